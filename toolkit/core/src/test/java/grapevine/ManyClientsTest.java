@@ -20,11 +20,13 @@ import grapevine.tasks.Models;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing of size n x n is made for many clients. */
 class ManyClientsTest {
@@ -105,10 +107,25 @@ class ManyClientsTest {
                 .data(new Digits(200, 20, 0))
                 .partition(new SharedExamples(10, 0.5))
                 .batch(5)
-                .model(() -> Models.softmax(10));
+                .model("mlp(4)");
         try (Run few = many.algorithm(new GossipSgd(0.1)).run(3);
                 Run all = many.algorithm(new AllAtOnce(0.1)).run(3)) {
             assertArrayEquals(all.models(), few.models());
+        }
+    }
+
+    @Test
+    void softmaxRegressionOfManyClientsResumesBitForBit(@TempDir Path folder) {
+        Experiment many =
+                Experiment.ring(300).data(new Digits(600, 20, 0)).batch(8).model("softmax");
+        try (Run run = many.gossipSgd(0.1).run(2);
+                Run all = many.algorithm(new AllAtOnce(0.1)).run(4)) {
+            run.save(folder.resolve("many.run"));
+            double[][] models = run.run(2).models(), expected = all.models();
+            try (Run resumed = Run.resume(folder.resolve("many.run"))) {
+                assertArrayEquals(models, resumed.run(2).models());
+            }
+            for (int i = 0; i < models.length; i++) assertArrayEquals(expected[i], models[i], 1e-6);
         }
     }
 

@@ -45,22 +45,22 @@ public class ProductsBenchmark {
     private NDArray weights;
     private NDArray errors;
 
-    /** Makes the arrays. */
+    /** Makes the arrays, with a row for each class as in a model. With a column for each, products can take twice as long. */
     @Setup
     public void open() {
         manager = Engines.manager(engine);
         images = manager.randomUniform(0, 1, new Shape(clients, batch, PIXELS));
-        weights = manager.randomUniform(0, 1, new Shape(clients, PIXELS, CLASSES));
-        errors = manager.randomUniform(0, 1, new Shape(clients, batch, CLASSES));
+        weights = manager.randomUniform(0, 1, new Shape(clients, CLASSES, PIXELS));
+        errors = manager.randomUniform(0, 1, new Shape(clients, CLASSES, batch));
     }
 
     /** The logits, and the gradients from the errors of the logits. */
     @Benchmark
     public void products() {
-        images.matMul(weights).close();
         try (NDArray transposed = images.transpose(0, 2, 1)) {
-            transposed.matMul(errors).close();
+            weights.matMul(transposed).close();
         }
+        errors.matMul(images).close();
     }
 
     /** Frees the arrays. */

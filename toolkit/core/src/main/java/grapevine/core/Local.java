@@ -18,7 +18,7 @@ public interface Local {
 
     /**
      * X - eta G(X), with G as in {@link Round#gradients}, but without keeping the gradients of all clients: the same
-     * numbers in less time and memory.
+     * numbers in less time and memory. For softmax regression with more than 256 clients, their last bits may differ.
      */
     NDArray descend(NDArray X, double learningRate);
 

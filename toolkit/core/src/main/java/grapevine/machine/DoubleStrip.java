@@ -10,27 +10,29 @@ import java.util.Arrays;
  */
 final class DoubleStrip implements Strip {
     private final Buffer[] from, to, spreads;
+    private final Slots slots;
     private final double[][] rows;
     private final double[] sum, spread;
 
     /** @param spreads receives the squared distances from the sums; null: they are not needed */
-    DoubleStrip(Buffer[] from, Buffer[] to, Buffer[] spreads, int width) {
+    DoubleStrip(Buffer[] from, Buffer[] to, Buffer[] spreads, Slots slots, int width) {
         this.from = from;
         this.to = to;
         this.spreads = spreads;
-        rows = new double[from.length][width];
+        this.slots = slots;
+        rows = new double[slots.count][width];
         sum = new double[width];
         spread = new double[spreads == null ? 0 : width];
     }
 
     @Override
-    public void sum(int[][] senders, double[][] weights, int column, int count) {
-        for (int j = 0; j < from.length; j++) ((DoubleBuffer) from[j]).get(column, rows[j], 0, count);
+    public void sum(double[][] weights, int column, int count) {
         for (int i = 0; i < to.length; i++) {
-            sum(senders[i], weights[i], count);
+            for (int j : slots.reads[i]) ((DoubleBuffer) from[j]).get(column, rows[slots.ofRow[j]], 0, count);
+            sum(slots.terms[i], weights[i], count);
             ((DoubleBuffer) to[i]).put(column, sum, 0, count);
             if (spreads == null) continue;
-            spread(senders[i], weights[i], count);
+            spread(slots.terms[i], weights[i], count);
             ((DoubleBuffer) spreads[i]).put(column, spread, 0, count);
         }
     }

@@ -18,7 +18,7 @@ public final class Feed {
 
     private static final int MOST = 1 << 24; // bytes that are kept; a whole test set is not
 
-    private static final int LINE = 64; // bytes
+    static final int LINE = 64; // bytes
 
     private Feed() {}
 

@@ -14,13 +14,28 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class Finite {
     private static final int PIECE = 2048; // numbers near the processor at a time
     private static final int JOB = 1 << 18; // fewer are not worth a thread
+    private static final int LARGE = 1 << 22; // numbers that do not stay in the cache
 
     private Finite() {}
 
     /** Whether all numbers of A are finite. */
     public static boolean all(NDArray A) {
         Buffer[] windows = Windows.all(A);
-        return windows == null ? zero(A.mul(0).sum()) : all(windows);
+        if (windows == null) return zero(A.mul(0).sum());
+        boolean large = A.size() >= LARGE && windows.length == 1 && Blas.availableFor(A);
+        return large && windows[0] instanceof FloatBuffer floats && finiteSquares(floats) || all(windows);
+    }
+
+    /** A faster check, without copies. If it fails, the numbers may still be finite: their squares can overflow. */
+    private static boolean finiteSquares(FloatBuffer numbers) {
+        int size = numbers.remaining();
+        AtomicBoolean finite = new AtomicBoolean(true);
+        Parallel.each("PyTorch", (size + JOB - 1) / JOB, job -> {
+            int count = Math.min(JOB, size - job * JOB);
+            Blas.Matrix piece = new Blas.Matrix(1, count, numbers.slice(job * JOB, count));
+            if (!Float.isFinite(Blas.ofThread().sumOfSquares(piece))) finite.set(false);
+        });
+        return finite.get();
     }
 
     private static boolean zero(NDArray sum) {

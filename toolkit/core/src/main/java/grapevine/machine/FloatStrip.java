@@ -10,27 +10,29 @@ import java.util.Arrays;
  */
 final class FloatStrip implements Strip {
     private final Buffer[] from, to, spreads;
+    private final Slots slots;
     private final float[][] rows;
     private final float[] sum, spread;
 
     /** @param spreads receives the squared distances from the sums; null: they are not needed */
-    FloatStrip(Buffer[] from, Buffer[] to, Buffer[] spreads, int width) {
+    FloatStrip(Buffer[] from, Buffer[] to, Buffer[] spreads, Slots slots, int width) {
         this.from = from;
         this.to = to;
         this.spreads = spreads;
-        rows = new float[from.length][width];
+        this.slots = slots;
+        rows = new float[slots.count][width];
         sum = new float[width];
         spread = new float[spreads == null ? 0 : width];
     }
 
     @Override
-    public void sum(int[][] senders, double[][] weights, int column, int count) {
-        for (int j = 0; j < from.length; j++) ((FloatBuffer) from[j]).get(column, rows[j], 0, count);
+    public void sum(double[][] weights, int column, int count) {
         for (int i = 0; i < to.length; i++) {
-            sum(senders[i], weights[i], count);
+            for (int j : slots.reads[i]) ((FloatBuffer) from[j]).get(column, rows[slots.ofRow[j]], 0, count);
+            sum(slots.terms[i], weights[i], count);
             ((FloatBuffer) to[i]).put(column, sum, 0, count);
             if (spreads == null) continue;
-            spread(senders[i], weights[i], count);
+            spread(slots.terms[i], weights[i], count);
             ((FloatBuffer) spreads[i]).put(column, spread, 0, count);
         }
     }

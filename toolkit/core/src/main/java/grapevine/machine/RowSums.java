@@ -21,10 +21,10 @@ public final class RowSums {
     /** A strip of fewer columns would be read from memory in pieces too short. */
     static final int LEAST = 256;
 
-    /** With more columns, the rows of a sum and the sum itself would leave the nearest cache. */
-    static final int WIDEST = 2048;
+    /** With more columns, the rows of a sum and the sum itself would leave the nearest caches. */
+    static final int WIDEST = 4096;
 
-    private static final int STRIP_FLOATS = 1 << 16; // of all rows; well within the cache of one processor
+    private static final int STRIP_FLOATS = 1 << 16; // of all slots; well within the cache of one processor
     private static final int RUN = 16; // strips that a worker takes at a time, so that it goes on where it was
     private static final int SMALL = 1 << 20; // below, little is gained, and results stay those of the product
 
@@ -34,6 +34,7 @@ public final class RowSums {
     private final int[][] senders;
     private final double[][] weights;
     private final long terms;
+    private Slots slots; // made when first needed
 
     /** @param W shape (n, n) */
     public RowSums(double[][] W) {
@@ -150,7 +151,7 @@ public final class RowSums {
         return Optional.of(sums);
     }
 
-    /** The same in place: all rows of a strip are read before any is written. */
+    /** The same in place: each row of a strip is read before it is written. */
     boolean inPlaceAnyway(NDArray A) {
         Buffer[] rows = fits(A) ? Windows.writable(A) : null;
         if (rows != null) pass(rows, rows, null, A);
@@ -166,16 +167,20 @@ public final class RowSums {
         long d = A.getShape().get(1);
         DataType type = A.getDataType();
         int most = type == DataType.FLOAT32 ? STRIP_FLOATS : STRIP_FLOATS / 2;
-        int width = (int) Math.min(Math.min(d, WIDEST), Math.max(LEAST, most / senders.length));
-        int workers = (int) Math.min(Workers.number(), (d + width - 1) / width);
+        if (slots == null) slots = new Slots(senders);
+        long share = Math.max(LEAST, (d + Workers.number() - 1) / Workers.number()); // columns for each thread
+        int width =
+                (int) Math.min(Math.min(d, share), Math.min(WIDEST, Math.max(LEAST, most / Math.max(1, slots.count))));
+        long run = Math.min(share, (long) RUN * width);
+        int workers = (int) Math.min(Workers.number(), (d + run - 1) / run);
         AtomicLong next = new AtomicLong();
         Workers.each(workers, workers, worker -> {
             Strip strip = type == DataType.FLOAT32
-                    ? new FloatStrip(from, to, spreads, width)
-                    : new DoubleStrip(from, to, spreads, width);
-            for (long column; (column = next.getAndAdd((long) RUN * width)) < d; )
-                for (long end = Math.min(d, column + (long) RUN * width); column < end; column += width)
-                    strip.sum(senders, weights, (int) column, (int) Math.min(width, end - column));
+                    ? new FloatStrip(from, to, spreads, slots, width)
+                    : new DoubleStrip(from, to, spreads, slots, width);
+            for (long column; (column = next.getAndAdd(run)) < d; )
+                for (long end = Math.min(d, column + run); column < end; column += width)
+                    strip.sum(weights, (int) column, (int) Math.min(width, end - column));
         });
     }
 }

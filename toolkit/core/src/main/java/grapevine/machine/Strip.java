@@ -1,7 +1,7 @@
 package grapevine.machine;
 
-/** Some columns of all rows, small enough for the cache. */
+/** Some columns of the rows in use, few enough for the cache. */
 interface Strip {
     /** Computes the weighted sums of rows for these columns. */
-    void sum(int[][] senders, double[][] weights, int column, int count);
+    void sum(double[][] weights, int column, int count);
 }

@@ -18,7 +18,7 @@ import java.util.function.IntFunction;
 /**
  * Direct access to the numbers of an array in its engine's memory, without a copy. Valid only while the array is open.
  */
-final class Windows {
+public final class Windows {
 
     private Windows() {}
 
@@ -28,7 +28,7 @@ final class Windows {
      * @param array shape (n, d), of FLOAT32 or FLOAT64
      * @return FloatBuffers or DoubleBuffers of d numbers each; null if the numbers cannot be accessed, as on a GPU
      */
-    static Buffer[] rows(NDArray array) {
+    public static Buffer[] rows(NDArray array) {
         if (array.getDevice().isGpu() || array instanceof OnHeap heap && heap.window() == null) return null;
         long width = array.getShape().get(1) * array.getDataType().getNumOfBytes();
         if (width > Integer.MAX_VALUE) return null;

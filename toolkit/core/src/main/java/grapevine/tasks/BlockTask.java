@@ -37,10 +37,12 @@ abstract sealed class BlockTask implements Task permits Autoencoder, Classificat
     private static final int EVALUATION_BATCH = 250;
     private static final long EVALUATION_SEED = 0;
     private static final int MOST_TESTED = 100; // clients
+    private static final int MANY = 256; // clients; the softmax models of more do not stay in the cache
 
     final Dataset data;
     private final List<int[]> shares;
     private final Network network;
+    private final SoftmaxRegression softmax; // null for other models, and for few clients
     private final NDManager base;
     private final float[] fresh;
     private NDArray testExamples;
@@ -88,6 +90,9 @@ abstract sealed class BlockTask implements Task permits Autoencoder, Classificat
             base.close();
             throw refused;
         }
+        softmax = shares.size() > MANY && network.softmaxRegression()
+                ? new SoftmaxRegression(data.train(), data.classes().size())
+                : null;
     }
 
     private static boolean within(int[] share, int examples) {
@@ -227,11 +232,10 @@ abstract sealed class BlockTask implements Task permits Autoencoder, Classificat
     }
 
     private NDArray learn(NDArray X, Batch batch, OptionalDouble learningRate) {
-        boolean alike = Arrays.stream(batch.samples())
-                        .mapToInt(drawn -> drawn.length)
-                        .distinct()
-                        .count()
-                == 1;
+        int size = batch.samples().length == 0 ? 0 : batch.samples()[0].length;
+        boolean alike = Arrays.stream(batch.samples()).allMatch(drawn -> drawn.length == size);
+        if (softmax != null && alike && softmax.takes(X, size))
+            return softmax.rows(X, size, r -> positions(batch.clients()[r], batch.samples()[r]), learningRate);
         int together = alike ? network.together(batch.clients().length) : 1;
         try (Learning learning = network.learn()) {
             return learning.rows(X, together, (from, to) -> lesson(learning.scope(), X, batch, from, to), learningRate);

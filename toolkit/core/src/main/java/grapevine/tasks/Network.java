@@ -189,6 +189,12 @@ final class Network implements AutoCloseable {
         return stack == null ? 1 : Math.max(STACK, Math.min(LARGEST_STACK, clients / LARGEST_STACK));
     }
 
+    /** Whether this is one dense layer with biases under the softmax cross-entropy, as its program has confirmed. */
+    boolean softmaxRegression() {
+        boolean oneLayer = stack != null && stack.layers().size() == 2 && parameters.size() == 2;
+        return oneLayer && program != null && loss == Classification.LOSS;
+    }
+
     /** The compiled program that replaces the block; null if there is none. */
     Program program() {
         return program;

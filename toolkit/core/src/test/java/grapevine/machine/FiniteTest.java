@@ -1,5 +1,6 @@
 package grapevine.machine;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,6 +43,18 @@ class FiniteTest {
                     assertFalse(Finite.all(array(manager, changed, type, shape)), odd + " at " + place);
                 }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(floats = {Float.NaN, Float.NEGATIVE_INFINITY, Float.MAX_VALUE, 1})
+    void oneNumberAmongMillionsDecidesEvenIfItsSquareOverflows(float number) {
+        int size = (1 << 22) + 3;
+        for (int place : new int[] {0, size / 2, size - 1})
+            try (NDManager manager = Engines.manager("PyTorch")) {
+                float[] values = new float[size];
+                values[place] = number;
+                assertEquals(Float.isFinite(number), Finite.all(manager.create(values)), "at " + place);
+            }
     }
 
     private static NDArray array(NDManager manager, double[] values, DataType type, Shape shape) {

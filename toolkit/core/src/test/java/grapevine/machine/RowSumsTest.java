@@ -56,7 +56,9 @@ class RowSumsTest {
         double[][] lost = MixingMatrix.metropolis(Topology.ring(5)).weights();
         lost[2] = new double[] {0, 0, 1, 0, 0}; // client 2 hears nobody
         lost[4] = new double[5]; // client 4 handed everything out, and nothing came back
-        return Stream.of(bothWays, oneWay, Stream.<double[][]>of(lost)).flatMap(w -> w);
+        double[][] passed = {{0, 0, 1}, {1, 0, 0}, {0, 1, 0}}; // rows are overwritten before they are first needed
+        return Stream.of(bothWays, oneWay, Stream.of(lost, passed, new double[2][2]))
+                .flatMap(w -> w);
     }
 
     private static NDArray random(NDManager manager, int n, int d, DataType type) {
@@ -204,6 +206,15 @@ class RowSumsTest {
                 assertTrue(sums.inPlaceAnyway(A));
                 assertArrayEquals(expected, values(A));
             });
+        }
+    }
+
+    @Test
+    void aRingOfAnySizeKeepsFiveRowsAtATime() {
+        for (int n : new int[] {10, 10_000}) {
+            int[][] senders = new int[n][];
+            Arrays.setAll(senders, i -> new int[] {(i + n - 1) % n, i, (i + 1) % n});
+            assertEquals(5, new Slots(senders).count);
         }
     }
 
