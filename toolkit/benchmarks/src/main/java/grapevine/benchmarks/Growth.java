@@ -16,7 +16,7 @@ import tech.tablesaw.plotly.traces.ScatterTrace;
  * @param rows those in which clients average ten numbers; others are left out
  */
 record Growth(List<Row> rows) {
-    private static final String WORKLOAD = "mix d=10";
+    private static final String WORKLOAD = "consensus d=10";
     private static final double MANY = 10_000; // clients; for fewer, a round multiplies by the full matrix
 
     Growth {

@@ -1,12 +1,14 @@
 package grapevine.benchmarks;
 
+import grapevine.algorithms.GossipSgd;
 import grapevine.channel.Timing;
 import grapevine.simulation.Simulation;
+import grapevine.tasks.Agreement;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
-/** Ten to a million clients on a ring that average ten float32 numbers each: how the time of a round grows. */
+/** Ten to a million clients on a ring that average ten numbers each, as in a notebook: how the time of a round grows. */
 public class GrowthBenchmark extends RoundBenchmark {
     /** The DJL engine. */
     @Param("Java")
@@ -21,12 +23,12 @@ public class GrowthBenchmark extends RoundBenchmark {
 
     @Override
     Simulation<?> start(BenchmarkParams chosen) {
-        return new Workload(new Still.Mix(), new Still(clients, d), new Timing()).loop(engine);
+        return new Workload(new GossipSgd(), new Agreement(clients, d), new Timing()).loop(engine);
     }
 
     /** One round. */
     @Benchmark
-    public void mix() {
+    public void consensus() {
         next();
     }
 }

@@ -104,6 +104,10 @@ record Table(List<Row> rows) {
                     row.milliseconds()
                             / fastest(row.workload().replace("products", MANY), row.clients(), row.engine()::equals),
                     "a round of " + MANY);
+        if (row.workload().startsWith("consensus")) {
+            double copy = fastest(row.workload().replace("consensus", "duplicate"), row.clients(), engine -> true);
+            ratio = new Ratio(row.milliseconds() / copy, "a copy of the numbers");
+        }
         if (row.workload().endsWith(" evaluation")) {
             String learning = row.workload().replace(" evaluation", "");
             double rounds = EVERY * fastest(learning, row.clients(), row.engine()::equals);

@@ -108,13 +108,26 @@ class TableTest {
     }
 
     @Test
+    void aRoundOfConsensusIsGivenInCopiesOfItsNumbers() throws IOException {
+        Map<String, String> many = Map.of("clients", "1000000", "d", "10");
+        CSVRecord round = csv(Row.of("consensus", many, 60, 1, NONE), Row.of("duplicate", many, 15, 1, NONE))
+                .get(0);
+        assertEquals("4.0", round.get("ratio"));
+        assertEquals("a copy of the numbers", round.get("to"));
+    }
+
+    @Test
     void theGrowthOfARoundIsTheSlopeBetweenLogarithms() {
         // fewer clients do not count; then ten times as many take 100 times as long
-        Growth growth = new Growth(Stream.of(
-                        new double[] {1000, 1}, new double[] {10_000, 2}, new double[] {100_000, 200})
-                .map(each -> Row.of(
-                        "mix", Map.of("clients", "" + (int) each[0], "d", "10", "engine", "Java"), each[1], 0.1, NONE))
-                .toList());
+        Growth growth =
+                new Growth(Stream.of(new double[] {1000, 1}, new double[] {10_000, 2}, new double[] {100_000, 200})
+                        .map(each -> Row.of(
+                                "consensus",
+                                Map.of("clients", "" + (int) each[0], "d", "10", "engine", "Java"),
+                                each[1],
+                                0.1,
+                                NONE))
+                        .toList());
         assertEquals(2, growth.exponent(), 1e-9);
         assertEquals(
                 "From 10,000 clients on, a round takes time ~ clients^2.00",

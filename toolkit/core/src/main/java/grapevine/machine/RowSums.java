@@ -128,14 +128,22 @@ public final class RowSums {
         double[] from = here ? numbers(A) : A.toType(DataType.FLOAT64, false).toDoubleArray();
         double[] to = here ? numbers(sums) : new double[from.length];
         Workers.each(blocks, Workers.number(), block -> {
-            for (int i = block * BLOCK; i < Math.min(n, (block + 1) * BLOCK); i++)
-                for (int k = 0; k < senders[i].length; k++) {
-                    int sender = senders[i][k] * d;
-                    double w = weights[i][k];
-                    for (int x = 0; x < d; x++) to[i * d + x] += w * from[sender + x];
-                }
+            for (int i = block * BLOCK; i < Math.min(n, (block + 1) * BLOCK); i++) addRow(i, from, to, d);
         });
         return here ? sums : A.getManager().create(to, A.getShape()).toType(A.getDataType(), false);
+    }
+
+    /** Three terms at a time, since starting a loop costs as much as adding a short row. */
+    private void addRow(int i, double[] from, double[] to, int d) {
+        int[] j = senders[i];
+        double[] weight = weights[i];
+        int k = 0, at = i * d;
+        for (; k + 2 < j.length; k += 3) {
+            int a = j[k] * d, b = j[k + 1] * d, c = j[k + 2] * d;
+            double u = weight[k], v = weight[k + 1], w = weight[k + 2];
+            for (int x = 0; x < d; x++) to[at + x] = to[at + x] + u * from[a + x] + v * from[b + x] + w * from[c + x];
+        }
+        for (; k < j.length; k++) for (int x = 0; x < d; x++) to[at + x] += weight[k] * from[j[k] * d + x];
     }
 
     private static double[] numbers(NDArray A) {

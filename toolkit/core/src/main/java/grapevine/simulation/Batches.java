@@ -6,6 +6,7 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Task;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * The samples that each client draws at each step. Every client goes through its samples in a new random order in each
@@ -22,6 +23,7 @@ final class Batches {
     private final int[][] order;
     private final long[] epoch;
     private final int[][] known; // the schedule's order; null: clients use all their samples from the start
+    private final int[][] single; // the samples of every step if each client has only one; else null
 
     /** @param manager owns what the schedule computes to order the samples */
     Batches(Task task, Training training, RandomStreams streams, NDManager manager) {
@@ -31,6 +33,9 @@ final class Batches {
         known = training.schedule().share(0) < 1 ? training.schedule().order(task, manager, streams) : null;
         this.order = new int[task.clients()][];
         this.epoch = new long[task.clients()];
+        boolean one = known == null && IntStream.range(0, task.clients()).allMatch(i -> task.samples(i) == 1);
+        single = one ? new int[task.clients()][] : null;
+        if (one) Arrays.fill(single, new int[training.batch()]);
     }
 
     /**
@@ -40,12 +45,13 @@ final class Batches {
      */
     Batch at(int[] clients, long[] steps) {
         int size = training.batch();
-        int[][] samples = new int[clients.length][];
+        boolean same = single != null && clients.length == single.length;
+        int[][] samples = same ? single : new int[clients.length][];
         long[] seeds = new long[clients.length];
         int[] first = new int[size]; // shared by all clients with a single sample
         long drawn = 0;
         for (int r = 0; r < clients.length; r++) {
-            samples[r] = task.samples(clients[r]) == 1 ? first : samples(clients[r], steps[r] * size, size);
+            if (!same) samples[r] = task.samples(clients[r]) == 1 ? first : samples(clients[r], steps[r] * size, size);
             if (known != null) samples[r] = known(clients[r], steps[r], samples[r]);
             if (r == 0 || steps[r] != steps[r - 1])
                 drawn = streams.of("layers", steps[r]).nextLong();

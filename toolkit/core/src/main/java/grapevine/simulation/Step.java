@@ -74,7 +74,9 @@ final class Step implements Round, Local, Messages {
     }
 
     private int[] every() {
-        return IntStream.range(0, clients.length).toArray();
+        int[] rows = new int[clients.length];
+        for (int row = 0; row < rows.length; row++) rows[row] = row;
+        return rows;
     }
 
     private int[] participants() {
@@ -194,6 +196,7 @@ final class Step implements Round, Local, Messages {
     private Batch batch(int k, int... rows) {
         if (k < 0)
             throw new IllegalArgumentException("gradients(X, k), examples(k) and labels(k) need k >= 0, got " + k);
+        if (k == 0 && rows.length == clients.length) return batches.at(clients.clone(), steps);
         return batches.at(
                 Arrays.stream(rows).map(row -> clients[row]).toArray(),
                 Arrays.stream(rows).mapToLong(row -> steps[row] + k).toArray());

@@ -127,16 +127,23 @@ final class SynchronousRounds<S extends Record & Algorithm.State> extends Execut
     /** All clients wait for the slowest one and then, in each exchange, for the slowest link and its bytes. */
     private double duration() {
         Timing timing = plan.timing();
-        double duration = 0;
-        boolean[] taking = plan.mixing().participating(plan.streams(), round);
-        for (int i : clients) {
-            if (!taking[i]) continue;
-            int gradients = plan.training().localSteps() * plan.algorithm().gradients(i);
-            duration = Math.max(duration, timing.computing(plan.streams(), i, (long) round * gradients, gradients));
-        }
+        double duration = timing.compute() == null ? 0 : slowestClient();
         for (int k = 0; k < exchanges && timing.link() != null; k++) duration += slowest(k);
         duration += sent.perLink / plan.channel().bandwidth();
         return duration == 0 ? 1 : duration;
+    }
+
+    /** How long the slowest client computes. */
+    private double slowestClient() {
+        boolean[] taking = plan.mixing().participating(plan.streams(), round);
+        double slowest = 0;
+        for (int i : clients) {
+            if (!taking[i]) continue;
+            int gradients = plan.training().localSteps() * plan.algorithm().gradients(i);
+            slowest =
+                    Math.max(slowest, plan.timing().computing(plan.streams(), i, (long) round * gradients, gradients));
+        }
+        return slowest;
     }
 
     /** How long the slowest link of an exchange takes. */

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.DoubleStream;
 
@@ -106,6 +107,11 @@ public record Agreement(int clients, int dimensions, List<List<Double>> values) 
     @Override
     public NDArray gradients(NDArray X, Batch batch) {
         return X.zerosLike();
+    }
+
+    @Override
+    public Optional<NDArray> descend(NDArray X, Batch batch, double learningRate) {
+        return Optional.of(X.duplicate());
     }
 
     @Override

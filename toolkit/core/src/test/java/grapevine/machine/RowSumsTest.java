@@ -210,6 +210,17 @@ class RowSumsTest {
     }
 
     @Test
+    void manyShortRowsHaveTheSameBitsAsStrips() {
+        RowSums sums = new RowSums(
+                MixingMatrix.metropolis(Topology.erdosRenyi(1001, 0.01, 1)).weights());
+        try (NDManager manager = Engines.manager("Java")) {
+            NDArray A = random(manager, 1001, 10, DataType.FLOAT64);
+            assertArrayEquals(
+                    values(sums.inOnePass(A).orElseThrow()), values(sums.of(A).orElseThrow()));
+        }
+    }
+
+    @Test
     void aRingOfAnySizeKeepsFiveRowsAtATime() {
         for (int n : new int[] {10, 10_000}) {
             int[][] senders = new int[n][];
