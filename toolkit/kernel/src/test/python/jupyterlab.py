@@ -29,6 +29,17 @@ KERNEL = """async () => {
 IDLE = "window.jupyterapp.shell.currentWidget.sessionContext.session.kernel.status == 'idle'"
 CHARTS = "[...document.querySelectorAll('.jp-OutputArea .grapevine-chart')]"
 
+# Seconds from Enter to the frames that first show any output, and a chart. Playwright looks only twice a second.
+STOPWATCH = """() => {
+  const wanted = {output: '.jp-OutputArea-output', chart: '.jp-OutputArea img, .jp-OutputArea .grapevine-chart'};
+  let start;
+  window.seconds = {};
+  addEventListener('keydown', event => start = event.timeStamp, true);
+  new MutationObserver(() => Object.keys(wanted).filter(name => document.querySelector(wanted[name])).forEach(name =>
+    requestAnimationFrame(() => seconds[name] ??= (performance.now() - start) / 1000)
+  )).observe(document.body, {childList: true, subtree: true});
+}"""
+
 # The lowest contrast of a piece of text of an error, as WCAG defines it.
 CONTRAST = """() => {
   const rgb = color => color.match(/[\\d.]+/g).map(Number);
@@ -144,11 +155,13 @@ class JupyterLab(unittest.TestCase):
             self.open_cells("Experiment.ring(8).dirichlet(0.1).klAdam().run(60)", name=f"idle{idle}.ipynb")
             time.sleep(idle)
             self.page.locator(".jp-CodeCell .cm-content").first.click()
-            start = time.monotonic()
+            self.page.evaluate(STOPWATCH)
             self.page.keyboard.press("Shift+Enter")
-            self.page.wait_for_selector(".jp-OutputArea img, .jp-OutputArea .grapevine-chart")
-            print(f"the first chart: {time.monotonic() - start:.1f} s after a kernel that idled for {idle} s was asked")
+            seconds = self.page.wait_for_function("seconds.chart && seconds", polling=200).json_value()
+            print(f"after {idle} s of idling: output after {seconds['output']:.1f} s, a chart after {seconds['chart']:.1f} s")
             self.page.wait_for_function(IDLE)
+            self.assert_live(1)
+            self.assertNotIn("Java is starting", self.page.locator(".jp-OutputArea").first.inner_text())
 
     def test_a_film_is_live(self):
         self.open_cells("$x_i$", 'Experiment.ring(4).consensusOnly().run(5).film("value")')

@@ -2,11 +2,15 @@
 
 Usage: protocol.py JAVA CLASSPATH PART ...
 """
+import itertools
 import json
+import os
 import queue
 import statistics
 import sys
+import tempfile
 import time
+from unittest import mock
 
 import zmq
 
@@ -164,6 +168,26 @@ def comms(driver):
         'var comm = comms().openComm("front", (manager, id, target, message) -> new Echo(manager, id, target));\n'
         'var data = new com.google.gson.JsonObject();\ndata.addProperty("n", 1);\ncomm.send(data);\n'
         'data.addProperty("n", 2);\ncomm.close();\nSystem.out.println("last");'))
+
+
+def early(_):
+    """A comm and a cell arrive at another kernel, whose startup script runs until it is interrupted."""
+    with tempfile.NamedTemporaryFile() as begun:
+        script = f'{{ Files.writeString(Path.of({json.dumps(begun.name)}), "yes"); Thread.sleep(100_000); }}'
+        with mock.patch.dict(os.environ, JJAVA_STARTUP_SCRIPT=script):
+            driver = Driver(*sys.argv[1:3])
+        driver.ready()
+        while not begun.read() and driver.process.poll() is None:
+            time.sleep(0.05)
+    with driver:
+        driver.send("comm_open", {"comm_id": "0", "target_name": "widgets", "data": {}})
+        request = driver.client.execute("1 + 1", allow_stdin=True)
+        while (first := driver.client.get_iopub_msg(timeout=30))["parent_header"].get("msg_id") != request:
+            pass
+        time.sleep(0.2)  # in which the notice must not be repeated
+        driver.control("interrupt_request")
+        then = [kind for kind, _ in itertools.groupby(driver.published(request))]
+        show("early cell", {"first": [first["content"].get("text")], "then": then})
 
 
 def output(driver):

@@ -1,15 +1,32 @@
 package grapevine;
 
+import grapevine.charts.Curves;
+import grapevine.charts.Size;
 import grapevine.core.Engines;
 import grapevine.data.Digits;
+import grapevine.simulation.Simulation;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** Loads and draws what first cells need, while the kernel starts and the reader reads. */
 public final class WarmUp implements Runnable {
     @Override
     public void run() {
-        if (Scale.chosen() == Scale.QUICK) return;
+        if (Scale.chosen() != Scale.QUICK) load();
+    }
+
+    static void load() {
+        new Digits(1, 1, 0).draw(); // links native methods first, because loading PyTorch blocks linking
+        CompletableFuture<?> digits = CompletableFuture.runAsync(new Digits()::load);
         Engines.manager(Engines.standard()).close();
-        new Digits().load();
-        Experiment.ring(3).topologyChart().png();
+        // Without a model: that would draw from PyTorch's random numbers, which a cell may be using by now.
+        Experiment small = Experiment.ring(3).consensusOnly().engine("Java");
+        try (Simulation<?> run = Simulation.of(small.setup().plan())) {
+            run.run(1, round -> {});
+            Curves.growing(Map.of(small.toString(), run.history()), "value", 2)
+                    .size(Size.inches(2, 2).dots(72))
+                    .png();
+        }
+        digits.join();
     }
 }

@@ -2,6 +2,8 @@ package grapevine.charts;
 
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBuffer;
+import java.awt.image.DataBufferByte;
+import java.awt.image.DataBufferInt;
 import java.awt.image.IndexColorModel;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,18 +19,19 @@ import java.util.Map;
 final class Palette {
 
     private static final int MOST = 256;
+    private static final int RGB = 0xffffff;
     private static final int CLOSE = 16; // of 441 from black to white
 
     private Palette() {}
 
-    /** The same picture, each colour replaced by a frequent one close to it. */
+    /** The same picture, each colour replaced by a frequent one close to it; it must be of TYPE_INT_RGB. */
     static BufferedImage reduce(BufferedImage picture) {
         int width = picture.getWidth(), height = picture.getHeight();
-        int[] pixels = picture.getRGB(0, 0, width, height, null, 0, width);
+        int[] pixels = ((DataBufferInt) picture.getRaster().getDataBuffer()).getData();
         Map<Integer, Integer> counts = new HashMap<>();
         for (int i = 0, from = 0; i < pixels.length; i++) {
             if (i + 1 < pixels.length && pixels[i + 1] == pixels[i]) continue; // one look-up for equal neighbours
-            counts.merge(pixels[i], i + 1 - from, Integer::sum);
+            counts.merge(pixels[i] & RGB, i + 1 - from, Integer::sum);
             from = i + 1;
         }
         List<Integer> colors = new ArrayList<>(counts.keySet());
@@ -38,12 +41,12 @@ final class Palette {
         for (int close = CLOSE; places.size() < colors.size(); close *= 2) palette = palette(colors, close, places);
         IndexColorModel model = new IndexColorModel(8, palette.length, palette, 0, false, -1, DataBuffer.TYPE_BYTE);
         BufferedImage reduced = new BufferedImage(width, height, BufferedImage.TYPE_BYTE_INDEXED, model);
+        byte[] indices = ((DataBufferByte) reduced.getRaster().getDataBuffer()).getData();
         for (int i = 0, color = 0, place = 0; i < pixels.length; i++) {
-            if (i == 0 || pixels[i] != color) place = places.get(pixels[i]);
+            if (i == 0 || pixels[i] != color) place = places.get(pixels[i] & RGB);
             color = pixels[i];
-            pixels[i] = place;
+            indices[i] = (byte) place;
         }
-        reduced.getRaster().setPixels(0, 0, width, height, pixels);
         return reduced;
     }
 

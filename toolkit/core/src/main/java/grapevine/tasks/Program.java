@@ -49,7 +49,7 @@ final class Program {
         boolean known = manager.getEngine().getEngineName().equals("PyTorch")
                 && SLOPES.containsKey(loss)
                 && layers.stream().allMatch(ProgramText::knows);
-        return known ? of(layers, dense, layout, loss, manager, TorchScript.oneDnn(manager)) : null;
+        return known ? of(layers, dense, layout, loss, manager, !dense && TorchScript.oneDnn(manager)) : null;
     }
 
     /** The same for known layers, with or without oneDNN's memory layout. */

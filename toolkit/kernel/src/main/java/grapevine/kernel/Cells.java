@@ -21,7 +21,8 @@ import org.dflib.jjava.jupyter.messages.request.HistoryRequest;
 /** Runs the cells that a front end sends. After a failure, the cells already waiting are not run. */
 final class Cells {
 
-    private static final int PATIENCE_MILLIS = 300;
+    private static final int PATIENCE_MILLIS = 200;
+    private static final String STARTING = "Java is starting: the first cell takes a few seconds.";
 
     private final GrapevineKernel kernel;
     private final CellIO io;
@@ -93,7 +94,17 @@ final class Cells {
 
     private void sayThatJavaStarts(Message<ExecuteRequest> first) {
         CompletableFuture.delayedExecutor(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
-                .execute(() -> publisher.placeholder(first, "Java is starting: the first cell takes a few seconds."));
+                .execute(() -> publisher.placeholderIfRunning(first, STARTING));
+    }
+
+    /** Shows that notice below a first cell that waits behind another request, such as JupyterLab's for widgets. */
+    void sayThatJavaStarts() {
+        for (Message<?> request : channels.waiting())
+            if (request.getContent() instanceof ExecuteRequest cell && !cell.isSilent()) {
+                running = true; // so that an interrupt ends the startup code
+                if (cell.isStdinEnabled()) publisher.placeholder(request, STARTING);
+                return;
+            }
     }
 
     /**

@@ -93,6 +93,12 @@ final class Channels extends JupyterConnection {
         return arrived;
     }
 
+    /** All requests that wait on the shell channel; only for the thread that answers them. */
+    List<Message<?>> waiting() {
+        arrived();
+        return List.copyOf(waiting);
+    }
+
     /** Takes the requests that wait on the shell channel; only for the thread that answers them. */
     List<Message<?>> takeWaiting() {
         try (ZContext context = new ZContext();

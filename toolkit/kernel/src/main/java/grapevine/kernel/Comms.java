@@ -40,7 +40,7 @@ final class Comms {
     }
 
     private <T> void answer(CellReply reply, Message<T> message, ShellHandler<T> handler) {
-        Evaluator evaluator = kernel.evaluator();
+        Evaluator evaluator = kernel.evaluatorForRequest();
         Publisher.Text before = publisher.begin(message);
         CellReply attached = io.attach(reply);
         kernel.getCommManager().setMessageContext(message);

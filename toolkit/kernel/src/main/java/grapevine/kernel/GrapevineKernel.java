@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import org.dflib.jjava.jupyter.channels.JupyterConnection;
 import org.dflib.jjava.jupyter.channels.ShellReplyEnvironment;
@@ -30,6 +31,8 @@ public final class GrapevineKernel extends BaseKernel implements IntSupplier {
 
     /** The oldest version of Java that runs notebooks. */
     private static final String OLDEST = "17";
+
+    private static final long POLL_NANOS = 20_000_000;
 
     private final CellIO io = new CellIO();
     private final CompletableFuture<Evaluator> evaluator = new CompletableFuture<>();
@@ -79,6 +82,15 @@ public final class GrapevineKernel extends BaseKernel implements IntSupplier {
     Evaluator evaluator() {
         started.join();
         return evaluator.join();
+    }
+
+    /** Waits for the evaluator on the thread that answers requests, and shows a notice below a cell that arrives. */
+    Evaluator evaluatorForRequest() {
+        while (!started.isDone()) {
+            cells.sayThatJavaStarts();
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return evaluator();
     }
 
     /** Returns what went wrong before the first cell, once. */

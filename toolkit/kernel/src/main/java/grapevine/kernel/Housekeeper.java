@@ -24,13 +24,13 @@ final class Housekeeper {
     private long seen;
     private Thread thread;
     private volatile boolean running;
-    private volatile long kept = used();
     private volatile byte[] reserve = new byte[RESERVE];
+    private volatile long kept;
 
     /** Begins a statement, after a collection if earlier ones have left a lot behind. */
     void begins() {
         running = true;
-        begun.incrementAndGet();
+        if (begun.incrementAndGet() == 1) kept = used(); // no statement has left anything yet
         if (grown()) {
             System.gc();
             kept = used();

@@ -76,11 +76,16 @@ final class Publisher {
      */
     synchronized void placeholder(MessageContext cell, String line) {
         boolean runs = text != null && text.cell == cell;
-        if (runs && text.shown) return;
+        if (runs && text.shown || placeholders.contains(cell)) return;
         queue(new Entry(
                 new Message<>(cell, MessageType.PUBLISH_STREAM, new PublishStream(StreamType.OUT, line + "\n"))));
         if (!runs && latest != null) queue(new Entry(copy(latest, cell)));
         placeholders.add(cell);
+    }
+
+    /** Shows a placeholder unless another cell has begun since: nothing would remove it then. */
+    synchronized void placeholderIfRunning(MessageContext cell, String line) {
+        if (text.cell == cell) placeholder(cell, line);
     }
 
     /** Removes the placeholder of a cell, if it has one. */

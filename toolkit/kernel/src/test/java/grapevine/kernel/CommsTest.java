@@ -19,7 +19,7 @@ class CommsTest {
 
     @BeforeAll
     static void drive() throws IOException, InterruptedException {
-        frontEnd = FrontEnd.drive("protocol.py", "comms");
+        frontEnd = FrontEnd.drive("protocol.py", "comms", "early");
     }
 
     private static List<String> types(String name) {
@@ -30,6 +30,16 @@ class CommsTest {
 
     private static JsonObject data(JsonObject message) {
         return message.getAsJsonObject("data");
+    }
+
+    @Test
+    void aCellThatWaitsBehindACommSaysThatJavaStartsAndCanInterruptTheStart() {
+        assertEquals(
+                List.of("Java is starting: the first cell takes a few seconds.\n"),
+                frontEnd.texts("early cell", "first"));
+        assertEquals(
+                List.of("busy", "execute_input", "clear_output", "stream", "execute_result", "idle"),
+                frontEnd.texts("early cell", "then"));
     }
 
     @Test
