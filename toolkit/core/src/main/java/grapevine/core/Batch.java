@@ -4,7 +4,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * The mini-batches of one step, one for each active client.
+ * The mini-batches of one step, one for each active client. Do not change the arrays: clients and steps may share them.
  *
  * @param clients {@code clients[r]} is the client whose model is row r of X
  * @param samples {@code samples[r]} lists what that client drew: positions in its own training samples, from 0

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The products inside PyTorch, called directly: for matrices so small that PyTorch's operators would cost
+ * PyTorch's BLAS routines, called directly: for matrices so small that its operators would cost
  * more than the arithmetic. Call them in jobs of {@link Parallel}, which gives each call one thread.
  */
 public final class Blas {
@@ -49,7 +49,7 @@ public final class Blas {
 
         /** The first numbers of a direct buffer. */
         public Matrix(int rows, int columns, FloatBuffer numbers) {
-            requireFit((long) rows * columns <= numbers.capacity());
+            requireFit(rows > 0 && columns > 0 && numbers.isDirect() && (long) rows * columns <= numbers.capacity());
             this.rows = rows;
             this.columns = columns;
             this.numbers = numbers;
@@ -73,7 +73,7 @@ public final class Blas {
         }
     }
 
-    /** Whether they can be called for this array: on PyTorch, on the processor, on Linux for x86. */
+    /** Whether the routines can be called for this array: on PyTorch, on the processor, on Linux for x86. */
     public static boolean availableFor(NDArray array) {
         return array instanceof PtNDArray && !array.getDevice().isGpu() && Fortran.FOUND;
     }

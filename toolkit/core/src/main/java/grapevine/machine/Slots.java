@@ -23,7 +23,7 @@ final class Slots {
     /** The number of slots. */
     final int count;
 
-    /** @param senders for each sum, the rows of A in it */
+    /** @param senders for each sum, the rows of A in it, each once */
     Slots(int[][] senders) {
         int n = senders.length, used = 0;
         int[] lastUse = new int[n];

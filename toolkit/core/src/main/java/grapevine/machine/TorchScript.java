@@ -48,7 +48,7 @@ public final class TorchScript {
             return unchecked_cast(Tensor, G[0])""";
 
     private final PtSymbolBlock module;
-    private final boolean differentiates; // if not, PyTorch need not remember its operators
+    private final boolean differentiates; // if not, PyTorch need not record operations for gradients
 
     /**
      * @param manager of PyTorch, with which it ends

@@ -37,7 +37,7 @@ abstract sealed class BlockTask implements Task permits Autoencoder, Classificat
     private static final int EVALUATION_BATCH = 250;
     private static final long EVALUATION_SEED = 0;
     private static final int MOST_TESTED = 100; // clients
-    private static final int MANY = 256; // clients; the softmax models of more do not stay in the cache
+    private static final int MANY = 256; // clients; with more, softmax models do not fit into the cache
 
     final Dataset data;
     private final List<int[]> shares;

@@ -84,7 +84,7 @@ final class Learning implements AutoCloseable {
             all.set(clients, learningRate.isEmpty() ? G : lesson.rows().sub(G.muli(learningRate.getAsDouble())));
             return;
         }
-        NDArray R = all.get(clients); // on PyTorch a window, not a copy
+        NDArray R = all.get(clients); // on PyTorch a view, not a copy
         R.attach(lesson.scope());
         if (learningRate.isEmpty()) network.program().gradients(lesson, R);
         else network.program().descend(lesson, R, learningRate.getAsDouble());

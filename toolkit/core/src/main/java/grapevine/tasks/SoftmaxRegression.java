@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntFunction;
 
 /**
- * Softmax regression for many clients. Their round is limited by memory, so each client is finished while its model and
+ * Softmax regression for many clients. Memory bandwidth limits the speed, so each client is finished while its model and
  * its b examples are in the processor's cache. With the examples as rows of H and their labels one-hot in the columns of Y,
  *
  * <pre>
@@ -47,8 +47,8 @@ final class SoftmaxRegression {
     /**
      * The gradients, or the models after a step of gradient descent; shape (n, d), in X's manager.
      *
-     * @param batch b
-     * @param positions for each row of X, those of its b training examples
+     * @param batch the batch size b
+     * @param positions for each row of X, the positions of its b training examples
      * @param learningRate of the step; empty for the gradients
      */
     NDArray rows(NDArray X, int batch, IntFunction<int[]> positions, OptionalDouble learningRate) {
@@ -82,7 +82,7 @@ final class SoftmaxRegression {
             boolean step = learningRate.isPresent();
             float factor = (float) (step ? -learningRate.getAsDouble() : 1) / batch;
             Matrix W = new Matrix(classes, width, model), R = new Matrix(classes, width, result);
-            if (!W.alignedLike(R)) W = R.copyFrom(W); // as after a resume, which must not change a bit
+            if (!W.alignedLike(R)) W = R.copyFrom(W); // same bits after a resume, which may align X differently
             model.get(classes * width, c);
             for (int e = 0; e < batch; e++) H.numbers().put(e * width, train.features(), positions[e] * width, width);
             Blas.ofThread().multiplyTransposed(W, H, D);
