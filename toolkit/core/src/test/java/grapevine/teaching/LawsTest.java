@@ -115,7 +115,7 @@ class LawsTest {
 
         @Override
         public NDArray next(NDArray X, Round round) {
-            return DICE.nextBoolean() ? round.mix(descent(X, round)) : X;
+            return X.add(round.mix(descent(X, round)).sub(X).mul(DICE.nextDouble()));
         }
     }
 
