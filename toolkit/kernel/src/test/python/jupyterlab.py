@@ -163,11 +163,13 @@ class JupyterLab(unittest.TestCase):
             self.assert_live(1)
             self.assertNotIn("Java is starting", self.page.locator(".jp-OutputArea").first.inner_text())
 
-    def test_a_film_is_live(self):
+    def test_a_film_plays_to_its_end(self):
         self.open_cells("$x_i$", 'Experiment.ring(4).consensusOnly().run(5).film("value")')
         self.page.wait_for_selector("mjx-container")
         self.run_cells(1)
         self.assert_live(1)
+        self.page.locator(".updatemenu-button", has_text="play").click()
+        self.page.locator(".slider-label", has_text="round 5").wait_for()
         self.picture("film")
 
     def test_errors_are_readable_in_both_themes(self):
