@@ -111,6 +111,7 @@ public final class Blas {
         if (!fit) throw new IllegalStateException("Bug: the shapes of matrices do not fit");
     }
 
+    /** Stores an argument and returns its address. */
     private long pass(int value) {
         return start + arguments.putInt(value).position() - Integer.BYTES;
     }

@@ -23,7 +23,8 @@ public final class Finite {
         Buffer[] windows = Windows.all(A);
         if (windows == null) return zero(A.mul(0).sum());
         boolean large = A.size() >= LARGE && windows.length == 1 && Blas.availableFor(A);
-        return large && windows[0] instanceof FloatBuffer floats && finiteSquares(floats) || all(windows);
+        if (large && windows[0] instanceof FloatBuffer floats && finiteSquares(floats)) return true;
+        return all(windows);
     }
 
     /** A faster check, without copies. If it fails, the numbers may still be finite: their squares can overflow. */

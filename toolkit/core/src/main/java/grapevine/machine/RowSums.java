@@ -177,8 +177,8 @@ public final class RowSums {
         int most = type == DataType.FLOAT32 ? STRIP_FLOATS : STRIP_FLOATS / 2;
         if (slots == null) slots = new Slots(senders);
         long share = Math.max(LEAST, (d + Workers.number() - 1) / Workers.number()); // columns for each thread
-        int width =
-                (int) Math.min(Math.min(d, share), Math.min(WIDEST, Math.max(LEAST, most / Math.max(1, slots.count))));
+        int cached = Math.max(LEAST, most / Math.max(1, slots.count)); // columns that fit into the cache
+        int width = (int) Math.min(Math.min(d, share), Math.min(WIDEST, cached));
         long run = Math.min(share, (long) RUN * width);
         int workers = (int) Math.min(Workers.number(), (d + run - 1) / run);
         AtomicLong next = new AtomicLong();

@@ -128,7 +128,7 @@ final class SynchronousRounds<S extends Record & Algorithm.State> extends Execut
     private double duration() {
         Timing timing = plan.timing();
         double duration = timing.compute() == null ? 0 : slowestClient();
-        for (int k = 0; k < exchanges && timing.link() != null; k++) duration += slowest(k);
+        for (int k = 0; k < exchanges && timing.link() != null; k++) duration += slowestLink(k);
         duration += sent.perLink / plan.channel().bandwidth();
         return duration == 0 ? 1 : duration;
     }
@@ -147,7 +147,7 @@ final class SynchronousRounds<S extends Record & Algorithm.State> extends Execut
     }
 
     /** How long the slowest link of an exchange takes. */
-    private double slowest(int number) {
+    private double slowestLink(int number) {
         Topology graph = plan.mixing().at(plan.streams(), round, number).topology();
         boolean symmetric = graph.symmetric();
         double slowest = 0;

@@ -23,6 +23,9 @@ import java.util.function.IntFunction;
  *   D = (softmax(W H' + c 1') - Y) / b     (1)
  *   dF/dW = D H,   dF/dc = D 1             (2)
  * </pre>
+ *
+ * <p>Shapes: weights W (classes, width), biases c (classes), H (b, width), Y and D (classes, b). F is the mean
+ * cross-entropy. A step of gradient descent scales D by -eta and adds (2) to the model.
  */
 final class SoftmaxRegression {
     private static final int JOB = 16; // clients
@@ -82,7 +85,7 @@ final class SoftmaxRegression {
             boolean step = learningRate.isPresent();
             float factor = (float) (step ? -learningRate.getAsDouble() : 1) / batch;
             Matrix W = new Matrix(classes, width, model), R = new Matrix(classes, width, result);
-            if (!W.alignedLike(R)) W = R.copyFrom(W); // same bits after a resume, which may align X differently
+            if (!W.alignedLike(R)) W = R.copyFrom(W); // so that results do not depend on where X is in memory
             model.get(classes * width, c);
             for (int e = 0; e < batch; e++) H.numbers().put(e * width, train.features(), positions[e] * width, width);
             Blas.ofThread().multiplyTransposed(W, H, D);
