@@ -183,14 +183,14 @@ public final class Chart implements Drawable {
 
     /** The still image, with two dots per pixel of the page unless {@link #size} chose another resolution. */
     public byte[] png() {
-        return Paper.png(Paper.image(still, size), size.dots(), "");
+        return Png.of(Paper.image(still, size), size.dots(), "");
     }
 
     /** The still image for pages and notebooks, in few colours; drawn once. */
     synchronized String base64() {
         if (base64 == null) {
             Size screen = Size.screen(width(), height());
-            byte[] png = Paper.png(Palette.reduce(Paper.image(still, screen)), screen.dots(), "");
+            byte[] png = Png.of(Palette.reduce(Paper.image(still, screen)), screen.dots(), "");
             base64 = Base64.getEncoder().encodeToString(png);
         }
         return base64;
@@ -226,7 +226,7 @@ public final class Chart implements Drawable {
         return switch (name.substring(name.lastIndexOf('.') + 1)) {
             case "pdf" -> Paper.pdf(still, size, origin.get());
             case "svg" -> Paper.svg(still, size, origin.get());
-            case "png" -> Paper.png(Paper.image(still, size), size.dots(), origin.get());
+            case "png" -> Png.of(Paper.image(still, size), size.dots(), origin.get());
             case "html" -> Page.whole(this).getBytes(StandardCharsets.UTF_8);
             case "json" -> json().getBytes(StandardCharsets.UTF_8);
             default ->

@@ -10,15 +10,10 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.zip.CRC32;
-import javax.imageio.ImageIO;
-import javax.imageio.stream.ImageOutputStream;
-import javax.imageio.stream.MemoryCacheImageOutputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.apache.batik.svggen.SVGGraphics2D;
@@ -30,14 +25,13 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
 /**
- * Still images as files: PDF and SVG, whose text can be searched and copied, and PNG. Each may hold a text in its
+ * Still images as files: PDF and SVG, whose text can be searched and copied, and {@link Png}. Each may hold a text in its
  * metadata, which {@link PictureText} reads.
  */
 final class Paper {
 
     private static final float POINTS = 72; // per inch
     private static final String SVG = "http://www.w3.org/2000/svg";
-    private static final int PNG_HEADER = 33; // bytes of the signature and of the chunk that has to be the first
 
     private Paper() {}
 
@@ -49,37 +43,6 @@ final class Paper {
         Still.draw(graphics, panels, size.across(), size.down());
         graphics.dispose();
         return image;
-    }
-
-    /** An image that says how large it is on paper. */
-    static byte[] png(BufferedImage image, int perInch, String text) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ImageOutputStream png = new MemoryCacheImageOutputStream(bytes)) { // the usual stream writes to the disk
-            ImageIO.write(image, "png", png);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Bug: writing to memory failed", e);
-        }
-        int perMetre = (int) Math.round(perInch / 0.0254);
-        ByteBuffer dots =
-                ByteBuffer.allocate(9).putInt(perMetre).putInt(perMetre).put((byte) 1);
-        byte[] png = chunk(bytes.toByteArray(), "pHYs", dots.array());
-        return text.isEmpty() ? png : chunk(png, "iTXt", PictureText.entry(text));
-    }
-
-    /** Adds a chunk to a PNG: the length of its content, four letters, the content, and a checksum of both. */
-    private static byte[] chunk(byte[] png, String letters, byte[] content) {
-        byte[] name = letters.getBytes(StandardCharsets.US_ASCII);
-        CRC32 sum = new CRC32();
-        sum.update(name);
-        sum.update(content);
-        return ByteBuffer.allocate(png.length + 12 + content.length)
-                .put(png, 0, PNG_HEADER)
-                .putInt(content.length)
-                .put(name)
-                .put(content)
-                .putInt((int) sum.getValue())
-                .put(png, PNG_HEADER, png.length - PNG_HEADER)
-                .array();
     }
 
     /** Writes a file completely or not at all. */

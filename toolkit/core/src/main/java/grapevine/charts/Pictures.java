@@ -95,7 +95,7 @@ public final class Pictures {
             }
         }
         pen.dispose();
-        return Paper.png(page, 192, "");
+        return Png.of(page, 192, "");
     }
 
     private static void label(Graphics2D pen, String label, int left, int top) {

@@ -9,6 +9,7 @@ import java.awt.Color;
 import java.awt.image.BufferedImage;
 import java.awt.image.IndexColorModel;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Base64;
 import javax.imageio.ImageIO;
@@ -49,6 +50,19 @@ class PaletteTest {
         assertTrue(
                 assertInstanceOf(IndexColorModel.class, reduced.getColorModel()).getMapSize() <= 256);
         assertTrue(farthest(picture, reduced) < 64);
+    }
+
+    @Test
+    void aPngWithAPaletteKeepsEveryPixelAndIsSmallerThanThatOfImageIo() throws IOException {
+        byte[] chart = SampleHistories.chart(SampleHistories.accuracy()).png();
+        BufferedImage picture = picture(701, 403);
+        picture.getGraphics().drawImage(ImageIO.read(new ByteArrayInputStream(chart)), 0, 0, 701, 403, null);
+        BufferedImage reduced = Palette.reduce(picture);
+        byte[] png = Png.of(reduced, 96, "");
+        assertEquals(0, farthest(reduced, ImageIO.read(new ByteArrayInputStream(png))));
+        ByteArrayOutputStream usual = new ByteArrayOutputStream();
+        ImageIO.write(reduced, "png", usual);
+        assertTrue(png.length < usual.size(), png.length + " of " + usual.size());
     }
 
     @Test

@@ -22,7 +22,7 @@ class PictureTextTest {
             SampleHistories.chart(SampleHistories.accuracy()).size(SMALL).figure(), 0, 0));
 
     private static byte[] png(String text) {
-        return Paper.png(Paper.image(CHART, SMALL), 96, text);
+        return Png.of(Paper.image(CHART, SMALL), 96, text);
     }
 
     private static List<byte[]> pictures(String text) {
