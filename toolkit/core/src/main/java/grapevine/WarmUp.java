@@ -6,7 +6,6 @@ import grapevine.core.Engines;
 import grapevine.data.Digits;
 import grapevine.simulation.Simulation;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 /** Loads and draws what first cells need, while the kernel starts and the reader reads. */
 public final class WarmUp implements Runnable {
@@ -16,9 +15,8 @@ public final class WarmUp implements Runnable {
     }
 
     static void load() {
-        new Digits(1, 1, 0).draw(); // links native methods first, because loading PyTorch blocks linking
-        CompletableFuture<?> digits = CompletableFuture.runAsync(new Digits()::load);
         Engines.manager(Engines.standard()).close();
+        new Digits().load();
         // Without a model: that would draw from PyTorch's random numbers, which a cell may be using by now.
         Experiment small = Experiment.ring(3).consensusOnly().engine("Java");
         try (Simulation<?> run = Simulation.of(small.setup().plan())) {
@@ -27,6 +25,5 @@ public final class WarmUp implements Runnable {
                     .size(Size.inches(2, 2).dots(72))
                     .png();
         }
-        digits.join();
     }
 }

@@ -36,6 +36,11 @@ public final class Engines {
 
     private Engines() {}
 
+    /** The folder for the engines' native libraries, and for other files that can be made again. */
+    public static Path cache() {
+        return Utils.getCacheDir();
+    }
+
     /** The default engine for models: PyTorch, if it is built for this machine. */
     public static String standard() {
         return byDefault("PyTorch");

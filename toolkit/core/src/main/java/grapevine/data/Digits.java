@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.core.Engines;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
@@ -31,13 +32,29 @@ public record Digits(int train, int test, long seed) implements Drawn {
         Drawn.requireSizes("Digits", train, test, MOST);
     }
 
+    /** The default digits are drawn once and then read from {@link Engines#cache()}, where they take 8 MB. */
+    @Override
+    public Dataset load() {
+        if (!equals(new Digits())) return Drawn.super.load();
+        return Memory.recall(List.of(this), new DigitsCache(Engines.cache().resolve("digits"))::load);
+    }
+
     @Override
     public Dataset draw() {
         SplittableRandom writer = new SplittableRandom(seed), examiner = writer.split();
-        return new Dataset("digits", Idx.SHAPE, CLASSES, page(train, writer), page(test, examiner));
+        return dataset(page(train, writer), page(test, examiner));
     }
 
-    private static Samples page(int size, SplittableRandom random) {
+    static Dataset dataset(float[] train, float[] test) {
+        return new Dataset("digits", Idx.SHAPE, CLASSES, labelled(train), labelled(test));
+    }
+
+    private static Samples labelled(float[] pixels) {
+        int size = pixels.length / (Canvas.SIDE * Canvas.SIDE);
+        return new Samples(pixels, IntStream.range(0, size).map(i -> i % 10).toArray());
+    }
+
+    private static float[] page(int size, SplittableRandom random) {
         float[] pixels = new float[size * Canvas.SIDE * Canvas.SIDE];
         for (int i = 0; i < size; i++) {
             if (Thread.currentThread().isInterrupted()) throw new CancellationException("interrupted");
@@ -45,6 +62,6 @@ public record Digits(int train, int test, long seed) implements Drawn {
             new Handwriting(random.split()).write(i % 10, canvas);
             canvas.copyTo(pixels, i);
         }
-        return new Samples(pixels, IntStream.range(0, size).map(i -> i % 10).toArray());
+        return pixels;
     }
 }
