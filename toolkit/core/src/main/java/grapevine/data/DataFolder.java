@@ -58,6 +58,10 @@ public final class DataFolder {
         }
     }
 
+    static boolean isReadOnly() {
+        return READ_ONLY.get();
+    }
+
     /** Whether there is such a folder, such as {@code mnist}. */
     public static boolean has(String folder) {
         return Files.isDirectory(path().resolve(folder));

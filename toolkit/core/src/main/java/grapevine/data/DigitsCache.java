@@ -47,6 +47,7 @@ record DigitsCache(Path file) {
     }
 
     private void write(float[] train, float[] test) {
+        if (DataFolder.isReadOnly() || Files.isSymbolicLink(file)) return;
         byte[] shades = new byte[TRAIN + TEST];
         for (int p = 0; p < shades.length; p++)
             shades[p] = (byte) (255 * (p < TRAIN ? train[p] : test[p - TRAIN]) + 0.5f);

@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class DigitsCacheTest {
     private static final String DRAWN = new Digits().draw().checksum();
 
@@ -42,6 +44,19 @@ class DigitsCacheTest {
     void theDigitsAreDrawnWhereNothingCanBeWritten() throws IOException {
         Path noFolder = Files.createFile(folder.resolve("file"));
         assertEquals(DRAWN, new DigitsCache(noFolder.resolve("digits")).load().checksum());
+    }
+
+    @Test
+    void theTargetOfALinkIsNotOverwritten() throws IOException {
+        Path thesis = Files.createFile(folder.resolve("thesis"));
+        new DigitsCache(Files.createSymbolicLink(folder.resolve("digits"), thesis)).load();
+        assertEquals(0, Files.size(thesis));
+    }
+
+    @Test
+    void digitsThatAStrangersPictureNamesLeaveNoFile() {
+        DataFolder.readOnly(new DigitsCache(folder.resolve("digits"))::load);
+        assertEquals(0, folder.toFile().list().length);
     }
 
     @Test
