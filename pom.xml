@@ -34,6 +34,8 @@
     <junit.version>5.13.4</junit.version>
     <slf4j.version>2.0.17</slf4j.version>
     <asm.version>9.10.1</asm.version>
+    <!-- Most tests are over before Java's second compiler pays. -->
+    <late.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</late.compiler>
   </properties>
 
   <dependencyManagement>
@@ -132,8 +134,11 @@
           <configuration>
             <trimStackTrace>true</trimStackTrace>
             <forkCount>2</forkCount>
-            <!-- Most tests are over before Java's second compiler pays. -->
-            <argLine>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</argLine>
+            <argLine>${late.compiler}</argLine>
+            <environmentVariables>
+              <!-- Three processes share the cores: the engines' threads must not spin while they wait. -->
+              <OMP_WAIT_POLICY>passive</OMP_WAIT_POLICY>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>

@@ -68,7 +68,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>1</forkCount><!-- some tests measure how fast the kernel answers -->
-          <argLine>--add-opens=jdk.jshell/jdk.jshell=ALL-UNNAMED</argLine>
+          <argLine>${late.compiler} --add-opens=jdk.jshell/jdk.jshell=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>

@@ -16,7 +16,7 @@ folder = tempfile.mkdtemp()
 os.makedirs(os.path.join(folder, "kernels", "tested"))
 with open(os.path.join(folder, "kernels", "tested", "kernel.json"), "w") as file:
     json.dump({
-        "argv": [java, "-cp", class_path, "grapevine.kernel.Main", "{connection_file}"],
+        "argv": [java, "-XX:TieredStopAtLevel=1", "-cp", class_path, "grapevine.kernel.Main", "{connection_file}"],
         "display_name": "the kernel under test",
         "language": "java",
         "interrupt_mode": "message",

@@ -26,6 +26,12 @@ KERNEL = """async () => {
   await panel.sessionContext.ready;
   await panel.sessionContext.session.kernel.info;
 }"""
+# Replaces the open notebook by another one, with the same kernel.
+SWITCH = """async path => {
+  const before = window.jupyterapp.shell.currentWidget, id = before.sessionContext.session.kernel.id;
+  before.dispose();
+  await window.jupyterapp.commands.execute('docmanager:open', {path, kernel: {id}});
+}"""
 IDLE = "window.jupyterapp.shell.currentWidget.sessionContext.session.kernel.status == 'idle'"
 CHARTS = "[...document.querySelectorAll('.jp-OutputArea .grapevine-chart')]"
 
@@ -126,15 +132,18 @@ class JupyterLab(unittest.TestCase):
         self.page.screenshot(path=PICTURES / f"{name}.png")
 
     def test_opening_a_committed_notebook_changes_nothing_in_it(self):
+        self.open_cells("", name="empty.ipynb")
         for notebook in sorted(NOTEBOOKS.rglob("*.ipynb")):
             name = notebook.relative_to(NOTEBOOKS)
             with self.subTest(str(name)):
-                self.open(name)
                 panel = "window.jupyterapp.shell.currentWidget"
+                self.page.evaluate(SWITCH, name.as_posix())
+                self.page.wait_for_function(f"path => {panel}?.context?.path == path", arg=name.as_posix())
+                self.page.evaluate(KERNEL)
                 self.assertFalse(self.page.evaluate(f"{panel}.context.model.dirty"))
                 self.page.evaluate(f"{panel}.context.save()")
                 self.assertEqual((self.folder / name).read_text("utf-8"), notebook.read_text("utf-8"))
-                self.page.evaluate(f"{panel}.sessionContext.shutdown()")
+        self.page.evaluate(f"{panel}.sessionContext.shutdown()")
 
     def test_the_quick_start_runs_and_its_charts_are_live(self):
         self.open("quickstart.ipynb")

@@ -175,7 +175,7 @@ def orphan(name, argv, code, bury=True, say=show):
 
 
 def main():
-    argv = [sys.argv[1], "-cp", sys.argv[2], "grapevine.kernel.Main", "{connection_file}"]
+    argv = [sys.argv[1], "-XX:TieredStopAtLevel=1", "-cp", sys.argv[2], "grapevine.kernel.Main", "{connection_file}"]
     starts(argv)
     two_front_ends(argv)
     taken_port(argv)

@@ -128,12 +128,14 @@ public class InterruptTest {
 
     @Test
     void threadsThatTheCellStartedEndWithItAndOlderOnesGoOn() throws Exception {
+        value("var done = new java.util.concurrent.atomic.AtomicBoolean();");
         value(
-                "Thread spinning() { var t = new Thread(() -> { while (true) {} }); t.setDaemon(true); t.start(); return t; }");
+                "Thread spinning() { var t = new Thread(() -> { while (!done.get()) {} }); t.setDaemon(true); t.start(); return t; }");
         value("var older = spinning();\nThread younger;");
         interrupted("younger = spinning();\n" + GO + "while (true) {}");
         value("younger.join(10_000);");
         assertEquals(true, value("older.isAlive() && !younger.isAlive()"));
+        value("done.set(true);"); // or it would take a core from all later tests
     }
 
     @Test

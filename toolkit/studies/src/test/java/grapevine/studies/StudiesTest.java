@@ -20,7 +20,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,11 @@ class StudiesTest {
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("grapevine.studies");
     private static final int STEPS = 20;
+    private static final Map<Study, History> FIRST_RUNS = new HashMap<>();
+
+    private static History firstRun(Study study) {
+        return FIRST_RUNS.computeIfAbsent(study, same -> study.run(STEPS, 0));
+    }
 
     private static Stream<JavaClass> types() {
         return ROOM.stream().filter(type -> type.isAssignableTo(Study.class) && !type.isInterface());
@@ -56,7 +63,7 @@ class StudiesTest {
     @ParameterizedTest
     @MethodSource("studies")
     void equalSeedsGiveEqualHistoriesAndOthersOthers(Study study) {
-        String history = text(study.run(STEPS, 0));
+        String history = text(firstRun(study));
         assertEquals(history, text(study.run(STEPS, 0)));
         assertNotEquals(history, text(study.run(STEPS, 1)));
     }
@@ -64,7 +71,7 @@ class StudiesTest {
     @ParameterizedTest
     @MethodSource("studies")
     void aHistoryGoesFromTheStartToTheLastStep(Study study) {
-        List<Measurement> rows = study.run(STEPS, 0).rows();
+        List<Measurement> rows = firstRun(study).rows();
         assertEquals(0, rows.get(0).round());
         assertEquals(STEPS, rows.get(rows.size() - 1).round());
         for (int k = 1; k < rows.size(); k++) {
@@ -80,7 +87,7 @@ class StudiesTest {
     @ParameterizedTest
     @MethodSource("studies")
     void whatIsMeasuredAreNumbers(Study study) {
-        for (Measurement row : study.run(STEPS, 0).rows()) {
+        for (Measurement row : firstRun(study).rows()) {
             assertEquals(0, row.seconds());
             row.values().forEach((metric, numbers) -> {
                 assertTrue(metric.matches("[a-z][a-zA-Z0-9]*"), metric);
