@@ -2,14 +2,12 @@ package grapevine.kernel;
 
 import java.lang.reflect.Field;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import jdk.jshell.ImportSnippet;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
 import jdk.jshell.SnippetEvent;
@@ -30,12 +28,7 @@ final class Imports extends ArrayList<Snippet> {
     /** Unicode escapes and invisible characters, with which a name can be written in other ways. */
     private static final Pattern HIDDEN = Pattern.compile("\\\\u|\\p{javaIdentifierIgnorable}");
 
-    private static final Pattern PACKAGE_IMPORT = Pattern.compile("\\s*import [\\w.]+\\.\\*;\\s*");
-
     private final transient JShell shell;
-
-    /** Whether this thread compiles the import of a package and nothing else, for which it needs no other import. */
-    private final transient ThreadLocal<Boolean> alone = ThreadLocal.withInitial(() -> false);
 
     /** The words of the code that this thread compiles; null if everything is imported, as while a cell is typed. */
     private final transient ThreadLocal<Set<String>> words = new ThreadLocal<>();
@@ -59,14 +52,11 @@ final class Imports extends ArrayList<Snippet> {
         words.set(new HashSet<>());
         try {
             addWords(piece);
-            alone.set(PACKAGE_IMPORT.matcher(piece).matches()
-                    && shell.snippets().allMatch(ImportSnippet.class::isInstance));
             // newer versions of JShell compile methods of the same name together, without looking them up
             shell.methods().filter(m -> isNamed(m.name())).forEach(m -> addWords(m.source()));
             return shell.eval(piece);
         } finally {
             words.remove();
-            alone.remove();
         }
     }
 
@@ -84,7 +74,6 @@ final class Imports extends ArrayList<Snippet> {
     /** Iterates over the snippets that JShell imports. */
     @Override
     public Iterator<Snippet> iterator() {
-        if (alone.get()) return Collections.emptyIterator();
         return stream()
                 .filter(s -> !(s instanceof VarSnippet variable) || isNamed(variable.name()))
                 .iterator();

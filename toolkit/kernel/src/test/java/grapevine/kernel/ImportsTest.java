@@ -41,21 +41,6 @@ class ImportsTest {
     }
 
     @Test
-    void theFirstImportsAreCompiledWithoutEachOtherAndAllApply() {
-        int first = compiled("import java.util.*;");
-        assertEquals(first, compiled("import java.math.*;\nimport java.time.*;"), 2);
-        assertEquals("[1, PT0S]", value("List.of(BigInteger.ONE, Duration.ZERO).toString()"));
-    }
-
-    @Test
-    void aMethodThatWaitsForAnImportKeepsTheEarlierOnes() {
-        value("import java.util.*;");
-        value("String one() { return List.of(BigInteger.ONE).toString(); }");
-        value("import java.math.*;");
-        assertEquals("[1]", value("one()"));
-    }
-
-    @Test
     void aMethodFindsAVariableThatIsDeclaredBeforeItOrAfterIt() {
         value("int before = 1;");
         value("int sum() { return before + after + end(); }");
