@@ -135,10 +135,6 @@
             <trimStackTrace>true</trimStackTrace>
             <forkCount>2</forkCount>
             <argLine>${late.compiler}</argLine>
-            <environmentVariables>
-              <!-- Three processes share the cores: the engines' threads must not spin while they wait. -->
-              <OMP_WAIT_POLICY>passive</OMP_WAIT_POLICY>
-            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
