@@ -8,6 +8,9 @@ import sys
 from nbconvert import preprocessors
 from nbconvert.preprocessors import ExecutePreprocessor
 
+sys.path.append(os.path.dirname(__file__))
+from ports import reserve_ports  # noqa: E402
+
 SOLVED = os.environ.get("LAB_SOLVED") == "yes"  # exercises are replaced by the solutions in their metadata
 COLORS = re.compile(r"\x1b\[[0-9;]*m")
 
@@ -43,3 +46,4 @@ c.ExecutePreprocessor.enabled = True
 c.ExecutePreprocessor.kernel_name = os.environ["LAB_KERNEL"]
 c.ExecutePreprocessor.startup_timeout = 120
 c.ExecutePreprocessor.record_timing = False
+c.KernelManager.update(cache_ports=False, **reserve_ports())

@@ -11,9 +11,11 @@ import pathlib
 import sys
 
 import nbformat
-from jupyter_client.manager import KernelManager
 from nbclient import NotebookClient
 from nbclient.exceptions import DeadKernelError
+from traitlets.config import Config
+
+from ports import reserve_ports
 
 
 def graded(cell):
@@ -50,7 +52,8 @@ def run(notebook, folder, seconds):
     for cell in notebook.cells:
         if cell.cell_type == "code":
             cell.outputs, cell.execution_count = [], None
-    client = NotebookClient(notebook, timeout=seconds, interrupt_on_timeout=True, allow_errors=True,
+    config = Config(KernelManager={"cache_ports": False, **reserve_ports()})
+    client = NotebookClient(notebook, config=config, timeout=seconds, interrupt_on_timeout=True, allow_errors=True,
                             kernel_name="grapevine", resources={"metadata": {"path": folder}})
     try:
         client.execute()

@@ -3,11 +3,15 @@ import json
 import os
 import queue
 import subprocess
+import sys
 import tempfile
 import time
 
 from jupyter_client import BlockingKernelClient
 from jupyter_client.connect import write_connection_file
+
+sys.path.append(os.path.join(os.path.dirname(__file__), "..", "..", "lab"))
+from ports import reserve_ports  # noqa: E402
 
 
 class NoAnswer(Exception):
@@ -16,7 +20,8 @@ class NoAnswer(Exception):
 
 class Kernel:
     def __init__(self, argv, env=None, launcher=(), key=b"", quiet=True):
-        self.file, _ = write_connection_file(os.path.join(tempfile.mkdtemp(), "connection.json"), key=key)
+        self.file = os.path.join(tempfile.mkdtemp(), "connection.json")
+        write_connection_file(self.file, key=key, **reserve_ports())
         argv = [*launcher, *(part.replace("{connection_file}", self.file) for part in argv)]
         environment = {"JPY_PARENT_PID": str(os.getpid()), **os.environ, **(env or {})}
         self.born = time.time()

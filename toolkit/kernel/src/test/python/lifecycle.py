@@ -26,11 +26,23 @@ def show(name, **value):
     print(json.dumps({"name": name, **value}), flush=True)
 
 
+def reserved_ports():
+    """Others ask for free ports, with and without SO_REUSEADDR, while a kernel has not yet opened its own."""
+    with Kernel(["true"]) as kernel:
+        offered = set()
+        for i in range(40_000):  # Linux chooses among some 14,000
+            with socket.socket() as other:
+                other.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, i % 2)
+                other.bind(("127.0.0.1", 0))
+                offered.add(other.getsockname()[1])
+        show("reserved ports", offered=len(offered & set(kernel.client.ports)))
+
+
 def starts(argv):
     """Requests are sent before a socket is open, to one kernel after the other, then to four at once."""
     answered = 0
     for count in (1, 1, 4):
-        kernels = [Kernel(argv) for _ in range(count)]
+        kernels = [Kernel(argv, quiet=False) for _ in range(count)]
         requests = [kernel.client.execute("1 + 1") for kernel in kernels]
         for kernel, request in zip(kernels, requests):
             answered += kernel.reply(request, timeout=120)["status"] == "ok"
@@ -176,6 +188,7 @@ def orphan(name, argv, code, bury=True, say=show):
 
 def main():
     argv = [sys.argv[1], "-XX:TieredStopAtLevel=1", "-cp", sys.argv[2], "grapevine.kernel.Main", "{connection_file}"]
+    reserved_ports()
     starts(argv)
     two_front_ends(argv)
     taken_port(argv)

@@ -8,6 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,16 +27,20 @@ final class FrontEnd {
     static FrontEnd drive(String script, String... arguments) throws IOException, InterruptedException {
         FrontEnd frontEnd = new FrontEnd();
         Path output = Files.createTempFile("seen", ".jsonl");
+        Path errors = Files.createTempFile("errors", ".log");
         try {
             int status = process(script, "jupyter_client", arguments)
                     .redirectOutput(output.toFile())
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .redirectError(errors.toFile())
                     .start()
                     .waitFor();
+            String log = new String(Files.readAllBytes(errors), StandardCharsets.UTF_8);
+            System.err.print(log);
             for (String line : Files.readAllLines(output)) frontEnd.add(line);
-            assertEquals(0, status, "the client ended early; it saw " + frontEnd.seen.keySet());
+            assertEquals(0, status, "the client ended early; it saw " + frontEnd.seen.keySet() + "\n" + log);
         } finally {
             Files.delete(output);
+            Files.delete(errors);
         }
         return frontEnd;
     }

@@ -31,6 +31,11 @@ class LifecycleTest {
         assertEquals(6, frontEnd.number("starts", "answered"));
     }
 
+    @Test
+    void thePortsOfAKernelThatStartsAreOfferedToNobodyElse() {
+        assertEquals(0, frontEnd.number("reserved ports", "offered"));
+    }
+
     /** Jupyter then starts another one on other ports. */
     @Test
     void aKernelWithoutItsPortsEnds() {
