@@ -100,6 +100,7 @@ class LabTest {
                 "lib/grapevine-kernel.jar",
                 "lib/grapevine-spark.jar",
                 "djl/pytorch/2.7.1/libtorch.so",
+                "djl/digits",
                 "built")) Files.createFile(file("build/" + made));
         for (String module : List.of("core", "kernel"))
             Files.createFile(file("toolkit/" + module + "/target/lib/a.jar"));
@@ -114,7 +115,7 @@ class LabTest {
         run("chmod", "-R", "u+w", folder.toString());
         try (Stream<Path> files = Files.walk(home, FileVisitOption.FOLLOW_LINKS)) {
             assertEquals(
-                    Set.of("java.args", "kernel.json", "libtorch.so"),
+                    Set.of("java.args", "kernel.json", "libtorch.so", "digits"),
                     files.filter(Files::isRegularFile)
                             .map(file -> file.getFileName().toString())
                             .collect(Collectors.toSet()));
