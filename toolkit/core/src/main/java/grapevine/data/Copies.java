@@ -3,6 +3,7 @@ package grapevine.data;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ final class Copies {
         for (List<Integer> same : rows) (first.size() + same.size() <= wanted ? first : others).addAll(same);
         if (first.isEmpty() && rows.size() > 1) {
             first = rows.stream().min(Comparator.comparingInt(List::size)).orElseThrow();
-            others.removeAll(first);
+            others.removeAll(new HashSet<>(first));
         }
         return List.of(ints(first), ints(others));
     }
