@@ -34,7 +34,7 @@
     <junit.version>5.13.4</junit.version>
     <slf4j.version>2.0.17</slf4j.version>
     <asm.version>9.10.1</asm.version>
-    <!-- Most tests are over before Java's second compiler pays. -->
+    <!-- Most tests are over before Java's second compiler pays off. -->
     <late.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</late.compiler>
   </properties>
 

@@ -125,7 +125,7 @@ share_libraries() { # native ones, which engines unpack at their first start, in
   if [ "$own" = "$build" ]; then
     chmod a+rx "$build"/djl/*/*/ 2>/dev/null || :
   elif [ -z "${GRAPEVINE_CACHE:-}" ]; then
-    for unpacked in "$build"/djl/*/*/ "$build/djl/digits"; do
+    for unpacked in "$build"/djl/*/*/ "$build/djl/digits"; do # the cached digits are shared, too
       link=$own${unpacked#"$build"} link=${link%/}
       [ -e "$link" ] || [ ! -r "$unpacked" ] || { mkdir -p "${link%/*}" && ln -s "$unpacked" "$link"; }
     done

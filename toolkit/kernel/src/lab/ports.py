@@ -1,7 +1,7 @@
 """Reserves ports for a kernel that is about to start.
 
 Jupyter picks free ports and releases them, and Java opens them a second later. Meanwhile the system may give one to
-another process: of four kernels that start together, one ends for that reason in about 1 % of all tries.
+another process, and the kernel fails to start. Jupyter's own cache_ports prevents this only within one process.
 """
 import socket
 

@@ -29,10 +29,8 @@ public final class Engines {
     static {
         settle("ai.djl.offline", "true");
         settle("OPT_OUT_TRACKING", "true");
-        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-        if (cache.isBlank()) cache = System.getProperty("user.home") + "/.cache";
         if (System.getenv("DJL_CACHE_DIR") == null)
-            settle("DJL_CACHE_DIR", Path.of(cache, "grapevine", "djl").toString());
+            settle("DJL_CACHE_DIR", UserCache.folder("djl").toString());
     }
 
     private Engines() {}

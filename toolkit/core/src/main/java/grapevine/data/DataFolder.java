@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.core.UserCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -32,10 +33,7 @@ public final class DataFolder {
     /** The folder in use. */
     public static Path path() {
         String named = setting("grapevine.datasets", "GRAPEVINE_DATASETS");
-        if (!named.isBlank()) return Path.of(named);
-        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-        Path root = cache.isBlank() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(cache);
-        return root.resolve("grapevine").resolve("datasets");
+        return named.isBlank() ? UserCache.folder("datasets") : Path.of(named);
     }
 
     /** Whether downloads are disabled. */

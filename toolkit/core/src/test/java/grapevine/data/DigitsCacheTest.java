@@ -54,7 +54,7 @@ class DigitsCacheTest {
     }
 
     @Test
-    void digitsThatAStrangersPictureNamesLeaveNoFile() {
+    void aReadOnlyLoadLeavesNoFile() {
         DataFolder.readOnly(new DigitsCache(folder.resolve("digits"))::load);
         assertEquals(0, folder.toFile().list().length);
     }

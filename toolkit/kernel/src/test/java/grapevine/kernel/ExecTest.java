@@ -28,7 +28,7 @@ class ExecTest {
     private Ended java(List<String> arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", // it ends before the second compiler pays
+                "-XX:TieredStopAtLevel=1", // it ends before the second compiler pays off
                 "-cp",
                 System.getProperty("java.class.path"),
                 Exec.class.getName()));

@@ -92,7 +92,7 @@ class MavenTest {
         Path err = folder.resolve("err");
         new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1", // it ends before the second compiler pays
+                        "-XX:TieredStopAtLevel=1", // it ends before the second compiler pays off
                         "-Duser.home=" + folder.resolve("home"),
                         "-cp",
                         "target/classes:target/lib/*",
