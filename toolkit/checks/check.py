@@ -12,7 +12,7 @@ from release import Release
 from tools import HERE, Unavailable
 
 LINTED_SINCE = "0c45b72b744f072888d079e3238dbbe7e8dbe13e"  # the linters leave this commit's files alone
-LAST_RELEASE = "0c45b72b744f072888d079e3238dbbe7e8dbe13e"  # its public API must not break; see RELEASING.md
+LAST_RELEASE = "07a7cf109ff5ee91783812c1b342deaca762df10"  # its public API must not break; see RELEASING.md
 SKIPPED = 77  # the exit status of a check that cannot run here, as in Automake
 LINTERS = {
     "error-prone": linters.error_prone,
