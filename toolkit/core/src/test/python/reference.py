@@ -185,7 +185,8 @@ def kl_adam(geometry="forward", momentum=False, order="adapt", eta=0.01, b1=0.9,
         h = [b1 * h[i] + (1 - b1) * g[i] for i in range(N)]
         v = [b2 * vhat[i] * (1 - b2 ** (t - 1)) + (1 - b2) * g[i] ** 2 for i in range(N)]
         vhat = [v[i] / (1 - b2**t) for i in range(N)]
-        m = [m[i] - eta * (h[i] / (1 - b1**t) + delta * m[i]) / (np.sqrt(vhat[i]) + eps + delta) for i in range(N)]
+        u = [(h[i] / (1 - b1**t) + delta * m[i]) / (np.sqrt(vhat[i]) + eps + delta) for i in range(N)]
+        m = [m[i] - eta * np.clip(u[i], -10, 10) for i in range(N)]
         if order == "adapt":
             m, h, vhat = combine(m, h, vhat)
         yield m

@@ -133,7 +133,7 @@ final class Saved {
         if (data != null && !data.getAsString().equals(setup.learning().checksum()))
             System.err.println("The data have changed since " + file
                     + " was saved. Its models may have been trained on examples that are now tested.");
-        Corrections.since(saved.has(REVISION) ? saved.get(REVISION).getAsInt() : 0, call)
+        Corrections.ofFurtherRounds(saved.has(REVISION) ? saved.get(REVISION).getAsInt() : 0, call)
                 .ifPresent(parts -> System.err.println(
                         file + " was saved before a correction of " + parts + ", which applies to further rounds."));
         return setup;

@@ -151,7 +151,7 @@ class StoredRunsTest {
         assertTrue(notes.contains(".partition(new DirichletMixtures(0.1))") && notes.contains("SIMULTANEOUS"), notes);
         assertFalse(notes.contains("UngroupedSplit"), "the table has no copies");
         assertTrue(notes(() -> Run.resume(file(FORMAT_3, "geometry.run")).close())
-                .endsWith("the variance right after the exchange."));
+                .contains("the variance right after the exchange."));
     }
 
     @Test
@@ -191,6 +191,12 @@ class StoredRunsTest {
         assertEquals(
                 saved + " was saved before a correction of Krum, which applies to further rounds.",
                 notes(() -> Run.resume(saved).close()));
+        Path unbounded = file(FORMAT_4, "kl-adam.run");
+        assertEquals(
+                unbounded + " was saved before a correction of KlAdam, which applies to further rounds.",
+                notes(() -> Run.resume(unbounded).close()));
+        assertEquals(
+                "", notes(() -> Run.resume(file(FORMAT_4, "masks.run")).close()), "only the start of uNet differs");
     }
 
     @Test

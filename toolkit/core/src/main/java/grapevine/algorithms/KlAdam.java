@@ -19,7 +19,8 @@ import java.util.Set;
  *
  * <pre>
  *   h_i    = b1 h_i + (1 - b1) g_i,    v_i = b2 v_i + (1 - b2) g_i^2                     (1)
- *   m_i    = m_i - eta (hhat_i + m_i / (N s2_0)) / (sqrt(vhat_i) + eps + 1 / (N s2_0))   (2)
+ *   u_i    = (hhat_i + m_i / (N s2_0)) / (sqrt(vhat_i) + eps + 1 / (N s2_0)),
+ *   m_i    = m_i - eta clip(u_i, -10, 10)                                                (2)
  *   s2_i   = 1 / (N (sqrt(vhat_i) + eps) + 1 / s2_0)                                     (3)
  *   m_bar  = sum_j w_ij m_j,    s2_bar = sum_j w_ij s2_j + sum_j w_ij (m_j - m_bar)^2    (4)
  *   v_i    : (3) solved for vhat, with sum_j w_ij s2_j instead of s2_i                   (5)
@@ -30,6 +31,10 @@ import java.util.Set;
  * enters the posterior (6) but not (5), or the step size would grow with it. The denominator of (2) includes the
  * precision of the prior, as in (3). Without it, a weight whose gradient is always zero, such as that of a pixel that
  * is always black, would be multiplied by 1 - eta / (N s2_0 eps) in each round.
+ *
+ * <p>The clipping in (2) is not in the paper. By (5), a neighbour without a gradient in some weight, such as that of a
+ * dead ReLU, pulls sqrt(vhat) towards 0 while h stays large; the weight would then move by thousands of times eta.
+ * Adam alone has |hhat| / sqrt(vhat) below 7.3 at the usual decay rates, so its own steps are left as they are.
  *
  * <p>In the other two orders, (4) and (5) come first, and (1) to (3) start from their result. The gradient is then
  * taken at m_bar, or at m_i so that clients compute while they communicate. If a round ends with a step, accuracy is
@@ -69,6 +74,7 @@ public record KlAdam(
         GossipSgd.Order order,
         boolean varianceConsensus)
         implements Algorithm<KlAdam.State>, DeprecatedKlAdam {
+    private static final double MAX_STEP = 10; // in (2), in units of eta
 
     /**
      * @param models m, the posterior means, shape (n, d)
@@ -171,8 +177,8 @@ public record KlAdam(
         NDArray h = state.first().mul(b1).add(G.mul(1 - b1)); // (1)
         NDArray v = before.mul(b2).add(G.square().mul(1 - b2)); // (1)
         NDArray root = v.div(Moments.correction(b2, t)).sqrt();
-        NDArray direction = h.div(Moments.correction(b1, t)).add(m.mul(prior)).div(root.add(eps + prior));
-        return new State(m.sub(direction.mul(eta)), h, root, t, state.variance()); // (2)
+        NDArray u = h.div(Moments.correction(b1, t)).add(m.mul(prior)).div(root.add(eps + prior));
+        return new State(m.sub(u.clip(-MAX_STEP, MAX_STEP).mul(eta)), h, root, t, state.variance()); // (2)
     }
 
     /** (3) to (6). */

@@ -202,6 +202,13 @@ final class HeapArray extends ShapedArray {
     }
 
     @Override
+    public NDArray clip(Number min, Number max) {
+        if (!getDataType().isFloating()) return super.clip(min, max);
+        double low = min.doubleValue(), high = max.doubleValue();
+        return map(getDataType(), x -> Math.min(high, Math.max(low, x)));
+    }
+
+    @Override
     public NDArray eq(Number n) {
         return eq(own(n));
     }

@@ -2,25 +2,56 @@ package grapevine.internal.stored;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The parts whose results were corrected after a release. Stored results that used them are kept, with a note. */
 public final class Corrections {
-    /** Class names, by revision. Append a list for each release that changes results. */
-    private static final List<List<String>> CORRECTED = List.of(List.of(
-            "Bristle", "Dimat", "GeometricMedian", "JustOneByte", "Kafal", "Krum", "Ocfl", "Spes", "SybilWall"));
+    /** By revision. Append a list for each release that changes results. */
+    private static final List<List<Part>> CORRECTED = List.of(
+            classes("Bristle", "Dimat", "GeometricMedian", "JustOneByte", "Kafal", "Krum", "Ocfl", "Spes", "SybilWall"),
+            List.of(
+                    new Part("KlAdam", "new KlAdam\\(|\\.klAdam\\(", false),
+                    new Part( // by name, or as the default model for masks
+                            "uNet", "(?i)\\.model\\(\" *uNet|^(?!.*\\.model\\().*new (Polyps|KvasirSeg)\\(", true)));
 
     /** Stored with results; a file without it has revision 0. */
     public static final int REVISION = CORRECTED.size();
 
     private Corrections() {}
 
+    /**
+     * Something that was corrected.
+     *
+     * @param inCall a regular expression that finds it in an experiment's call
+     * @param onlyStart whether only the initial model has changed
+     */
+    private record Part(String name, String inCall, boolean onlyStart) {}
+
+    private static List<Part> classes(String... names) {
+        return Stream.of(names)
+                .map(name -> new Part(name, "new " + name + "\\(", false))
+                .toList();
+    }
+
     /** The parts named in an experiment's call that were corrected after a revision, separated by commas. */
     public static Optional<String> since(int revision, String call) {
+        return names(parts(revision, call));
+    }
+
+    /** Those of them that change how a run goes on. */
+    public static Optional<String> ofFurtherRounds(int revision, String call) {
+        return names(parts(revision, call).filter(part -> !part.onlyStart()));
+    }
+
+    private static Stream<Part> parts(int revision, String call) {
         return CORRECTED.stream()
                 .skip(Math.max(0, revision))
                 .flatMap(List::stream)
-                .distinct()
-                .filter(part -> call.contains("new " + part + "("))
-                .reduce((one, other) -> one + ", " + other);
+                .filter(part -> Pattern.compile(part.inCall()).matcher(call).find());
+    }
+
+    private static Optional<String> names(Stream<Part> parts) {
+        return parts.map(Part::name).distinct().reduce((one, other) -> one + ", " + other);
     }
 }

@@ -1,0 +1,46 @@
+package grapevine.internal.stored;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import grapevine.Experiment;
+import grapevine.algorithms.KlAdam;
+import grapevine.algorithms.KlAdamLiteral;
+import grapevine.data.Polyps;
+import grapevine.tasks.Models;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A correction is found however the experiment's call spells it. */
+class CorrectionsTest {
+    private static final Experiment RING = Experiment.ring(4);
+    private static final Experiment MASKS = RING.data(new Polyps(8, 4, 16, 0));
+
+    private static String since(int revision, Experiment experiment) {
+        return Corrections.since(revision, experiment.toString()).orElse("");
+    }
+
+    @Test
+    void klAdamIsFoundAsAShortcutAndAsAValue() {
+        assertEquals("KlAdam", since(1, RING.klAdam()));
+        assertEquals("KlAdam", since(0, RING.algorithm(new KlAdam().momentumConsensus(true))));
+        assertEquals("", since(1, RING.algorithm(new KlAdamLiteral())));
+        assertEquals("", since(Corrections.REVISION, RING.klAdam()));
+    }
+
+    @Test
+    void uNetIsFoundByNameAndAsTheDefaultModel() {
+        assertEquals("uNet", since(1, MASKS));
+        assertEquals("uNet", since(1, RING.data("polyps")));
+        assertEquals("KlAdam, uNet", since(1, MASKS.model("UNet(2, 4)").klAdam()));
+        assertEquals("", since(1, MASKS.model(() -> Models.resNet8(List.of(3, 16, 16), 2))));
+    }
+
+    @Test
+    void anotherInitialModelDoesNotChangeARunThatGoesOn() {
+        assertEquals(Optional.empty(), Corrections.ofFurtherRounds(1, MASKS.toString()));
+        assertEquals(
+                Optional.of("KlAdam"),
+                Corrections.ofFurtherRounds(1, MASKS.klAdam().toString()));
+    }
+}
