@@ -8,8 +8,10 @@ import ai.djl.nn.Activation;
 import ai.djl.nn.Block;
 import ai.djl.nn.Blocks;
 import ai.djl.nn.ParallelBlock;
+import ai.djl.nn.Parameter;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.convolutional.Conv2d;
+import ai.djl.training.initializer.ConstantInitializer;
 import java.util.Arrays;
 import java.util.List;
 
@@ -33,12 +35,17 @@ import java.util.List;
  *     + w_0 + 1                                                the answer
  * </pre>
  *
+ * <p>The weights of (4) do not start at random. Most pixels are background, so early steps lower all logits; in a group
+ * of channels with weights of both signs, that turns the positive ones off for good, and no pixel is ever marked. So
+ * half of the groups start with positive weights alone, and normalisation keeps one channel of each group active.
+ *
  * <p>Ronneberger, Fischer, Brox, <a href="https://arxiv.org/abs/1505.04597">U-Net: Convolutional Networks for
  * Biomedical Image Segmentation</a>, MICCAI 2015, figure 1. Differs: convolutions are padded, so the output has the
  * size of the image, and normalised by at most 4 groups, which suits small batches and clients that differ.
  */
 final class UNet {
     private static final int MOST_GROUPS = 4;
+    private static final double MEAN_OF_RELU = 1 / Math.sqrt(2 * Math.PI); // of a standard normal number
 
     private UNet() {}
 
@@ -55,7 +62,20 @@ final class UNet {
             throw new IllegalArgumentException("uNet(widths) with " + widths.length
                     + " widths needs images (channels, height, width) whose height and width are multiples of " + step
                     + ", got " + shape + "; use fewer widths or another side");
-        return new SequentialBlock().add(level(0, widths)).add(conv(1, 1, true)); // (4)
+        return new SequentialBlock().add(level(0, widths)).add(head(widths[0])); // (4)
+    }
+
+    /** (4), whose weights begin with one sign for each group of channels, and whose logits begin near 0. */
+    private static Block head(int width) {
+        int groups = groups(width), positive = (groups + 1) / 2 * (width / groups);
+        float size = (float) Math.sqrt(2.0 / width);
+        float[] weights = new float[width];
+        for (int c = 0; c < width; c++) weights[c] = c < positive ? size : -size;
+        float bias = (float) ((width - 2 * positive) * size * MEAN_OF_RELU);
+        Block head = conv(1, 1, true);
+        head.setInitializer((manager, shape, type) -> manager.create(weights, shape), Parameter.Type.WEIGHT);
+        head.setInitializer(new ConstantInitializer(bias), Parameter.Type.BIAS);
+        return head;
     }
 
     private static SequentialBlock level(int k, int[] widths) {
