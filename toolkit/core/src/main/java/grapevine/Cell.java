@@ -9,6 +9,7 @@ import grapevine.core.Records;
 import grapevine.core.Subject;
 import grapevine.internal.TuningGrid;
 import grapevine.internal.report.Checklist;
+import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.report.Goal;
 import grapevine.internal.report.LatexTable;
@@ -54,6 +55,7 @@ final class Cell implements LatexTable.Entry {
             new HashMap<>(); // from other machines, by the name of the job, until its turn comes
     double seconds; // taken by all its runs, including measurements
     private String outcome = "";
+    private boolean warned;
 
     /**
      * A run whose turn has come.
@@ -195,6 +197,24 @@ final class Cell implements LatexTable.Entry {
                 new Job(name + ", seed " + seed, rated().seed(seed), data, rounds, budget),
                 history -> runs.put(seed, history),
                 failure -> failures.put(seed, failure));
+    }
+
+    /**
+     * A sentence if the loss of a reported run has exploded or its models are at chance level, for the first such seed;
+     * only once. A cell of published runs alone is left out, since its data may be missing.
+     */
+    Optional<String> warning() {
+        if (warned || runs.isEmpty() || finished.size() == reused) return Optional.empty();
+        Setup setup = experiment.setup();
+        Map<Long, String> found = new LinkedHashMap<>();
+        runs.forEach((seed, history) -> FailedTraining.warning(
+                        history, setup.learning().chance(seed), setup.attackers() != null)
+                .ifPresent(warning -> found.put(seed, warning)));
+        warned = !found.isEmpty();
+        String others = found.size() > 1 ? " (and " + (found.size() - 1) + " more)" : "";
+        return found.entrySet().stream()
+                .findFirst()
+                .map(first -> name + ", seed " + first.getKey() + others + ": " + first.getValue());
     }
 
     private boolean take(Ready run, Function<Job, SavedRuns.Whole> source) {

@@ -136,6 +136,7 @@ public final class Comparison implements AutoCloseable, Drawable {
     private void all(Live live, int end, BiConsumer<Run, IntConsumer> running) {
         int[] before = {0};
         IllegalStateException failure = null;
+        List<String> warnings = new ArrayList<>();
         try {
             for (Map.Entry<String, Run> entry : runs.entrySet()) {
                 Run run = entry.getValue();
@@ -147,6 +148,7 @@ public final class Comparison implements AutoCloseable, Drawable {
                                     before[0] + round - start,
                                     entry.getKey() + " " + run.note(run.recorded()),
                                     () -> chart(histories(Run::recorded), end)));
+                    run.warning().ifPresent(warning -> warnings.add(entry.getKey() + ": " + warning));
                 } catch (IllegalStateException diverged) { // the others continue
                     if (failure == null) failure = named(entry.getKey(), run, diverged);
                 }
@@ -161,6 +163,7 @@ public final class Comparison implements AutoCloseable, Drawable {
                         runs.size() + " experiments" + Run.deviceNote(runs.values()),
                         () -> chart(newest, 0));
         }
+        warnings.forEach(System.err::println);
         if (failure != null) throw failure;
     }
 

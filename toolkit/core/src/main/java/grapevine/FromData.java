@@ -20,6 +20,7 @@ import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.WarmStart;
 import grapevine.internal.code.Text;
+import grapevine.internal.report.ChanceLevel;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import grapevine.simulation.Attackers;
@@ -146,6 +147,11 @@ record FromData(
     @Override
     public String checksum() {
         return source().load().checksum() + partition.checksum();
+    }
+
+    @Override
+    public ChanceLevel chance(long seed) {
+        return ChanceLevel.of(source().forSeed(seed).load());
     }
 
     @Override

@@ -2,6 +2,7 @@ package grapevine;
 
 import grapevine.core.RandomStreams;
 import grapevine.core.Task;
+import grapevine.internal.report.ChanceLevel;
 import grapevine.simulation.Attackers;
 
 /** What the clients learn from: data split among them, or the user's own task. */
@@ -15,6 +16,11 @@ sealed interface Learning permits FromData, OwnTask {
 
     /** The checksum of the data; empty if there are none. */
     String checksum();
+
+    /** What an answer that ignores the input scores on the test examples of this seed; null if there are no data. */
+    default ChanceLevel chance(long seed) {
+        return null;
+    }
 
     /** N_i, the number of training samples of each client. */
     double[] samples(int clients, RandomStreams streams);

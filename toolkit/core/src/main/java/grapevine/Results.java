@@ -88,6 +88,8 @@ public final class Results implements Drawable {
             Chart shown = last;
             if (shown != null) live.finish(rounds(0), done() + " of " + size() + " runs", () -> shown);
         }
+        if (!Thread.currentThread().isInterrupted())
+            all().forEach(cell -> cell.warning().ifPresent(System.err::println));
         return this;
     }
 

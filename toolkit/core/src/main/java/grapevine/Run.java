@@ -26,6 +26,8 @@ import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
 import grapevine.internal.Arguments;
+import grapevine.internal.report.ChanceLevel;
+import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.machine.internal.gpu.Devices;
 import grapevine.metrics.ClassificationReport;
@@ -44,6 +46,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -66,7 +69,8 @@ import tech.tablesaw.api.Table;
  * }</pre>
  *
  * <p>After an interrupt or a failure, the run is as it was after its last complete round, and {@code run(rounds)}
- * continues from there. {@link #failed()} returns the last run that failed.
+ * continues from there. {@link #failed()} returns the last run that failed. A run whose loss explodes, or that ends no
+ * better than a constant answer, prints a warning.
  */
 public final class Run implements AutoCloseable, Drawable {
     private static final int MOST_SAMPLES = 1000; // images on one page
@@ -81,7 +85,9 @@ public final class Run implements AutoCloseable, Drawable {
     private final String data;
     private final String device;
     private final Supplier<ModelDescription> describe; // null for a task
+    private final ChanceLevel chance; // null for a task
     private boolean begunInFormat3;
+    private boolean warned; // of the failed training that still lasts
 
     /** @param initialModel null: the task's own start, which also serves a run that is about to be restored */
     private Run(Experiment experiment, float[] initialModel) {
@@ -89,6 +95,7 @@ public final class Run implements AutoCloseable, Drawable {
         int clients = experiment.setup().topology().clients();
         if (clients > MANY) System.out.printf(Locale.ROOT, "Preparing %,d clients%n", clients);
         this.data = experiment.setup().learning().checksum();
+        this.chance = experiment.setup().learning().chance(experiment.setup().seed());
         this.loop = Simulation.of(experiment.setup().plan(), initialModel);
         this.device =
                 Devices.name(Devices.of(Engine.getEngine(experiment.setup().runsOn())));
@@ -141,7 +148,6 @@ public final class Run implements AutoCloseable, Drawable {
     private Run shown(Live live, int end, Consumer<IntConsumer> running) {
         try {
             running.accept(done -> live.update(done, note(loop.recorded()), () -> chart(loop.recorded(), end)));
-            return this;
         } catch (NotFinite diverged) {
             String where = "; Run.failed() is the run at round " + rounds();
             throw new Divergence(diverged.getMessage() + where, this, diverged);
@@ -149,6 +155,18 @@ public final class Run implements AutoCloseable, Drawable {
             History newest = newest();
             if (!newest.rows().isEmpty()) live.finish(loop.round(), note(newest), () -> chart(newest, 0));
         }
+        warning().ifPresent(System.err::println);
+        return this;
+    }
+
+    /** A sentence if the loss has exploded or the models are at chance level; only once while that lasts. */
+    synchronized Optional<String> warning() {
+        if (Thread.currentThread().isInterrupted()) return Optional.empty();
+        Optional<String> warning =
+                FailedTraining.warning(newest(), chance, experiment.setup().attackers() != null);
+        boolean known = warned;
+        warned = warning.isPresent();
+        return known ? Optional.empty() : warning;
     }
 
     /**

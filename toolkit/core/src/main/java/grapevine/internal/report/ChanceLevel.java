@@ -1,0 +1,65 @@
+package grapevine.internal.report;
+
+import grapevine.data.Dataset;
+import grapevine.data.Samples;
+import java.util.Arrays;
+
+/**
+ * The test score of the best answer that ignores the input.
+ *
+ * @param goal the score, and whether more is better
+ * @param value what that answer scores
+ * @param margin how much better a model may be by luck
+ * @param answer its description, such as "always predicting the most frequent class"
+ */
+public record ChanceLevel(Goal goal, double value, double margin, String answer) {
+    private static final double MAX_MARGIN = 0.02; // of accuracy, however few the test examples are
+    private static final double RELATIVE_MARGIN = 0.005;
+
+    /** For classes, masks or numeric targets. */
+    public static ChanceLevel of(Dataset data) {
+        if (data.masked()) return ofMasks(data.test());
+        if (data.numeric())
+            return ofTargets(data.test(), data.metadata().targetScale().deviation());
+        return ofClasses(data.test());
+    }
+
+    /** The margin is two standard errors of a binomial share. */
+    private static ChanceLevel ofClasses(Samples test) {
+        int[] counts = new int[Arrays.stream(test.labels()).max().orElse(0) + 1];
+        for (int label : test.labels()) counts[label]++;
+        double share = Arrays.stream(counts).max().orElseThrow() / (double) test.size();
+        double margin = Math.min(MAX_MARGIN, 2 * Math.sqrt(share * (1 - share) / test.size()));
+        return new ChanceLevel(new Goal("accuracy", true), share, margin, "always predicting the most frequent class");
+    }
+
+    private static ChanceLevel ofMasks(Samples test) {
+        int pixels = test.maskWidth();
+        double all = 0, none = 0; // sums of Dice scores
+        for (int image = 0; image < test.size(); image++) {
+            int marked = 0;
+            for (int p = 0; p < pixels; p++) if (test.masks()[image * pixels + p] > 0) marked++;
+            all += 2.0 * marked / (pixels + marked);
+            if (marked == 0) none++;
+        }
+        double dice = Math.max(all, none) / test.size();
+        String answer = all >= none ? "marking every pixel" : "marking no pixel";
+        return new ChanceLevel(new Goal("dice", true), dice, RELATIVE_MARGIN * dice, answer);
+    }
+
+    private static ChanceLevel ofTargets(Samples test, double unit) {
+        int width = test.targetWidth();
+        float[] targets = test.targets();
+        double[] means = new double[width];
+        for (int k = 0; k < targets.length; k++) means[k % width] += (double) targets[k] / test.size();
+        double squares = 0;
+        for (int k = 0; k < targets.length; k++) squares += Math.pow(targets[k] - means[k % width], 2);
+        double rmse = Math.sqrt(squares / targets.length) * unit;
+        return new ChanceLevel(new Goal("rmse", false), rmse, RELATIVE_MARGIN * rmse, "always predicting the mean");
+    }
+
+    /** Whether a score is no better than this level. False for NaN, and if even a constant answer is perfect. */
+    public boolean covers(double score) {
+        return goal.highest() ? value < 1 && score <= value + margin : value > 0 && score >= value - margin;
+    }
+}

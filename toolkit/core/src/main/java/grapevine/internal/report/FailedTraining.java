@@ -1,0 +1,58 @@
+package grapevine.internal.report;
+
+import grapevine.core.History;
+import grapevine.core.Measurement;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Recognises a run whose numbers are finite, but whose loss has exploded or whose models are at chance level. */
+public final class FailedTraining {
+    private static final String LOSS = "loss";
+    private static final double EXPLODED = 100; // times the initial loss, or times 1 if that is smaller
+    private static final int FEWEST_ROUNDS = 10; // before them, chance level is no surprise
+
+    private FailedTraining() {}
+
+    /**
+     * What to tell the user about the end of a run; empty if nothing is amiss.
+     *
+     * @param chance null for a task without data
+     * @param attacked whether some clients are Byzantine
+     */
+    public static Optional<String> warning(History history, ChanceLevel chance, boolean attacked) {
+        if (history.rows().isEmpty()) return Optional.empty();
+        Measurement first = history.rows().get(0), last = history.last();
+        String remedy = attacked ? "The attackers may be the cause." : "Try a smaller learning rate.";
+        if (exploded(first, last)) return Optional.of(explosion(first, last) + " " + remedy);
+        if (chance == null || last.round() < FEWEST_ROUNDS) return Optional.empty();
+        String metric = chance.goal().metric();
+        if (!chance.covers(last.mean(metric))) return Optional.empty();
+        return Optional.of(String.format(
+                Locale.ROOT,
+                "The run is at chance level after %d rounds: its %s is %.3g, and %s gives %.3g. %s",
+                last.round(),
+                metric,
+                last.mean(metric),
+                chance.answer(),
+                chance.value(),
+                attacked ? remedy : "It may need more rounds or another learning rate."));
+    }
+
+    /** Finite models can also have a loss that overflows. */
+    private static boolean exploded(Measurement first, Measurement last) {
+        double start = first.mean(LOSS);
+        return Double.isFinite(start)
+                && last.values().containsKey(LOSS)
+                && !(last.mean(LOSS) <= EXPLODED * Math.max(1, Math.abs(start)));
+    }
+
+    private static String explosion(Measurement first, Measurement last) {
+        return String.format(
+                Locale.ROOT,
+                "The loss has exploded: it was %.3g at the start, and is %.3g after %d %s.",
+                first.mean(LOSS),
+                last.mean(LOSS),
+                last.round(),
+                last.round() == 1 ? "round" : "rounds");
+    }
+}
