@@ -20,8 +20,9 @@ import java.util.stream.IntStream;
  * </pre>
  *
  * <p>g is the {@link Pacing}. Ties in (1) are broken at random, and so is the whole order for a task without layers. Before
- * a client first takes part, y_i is x. It needs several local steps; for a curriculum that lasts many rounds and suits any
- * algorithm, use {@link grapevine.schedules.Curriculum}.
+ * a client first takes part, y_i is x. Set {@code localSteps(20)} or more: with one step, clients only ever see their easiest
+ * examples, and learn little. For a curriculum that lasts many rounds and suits any algorithm, use {@link
+ * grapevine.schedules.Curriculum}.
  *
  * <pre>{@code
  *   Experiment.federated(20, 4).dirichlet(0.05).localSteps(50).algorithm(new CurriculumFedAvg(0.05)

@@ -16,8 +16,9 @@ import grapevine.core.Round;
  *   X_{t+1} = mean_S Y + mean of H over all clients                             (4)
  * </pre>
  *
- * <p>(1) seeks flat minima, as in {@link DFedSam}. With few local steps, use {@link Scaffold}, which needs half as many
- * gradients.
+ * <p>(1) seeks flat minima, as in {@link DFedSam}. Set {@code localSteps(20)} or more. With K local steps, (3) and (4) act
+ * as momentum (1 - eta lambda)^K, which is 0.99 for one step at the defaults; {@code leNet} then collapses to chance
+ * level, also at a lower learning rate. With few local steps, use {@link Scaffold}, which needs half as many gradients.
  *
  * <p>Per round: 2 gradients per local step, 2 messages of d floats per participant.
  *

@@ -35,6 +35,9 @@ import java.util.Set;
  * p*; the samples of a single client are spread more widely. Without {@code asynchronous()}, (3) is w + 2 beta (W w -
  * w), and s = 1 is synchronous decentralized Langevin. T = 1 samples from p*, T = 0 climbs to its mode.
  *
+ * <p>The default learning rate suits about 1,000 examples. For N examples, set {@code learningRate(0.1 / N)}: on all of
+ * MNIST, the default is a rate of 6 on the mean loss, at which networks diverge.
+ *
  * <p>There is no Metropolis correction: at a constant alpha, samples from a Gaussian with precision L have variance 1/L
  * / (1 - alpha L/2), and mini-batches add more. If the likelihood is not Gaussian, disagreement between clients shifts
  * the mean: in a logistic regression of 200 points by up to 0.3 posterior standard deviations at a = 0.004, and less at
