@@ -13,6 +13,7 @@ import grapevine.studies.internal.rag.OverlapReader;
 import grapevine.studies.internal.rag.Scoring;
 import grapevine.studies.internal.rag.SigningKey;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Reliable-dRAG on your documents: the sources and settings of a {@link RagService}. Immutable.
@@ -66,6 +68,27 @@ public final class DecentralizedRag {
          * @param passages at least one, the best first
          */
         String answer(String question, List<String> passages);
+
+        /**
+         * The call that a service makes. Override it if passages vote; by default the weights are ignored.
+         *
+         * @param weights how much each passage should count, in (0, 1], by its rank
+         */
+        default String answer(String question, List<String> passages, List<Double> weights) {
+            return answer(question, passages);
+        }
+    }
+
+    /** A reader whose passages vote by their weights. */
+    @FunctionalInterface
+    private interface VotingReader extends Reader {
+        @Override
+        String answer(String question, List<String> passages, List<Double> weights);
+
+        @Override
+        default String answer(String question, List<String> passages) {
+            return answer(question, passages, Collections.nCopies(passages.size(), 1.0));
+        }
     }
 
     /** The settings; {@code draws} is 0 to ask all sources, and {@code key} null for a new one. */
@@ -115,7 +138,7 @@ public final class DecentralizedRag {
             sources.put(source, List.copyOf(passages.values()));
         });
         return new DecentralizedRag(
-                sources, new Settings(new Bm25()::scores, OverlapReader::answer, 0, 3, 3, 0.5, null));
+                sources, new Settings(new Bm25()::scores, (VotingReader) OverlapReader::answer, 0, 3, 3, 0.5, null));
     }
 
     /** The authors' retriever: 0.7 times the cosine of embeddings plus 0.3 times BM25, both scaled to [0, 1]. */
@@ -127,12 +150,14 @@ public final class DecentralizedRag {
                 Scoring.blend(vectors.cosines(question, passages), words.scores(question, passages), LEXICAL);
     }
 
-    /** A reader that marks an answer in each passage, and adds up the probabilities of equal answers. */
+    /** A reader that marks an answer in each passage. Its vote is its probability times the weight of the passage. */
     public static Reader extractive(QuestionAnswering model) {
         require(model != null, "extractive(model) needs a model, got null");
-        return (question, passages) -> Scoring.winner(passages.stream()
-                .map(passage -> model.answer(question, passage))
-                .map(span -> new Scoring.Vote(span.text(), span.probability()))
+        return (VotingReader) (question, passages, weights) -> Scoring.winner(IntStream.range(0, passages.size())
+                .mapToObj(k -> {
+                    QuestionAnswering.Span span = model.answer(question, passages.get(k));
+                    return new Scoring.Vote(span.text(), weights.get(k) * span.probability());
+                })
                 .toList());
     }
 

@@ -40,14 +40,25 @@ public final class RagService {
      * @param text empty if the reader found none
      * @param asked the sources that were asked
      * @param passages what the reader read, the best first
+     * @param weights how much each of these passages counted, 1 for the best
      */
-    public record Answer(String question, String text, List<String> asked, List<Passage> passages) {
+    public record Answer(
+            String question, String text, List<String> asked, List<Passage> passages, List<Double> weights) {
         public Answer {
             require(
                     question != null && text != null && asked != null && passages != null,
                     "Answer(...) needs a question, a text, sources and passages, got null; call ask(question)");
             asked = List.copyOf(asked);
             passages = List.copyOf(passages);
+            require(
+                    weights != null && weights.size() == passages.size(),
+                    "Answer(...) needs a weight for each passage, got " + weights + "; call ask(question)");
+            weights = List.copyOf(weights);
+        }
+
+        /** An answer whose passages count equally. */
+        public Answer(String question, String text, List<String> asked, List<Passage> passages) {
+            this(question, text, asked, passages, Collections.nCopies(passages == null ? 0 : passages.size(), 1.0));
         }
 
         /** The passages in which the answer stands. */
@@ -119,8 +130,13 @@ public final class RagService {
                 .mapToDouble(passage -> scores.get(passage.source()).reliability())
                 .toArray();
         double[] rank = Scoring.blend(match, reliability, settings.weight()); // (2)
-        List<Passage> read = best(candidates, settings.read(), descending(rank).thenComparing(descending(match)));
-        return new Answer(question, answer(question, read), asked, read); // (3)
+        List<Integer> best =
+                best(candidates.size(), settings.read(), descending(rank).thenComparing(descending(match)));
+        List<Passage> read = at(candidates, best);
+        List<Double> weights = best.stream()
+                .map(k -> Scoring.weight(rank[k] - rank[best.get(0)]))
+                .toList();
+        return new Answer(question, answer(question, read, weights), asked, read, weights); // (3)
     }
 
     private List<String> drawn(Random random) {
@@ -141,20 +157,19 @@ public final class RagService {
         List<Passage> all = sources.get(source);
         return replies.computeIfAbsent(
                 List.of(source, question),
-                unknown -> best(all, settings.candidates(), descending(match(question, all))));
+                unknown -> at(all, best(all.size(), settings.candidates(), descending(match(question, all)))));
     }
 
     private static Comparator<Integer> descending(double[] numbers) {
         return Comparator.comparingDouble(k -> -numbers[k]);
     }
 
-    private static List<Passage> best(List<Passage> passages, int count, Comparator<Integer> order) {
-        return IntStream.range(0, passages.size())
-                .boxed()
-                .sorted(order)
-                .limit(count)
-                .map(passages::get)
-                .toList();
+    private static List<Integer> best(int size, int count, Comparator<Integer> order) {
+        return IntStream.range(0, size).boxed().sorted(order).limit(count).toList();
+    }
+
+    private static <T> List<T> at(List<T> all, List<Integer> positions) {
+        return positions.stream().map(all::get).toList();
     }
 
     private double[] match(String question, List<Passage> passages) {
@@ -168,9 +183,9 @@ public final class RagService {
         return match;
     }
 
-    private String answer(String question, List<Passage> passages) {
+    private String answer(String question, List<Passage> passages, List<Double> weights) {
         String answer = settings.reader()
-                .answer(question, passages.stream().map(Passage::text).toList());
+                .answer(question, passages.stream().map(Passage::text).toList(), weights);
         require(answer != null, "reader(...) needs to return a text, got null; return \"\" for no answer");
         return answer;
     }
@@ -191,14 +206,13 @@ public final class RagService {
                 "rate(answer, correct) needs an answer of this service, got " + (answer == null ? null : "another"));
         List<Passage> read = answer.passages(), grounds = answer.sources();
         List<String> given = Words.ofAnswer(answer.text());
-        double[] phi = Scoring.importance(
-                read.size(),
-                some -> given.equals(Words.ofAnswer(answer(
-                        answer.question(),
-                        IntStream.range(0, read.size())
-                                .filter(k -> (some >> k & 1) == 1)
-                                .mapToObj(read::get)
-                                .toList()))));
+        double[] phi = Scoring.importance(read.size(), bits -> {
+            List<Integer> some = IntStream.range(0, read.size())
+                    .filter(k -> (bits >> k & 1) == 1)
+                    .boxed()
+                    .toList();
+            return given.equals(Words.ofAnswer(answer(answer.question(), at(read, some), at(answer.weights(), some))));
+        });
         Map<String, Score> changed = new LinkedHashMap<>();
         for (int k = 0; k < read.size(); k++) {
             String source = read.get(k).source();

@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
  * <pre>
  *   ask source s with a probability in proportion to max(0, U_s), or ask all     (1)
  *   rank = (1 - w) minmax(match) + w minmax(R_s)       for each passage returned   (2)
- *   answer = reader(the k passages of the highest rank)                           (3)
+ *   answer = reader(the k passages of the highest rank, weighted by exp(5 rank))  (3)
  *   R_s &lt;- R_s + phi if the answer is right, - phi if not;  U_s &lt;- U_s + phi       (4)
  *   U_s &lt;- U_s - phi          instead, if the answer does not stand in the passage  (5)
  * </pre>
@@ -36,7 +36,8 @@ import java.util.SplittableRandom;
  *
  * <p>Lu, Tang, Johnson, Jung, Jiang, <a href="https://arxiv.org/abs/2511.07577">A Decentralized Retrieval Augmented
  * Generation System with Source Reliabilities Secured on Blockchain</a>, 2025. Differs: Shapley values are exact and
- * those of passages, not estimates for sentences. A {@link ScoreLedger} that the service signs replaces the blockchain.
+ * those of passages, not estimates for sentences. The authors' language model reads the passages in their order;
+ * here they vote, by the weights in (3). A {@link ScoreLedger} that the service signs replaces the blockchain.
  *
  * @param weight w in (2), 0 to 1; 0 is retrieval without scores
  * @param documents k in (3), 1 to 6

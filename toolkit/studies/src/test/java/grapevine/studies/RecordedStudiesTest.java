@@ -26,7 +26,7 @@ class RecordedStudiesTest {
                 arguments(new KnexaFl(), 40, "regret", 3.718),
                 arguments(new AlfLb(), 200, "served", 0.592),
                 arguments(new Sapo(), 200, "reward", 1221.5),
-                arguments(new ReliableRag(), 500, "accuracy", 0.94),
+                arguments(new ReliableRag(), 500, "accuracy", 1.0),
                 arguments(new GRank(), 800, "distance", 2.799),
                 arguments(new MetaInf(), 36, "extraTime", 0.1443),
                 arguments(new Gbrl(), 5, "reward", 0.899));

@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.core.Measurement;
 import grapevine.data.Xquad.Paragraph;
 import grapevine.data.Xquad.Question;
+import grapevine.pretrained.PretrainedModel;
+import grapevine.pretrained.QuestionAnswering;
+import grapevine.pretrained.TextEmbedding;
 import grapevine.studies.DecentralizedRag.Passage;
 import grapevine.studies.ScoreLedger.Score;
 import grapevine.studies.internal.rag.Bm25;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,19 +57,76 @@ class ReliableRagTest {
     }
 
     /**
-     * Passages that say red, blue, blue lead to blue. Over the six orders in which they may come, the first breaks that
+     * Passages of similar rank that say red, blue, blue lead to blue. Over the six orders in which they may come, the first breaks that
      * answer where it is second: -1/3. The others make it where they come first or last: 2/3 each. Shifted and scaled,
      * that is 0, 1/2, 1/2.
      */
     @Test
     void aWrongAnswerCostsThoseWhoGaveItTheirReliability() {
-        RagService service = doors("red", "blue", "blue").start(0);
-        assertEquals("blue [b/1, c/1]", service.learn(COLOUR, "red").toString());
+        RagService service = doors("red", "blue", "blue").weight(0.9).start(0);
+        RagService.Answer answer = service.learn(COLOUR, "red");
+        assertEquals("blue [b/1, c/1]", answer.toString());
         assertEquals(
                 Map.of("a", new Score(0, 10), "b", new Score(-0.5, 10.5), "c", new Score(-0.5, 10.5)),
                 service.scores());
-        service.rate(service.ask(COLOUR), true);
+        service.rate(answer, true); // with the weights that gave it
         assertEquals(new Score(0, 11), service.scores().get("b"));
+    }
+
+    private static List<String> towns(int firstYear) {
+        return IntStream.range(0, 40)
+                .mapToObj(k -> "Town" + k + " was founded in " + (firstYear + k) + ".")
+                .toList();
+    }
+
+    private static DecentralizedRag oneTrueSourceAndTwoCopies() {
+        return DecentralizedRag.of(Map.of("archive", towns(1100), "blog", towns(1500), "mirror", towns(1500)));
+    }
+
+    private static double accuracyAfterTwentyRatings(DecentralizedRag rag) {
+        List<Question> questions = IntStream.range(0, 40)
+                .mapToObj(k -> new Question("When was Town" + k + " founded?", String.valueOf(1100 + k)))
+                .toList();
+        RagService service = rag.start(0);
+        service.learn(questions.subList(0, 20));
+        return service.accuracy(questions.subList(20, 40));
+    }
+
+    @Test
+    void copiesDoNotOutvoteASourceThatHasProvedReliable() {
+        assertEquals(1, accuracyAfterTwentyRatings(oneTrueSourceAndTwoCopies()));
+        assertEquals(0, accuracyAfterTwentyRatings(oneTrueSourceAndTwoCopies().weight(0)));
+    }
+
+    @Test
+    @Tag("long")
+    void norDoTheyWithDistilBertAsTheReader() {
+        DecentralizedRag rag = oneTrueSourceAndTwoCopies()
+                .reader(DecentralizedRag.extractive(
+                        new QuestionAnswering("distilbert/distilbert-base-cased-distilled-squad")));
+        assertEquals(1, accuracyAfterTwentyRatings(rag));
+        var hybrid = DecentralizedRag.hybrid(new TextEmbedding("sentence-transformers/all-MiniLM-L6-v2"));
+        assertEquals(1, accuracyAfterTwentyRatings(rag.retriever(hybrid)));
+    }
+
+    /** The ranks are 1/2, 1/4 and 0, so red has the weight 1 and blue exp(-1.25) + exp(-2.5). */
+    @Test
+    void passagesVoteByTheirRank() {
+        RagService.Answer answer = doors("red", "blue", "blue").start(0).ask(COLOUR);
+        assertEquals("red", answer.text());
+        assertArrayEquals(
+                new double[] {1, Math.exp(-1.25), Math.exp(-2.5)},
+                answer.weights().stream().mapToDouble(weight -> weight).toArray(),
+                1e-12);
+    }
+
+    @Test
+    void theExtractiveReaderMultipliesProbabilitiesByWeights() {
+        var model = new QuestionAnswering(PretrainedModel.of(Path.of("../pretrained/src/test/resources/answers/bert")));
+        DecentralizedRag.Reader reader = DecentralizedRag.extractive(model);
+        List<String> passages = List.of("card", "money");
+        assertEquals("card", reader.answer("what", passages, List.of(1.0, 1e-6)));
+        assertEquals("money", reader.answer("what", passages, List.of(1e-6, 1.0)));
     }
 
     @Test
@@ -219,7 +280,7 @@ class ReliableRagTest {
         Measurement last = rows.get(12);
         assertTrue(last.mean("accuracy") > rows.get(0).mean("accuracy") + 0.15);
         double[] reliability = last.values().get("reliability");
-        assertTrue(reliability[0] > reliability[2] && reliability[2] > reliability[5]);
+        assertTrue(reliability[0] > reliability[1] && reliability[1] > reliability[5]);
         assertEquals(12 * 6 * 2, last.messages());
         assertEquals(12 * 6 * (29 + 3 * 32), last.bytes()); // a question and three passages
     }

@@ -7,18 +7,18 @@ import java.util.regex.MatchResult;
 
 /**
  * A reader without a model. The sentences that share the most words with the question vote, each with its part from the
- * first to the last word that the question lacks.
+ * first to the last word that the question lacks, and with the weight of its passage.
  */
 public final class OverlapReader {
     private OverlapReader() {}
 
     /** The answer; empty if no sentence shares a word with the question and has another. */
-    public static String answer(String question, List<String> passages) {
+    public static String answer(String question, List<String> passages, List<Double> weights) {
         Set<String> asked = Set.copyOf(Words.of(question));
         List<Scoring.Vote> votes = new ArrayList<>();
         long most = 1;
-        for (String passage : passages)
-            for (String sentence : Documents.sentences(passage)) {
+        for (int k = 0; k < passages.size(); k++)
+            for (String sentence : Documents.sentences(passages.get(k))) {
                 long shared = Words.of(sentence).stream()
                         .distinct()
                         .filter(asked::contains)
@@ -27,7 +27,7 @@ public final class OverlapReader {
                 if (rest.isEmpty()) continue;
                 if (shared > most) votes.clear();
                 most = shared;
-                votes.add(new Scoring.Vote(rest, 1));
+                votes.add(new Scoring.Vote(rest, weights.get(k)));
             }
         return Scoring.winner(votes);
     }

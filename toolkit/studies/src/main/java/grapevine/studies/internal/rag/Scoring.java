@@ -13,7 +13,15 @@ import org.apache.commons.math3.util.MathArrays;
 
 /** The arithmetic of Reliable-dRAG. */
 public final class Scoring {
+    /** A lead of 1/2 in rank, which reliability gives by default, then outweighs all 11 other passages that can be read. */
+    private static final double TEMPERATURE = 0.2;
+
     private Scoring() {}
+
+    /** The weight of a passage whose rank differs by this much from the best. */
+    public static double weight(double difference) {
+        return StrictMath.exp(difference / TEMPERATURE);
+    }
 
     /** Scales the numbers to [0, 1]; all 0 if they are equal. */
     public static double[] minmax(double[] numbers) {
