@@ -14,12 +14,15 @@ import grapevine.data.internal.io.Remote;
 import grapevine.fixtures.SmallDataFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -33,6 +36,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Fetching from a server on this machine. */
 @Tag("slow")
@@ -117,6 +122,55 @@ class DownloadTest {
                 message);
         assertTrue(message.endsWith(" into that place, or let GRAPEVINE_DATASETS name a folder that has it"), message);
         assertFalse(Files.exists(target));
+    }
+
+    /** A download from a server that gives this status and these headers, each "name: value", at most so many times. */
+    private Download busy(int times, int status, String... headers) {
+        server.createContext("/busy.bin", exchange -> {
+            if (ranges.size() >= times) {
+                answer(exchange);
+                return;
+            }
+            ranges.add("busy");
+            for (String header : headers)
+                exchange.getResponseHeaders().set(header.split(": ", 2)[0], header.split(": ", 2)[1]);
+            exchange.sendResponseHeaders(status, -1);
+            exchange.close();
+        });
+        return new Download(remote("busy.bin", sum(content)), Duration.ofSeconds(60), Duration.ZERO);
+    }
+
+    @Test
+    void aShortPauseThatTheServerAsksForIsKept() throws Exception {
+        Download download = busy(1, 429, "Retry-After: 1");
+        PrintStream err = System.err;
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(said, true, StandardCharsets.UTF_8));
+        try {
+            download.to(target);
+        } finally {
+            System.setErr(err);
+        }
+        assertTrue(said.toString(StandardCharsets.UTF_8).contains("is busy; waiting 1 s"));
+        assertArrayEquals(content, Files.readAllBytes(target));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Retry-After: soon | 4 | try again later",
+                "Retry-After: Thu, 01 Jan 1970 00:00:00 GMT | 4 | try again later",
+                "Retry-After: Fri, 01 Jan 2100 00:00:00 GMT | 1 | try again in ",
+                "Retry-After: 999999999999999999 | 1 | try again in 999999999999999999 s",
+                "RateLimit: \"resolvers\";r=0;t=200 | 1 | try again in 200 s"
+            })
+    void attemptsAndPausesAreBounded(String header, int attempts, String advice) {
+        Download download = busy(100, 503, header);
+        String message =
+                assertThrows(IOException.class, () -> download.to(target)).getMessage();
+        assertTrue(message.contains("HTTP status 503; " + advice), message);
+        assertEquals(attempts, ranges.size());
     }
 
     @Test

@@ -42,8 +42,17 @@ public final class Connections {
         this.token = token;
     }
 
-    /** Asks for the headers of a file. A redirect to another server is returned, not followed. */
+    /** Asks for the headers of a file, and again if the server is busy. A redirect to another server is not followed. */
     public HttpResponse<Void> head(URI address, Duration patience) throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++)
+            try {
+                return headOnce(address, patience);
+            } catch (Retries.ServerBusy busy) {
+                Retries.pause(address, busy, attempt, Retries.PAUSE);
+            }
+    }
+
+    private HttpResponse<Void> headOnce(URI address, Duration patience) throws IOException, InterruptedException {
         if (client == null) client = client(address);
         URI at = address;
         for (int redirects = 0; ; redirects++) {
@@ -52,6 +61,7 @@ public final class Connections {
                             .method("HEAD", HttpRequest.BodyPublishers.noBody())
                             .build(),
                     HttpResponse.BodyHandlers.discarding());
+            Retries.requireReady(answer);
             Optional<URI> next = redirect(at, answer.statusCode(), answer.headers(), redirects);
             if (next.isEmpty() || !sameServer(next.get(), address)) return answer;
             at = next.get();

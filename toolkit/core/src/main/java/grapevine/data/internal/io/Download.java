@@ -28,7 +28,6 @@ import java.util.concurrent.TimeoutException;
  * stopped, and shows its progress on {@link System#err}.
  */
 public final class Download {
-    private static final int ATTEMPTS = 4; // without progress
     private static final int MEGABYTE = 1_000_000;
     private static final int OK = 200, PARTIAL = 206, RANGE_NOT_SATISFIABLE = 416;
 
@@ -48,7 +47,7 @@ public final class Download {
      * @param announced whether its beginning and end are printed
      */
     public Download(Remote remote, Duration patience, Connections connections, boolean announced) {
-        this(remote, patience, Duration.ofMillis(500), connections, announced);
+        this(remote, patience, Retries.PAUSE, connections, announced);
     }
 
     /**
@@ -110,8 +109,7 @@ public final class Download {
                     throw e;
                 }
                 if (size(part) >= begun + MEGABYTE) attempt = 1;
-                if (attempt == ATTEMPTS || Connections.untrusted(e)) throw e;
-                Thread.sleep(pause.toMillis() << (attempt - 1));
+                Retries.pause(URI.create(address), e, attempt, pause);
             }
         }
         try {
@@ -156,6 +154,7 @@ public final class Download {
                 return;
             }
             if (answer.join().body() != null || status == RANGE_NOT_SATISFIABLE) return; // the latter if complete
+            Retries.requireReady(answer.join());
             if (status == PARTIAL) Files.delete(part); // another part than the one asked for
             throw new IOException(status == OK ? "a web page" : "HTTP status " + status);
         } catch (ExecutionException e) {
