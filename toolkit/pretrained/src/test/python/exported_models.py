@@ -305,6 +305,21 @@ def refused(folder: Path) -> None:
     torch.save(linear.state_dict(), folder / "state-dict.pt")
 
 
+def endings(folder: Path) -> None:
+    """Models of images of 16 x 16 pixels that end in, or only contain, a sigmoid or a softmax."""
+    torch.manual_seed(0)
+    functions: dict[str, tuple[nn.Module, Callable[[Tensor], Tensor]]] = {
+        "sigmoid-mask": (nn.Conv2d(3, 1, 1), lambda y: y.squeeze(1).sigmoid().unsqueeze(1)),
+        "softmax-mask": (nn.Conv2d(3, 2, 1), lambda y: y.softmax(1)[:, 1:]),
+        "gated-mask": (nn.Conv2d(3, 1, 1), lambda y: y * y.sigmoid()),
+        "sigmoid-classes": (nn.Conv2d(3, 2, 16), lambda y: y.sigmoid().flatten(1)),
+    }
+    for name, (layer, ending) in functions.items():
+        net = Net(lambda m, x: m.ending(m.layer(x)), layer=layer)
+        net.ending = ending
+        export(folder / f"{name}.pt2", net, torch.zeros(2, 3, 16, 16))
+
+
 def main(folder: Path, large: list[str]) -> None:
     torch.set_num_threads(1)
     for name in large or TINY:
@@ -316,6 +331,7 @@ def main(folder: Path, large: list[str]) -> None:
             print(name, f"{milliseconds(net, x, target):.1f} ms")
     if not large:
         refused(folder)
+        endings(folder)
 
 
 if __name__ == "__main__":

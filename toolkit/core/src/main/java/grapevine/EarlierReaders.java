@@ -10,8 +10,11 @@ import grapevine.data.LibSvm;
 import grapevine.data.Source;
 import grapevine.data.Target;
 import grapevine.data.UngroupedSplit;
+import grapevine.data.internal.formats.LeafReader;
 import grapevine.internal.code.Text;
-import java.lang.reflect.RecordComponent;
+import grapevine.internal.sources.ImageSizes;
+import grapevine.internal.sources.NestedSources;
+import grapevine.tasks.internal.SourceEncoder;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -19,6 +22,8 @@ import java.util.function.UnaryOperator;
 final class EarlierReaders {
     /** The name of the data's checksum in a saved run. */
     static final String CHECKSUM = "data";
+
+    private static final String LEGACY = "legacy";
 
     private EarlierReaders() {}
 
@@ -33,14 +38,23 @@ final class EarlierReaders {
 
     /** The setup with the newest reader that gives data of this checksum; unchanged if none does. */
     static Setup matching(Setup setup, String checksum) {
-        List<Setup> readers =
-                List.of(setup, with(setup, EarlierReaders::format4), with(setup, EarlierReaders::format3));
+        List<Setup> readers = List.of(
+                setup,
+                with(setup, ImageSizes::defaults),
+                legacyModel(setup),
+                with(setup, EarlierReaders::format4),
+                with(setup, EarlierReaders::format3));
         if (readers.stream().allMatch(setup::equals)) return setup;
         Setup found = readers.stream()
+                .distinct()
                 .filter(reader -> gives(reader, checksum))
                 .findFirst()
                 .orElse(setup);
-        if (!found.equals(setup))
+        if (found.equals(setup)) return setup;
+        if (found.equals(legacyModel(setup)))
+            System.err.println(
+                    "The experiment goes on as it was saved, with legacy(true). Its scores are wrong, since its model gives no logits.");
+        else
             System.err.println("Today's reader is not used, since the experiment was saved with "
                     + Text.of(((FromData) found.learning()).data()));
         return found;
@@ -67,26 +81,31 @@ final class EarlierReaders {
         return UngroupedSplit.accepts(source) ? new UngroupedSplit(source) : format4(source);
     }
 
+    /** A model that checks its data, such as {@code Exported}, does not with {@code legacy(true)}. */
+    private static Setup legacyModel(Setup setup) {
+        if (setup.learning() instanceof FromData from
+                && from.model() instanceof FromData.Own own
+                && own.block() instanceof SourceEncoder
+                && own.block() instanceof Record model
+                && Records.components(model).containsKey(LEGACY))
+            return setup.with("model", Records.with(own, "block", Records.with(model, LEGACY, true)));
+        return setup;
+    }
+
     private static Setup with(Setup setup, UnaryOperator<Source> reader) {
         if (!(setup.learning() instanceof FromData from)) return setup;
-        return setup.with("learning", Records.with(from, "data", with(from.data(), reader)));
+        return setup.with("learning", Records.with(from, "data", NestedSources.map(from.data(), reader)));
     }
 
-    /** Reaches into sources that wrap another, such as {@code Few}. */
-    private static Source with(Source source, UnaryOperator<Source> reader) {
-        if (source instanceof UngroupedSplit || !(source instanceof Record made)) return source;
-        for (RecordComponent part : made.getClass().getRecordComponents())
-            if (part.getType() == Source.class && Records.components(made).get(part.getName()) instanceof Source inner)
-                made = Records.with(made, part.getName(), with(inner, reader));
-        return reader.apply((Source) made);
-    }
-
-    /** A stored source without the choice of reader, which the checksum of the data covers. */
+    /** A stored part without the choice of reader, which the checksum of the data covers, and without what only checks it. */
     static JsonElement withoutReader(JsonElement source) {
         if (!(source.deepCopy() instanceof JsonObject json) || !json.has("record")) return source;
         String type = json.get("record").getAsString();
         if (type.equals("UngroupedSplit")) return json.get("source");
-        if (type.equals("Csv")) json.remove("legacy");
+        if (type.equals("Csv") || type.equals("Exported")) json.remove(LEGACY);
+        if (type.equals("ImageFolder")) json.remove("thumbnails");
+        if (type.equals("Leaf")) json.asMap().remove("imageSize", new JsonPrimitive(LeafReader.IMAGE_SIZE));
+        if (type.equals("StartingWeights")) json.remove("adapterConfig");
         if (type.equals("LibSvm")) json.asMap().remove("target", new JsonPrimitive(Target.CLASSES.name()));
         json.asMap().replaceAll((name, part) -> withoutReader(part));
         return json;

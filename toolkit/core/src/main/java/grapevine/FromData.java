@@ -114,7 +114,13 @@ record FromData(
 
     private Predictor saved(long seed, String engine, Consumer<String> warn) {
         return WarmStart.read(
-                startFrom.file(), startFrom.checksum(), description(seed).get(), this::block, engine, warn);
+                startFrom.file(),
+                startFrom.checksum(),
+                startFrom.adapterConfig(),
+                description(seed).get(),
+                this::block,
+                engine,
+                warn);
     }
 
     /** A new block for a run, whose frozen weights are those of {@code startFrom}. */
@@ -132,7 +138,7 @@ record FromData(
                 Engines.learns(engine),
                 "engine(\"" + engine
                         + "\") needs task(task) or consensusOnly(), since it has no gradients of models, got "
-                        + (model instanceof Own ? "model(() -> block)" : "model(\"" + modelName() + "\")")
+                        + modelCall()
                         + "; choose engine(\"MXNet\") or engine(\"PyTorch\") for models");
         require(
                 partition.dealt(clients, dataset.train().size()) >= clients,
@@ -142,6 +148,11 @@ record FromData(
         if (!(model instanceof Own)) Models.named(modelName(), dataset);
         partition.groups(dataset);
         if (corruption != null) corruption.check(dataset, clients);
+    }
+
+    private String modelCall() {
+        if (!(model instanceof Own own)) return "model(\"" + modelName() + "\")";
+        return "model(" + (own.block() instanceof SourceEncoder ? Text.of(own.block()) : "() -> block") + ")";
     }
 
     @Override

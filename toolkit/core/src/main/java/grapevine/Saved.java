@@ -195,9 +195,10 @@ final class Saved {
                 chosen = json.getAsJsonObject("chosen").deepCopy();
         for (String axis : List.of("mixing", "engine")) chosen.remove(axis);
         if (!hasShippedSupplier(json)) chosen.getAsJsonObject("learning").remove("model");
-        chosen.getAsJsonObject("learning")
-                .asMap()
-                .computeIfPresent("data", (axis, source) -> EarlierReaders.withoutReader(source));
+        for (String part : List.of("data", "model", "startFrom"))
+            chosen.getAsJsonObject("learning")
+                    .asMap()
+                    .computeIfPresent(part, (axis, value) -> EarlierReaders.withoutReader(value));
         all.add("chosen", chosen);
         JsonObject defaults = json.getAsJsonObject("defaults").deepCopy();
         defaults.getAsJsonObject("mixing").remove("name"); // the name of a matrix

@@ -1,7 +1,10 @@
 package grapevine;
 
+import grapevine.inference.internal.AdapterFolder;
 import grapevine.inference.internal.ModelFile;
 import grapevine.internal.code.Text;
+import grapevine.internal.stored.Added;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -9,8 +12,9 @@ import java.nio.file.Path;
  *
  * @param checksum tells experiments apart whose weights had the same file name
  * @param architecture the model that the file names; null: none
+ * @param adapterConfig whether another program wrote the file, and left the settings of adapters beside it
  */
-record StartingWeights(Path file, String checksum, String architecture) {
+record StartingWeights(Path file, String checksum, String architecture, @Added("false") boolean adapterConfig) {
 
     static StartingWeights of(Path file) {
         return ModelFile.read(
@@ -19,7 +23,8 @@ record StartingWeights(Path file, String checksum, String architecture) {
                 saved -> new StartingWeights(
                         file,
                         saved.checksum(),
-                        saved.description() == null ? null : saved.description().architecture()));
+                        saved.description() == null ? null : saved.description().architecture(),
+                        saved.description() == null && Files.exists(AdapterFolder.config(file))));
     }
 
     /** The argument of {@code startFrom}. */

@@ -5,8 +5,10 @@ import static grapevine.core.Records.require;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.LeafReader;
 import grapevine.data.internal.formats.RawExamples;
+import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.tables.Labels;
+import grapevine.internal.stored.Added;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,8 +33,10 @@ import java.util.Set;
  * @param images the folder of the images that the files name, as in CelebA; null: none
  * @param target what the labels mean
  * @param seed of the split, if there are no test files
+ * @param imageSize the side of the square to which these images are resized; 0: 84, or the size of a pretrained model
  */
-public record Leaf(Path path, Path test, int users, Path images, Target target, long seed) implements Source {
+public record Leaf(Path path, Path test, int users, Path images, Target target, long seed, @Added("0") int imageSize)
+        implements Source {
 
     /**
      * Checks the values; the files are read by {@link #load}.
@@ -43,6 +47,15 @@ public record Leaf(Path path, Path test, int users, Path images, Target target, 
         require(path != null, "Leaf(path) needs a file or folder, got null");
         require(users >= 0, "users(count) needs count >= 1, or 0 for all, got " + users);
         require(target != null, "target(target) needs a target, got null");
+        require(
+                imageSize >= 0 && imageSize <= ImageEncoding.LONGEST,
+                "imageSize(pixels) needs 1 to " + ImageEncoding.LONGEST + " pixels, or 0 for the default, got "
+                        + imageSize);
+    }
+
+    /** With images of the default size. */
+    public Leaf(Path path, Path test, int users, Path images, Target target, long seed) {
+        this(path, test, users, images, target, seed, 0);
     }
 
     /** With all users. */
@@ -52,27 +65,32 @@ public record Leaf(Path path, Path test, int users, Path images, Target target, 
 
     /** Tests on this file, or folder of files. */
     public Leaf test(Path test) {
-        return new Leaf(path, test, users, images, target, seed);
+        return new Leaf(path, test, users, images, target, seed, imageSize);
     }
 
     /** Reads only the first users. */
     public Leaf users(int count) {
-        return new Leaf(path, test, count, images, target, seed);
+        return new Leaf(path, test, count, images, target, seed, imageSize);
     }
 
-    /** Reads the images that the files name from this folder, at 84 x 84 pixels. */
+    /** Reads the images that the files name from this folder, at 84 x 84 pixels or the size of a pretrained model. */
     public Leaf images(Path folder) {
-        return new Leaf(path, test, users, folder, target, seed);
+        return new Leaf(path, test, users, folder, target, seed, imageSize);
+    }
+
+    /** Resizes these images to a square of this side, for all models. */
+    public Leaf imageSize(int pixels) {
+        return new Leaf(path, test, users, images, target, seed, pixels);
     }
 
     /** Says whether the labels are classes or numbers to predict. */
     public Leaf target(Target target) {
-        return new Leaf(path, test, users, images, target, seed);
+        return new Leaf(path, test, users, images, target, seed, imageSize);
     }
 
     /** Draws another fifth for testing. */
     public Leaf seed(long seed) {
-        return new Leaf(path, test, users, images, target, seed);
+        return new Leaf(path, test, users, images, target, seed, imageSize);
     }
 
     @Override
@@ -96,7 +114,7 @@ public record Leaf(Path path, Path test, int users, Path images, Target target, 
         String name = FileTree.name(path);
         List<String> notes = new ArrayList<>();
         int most = users == 0 ? Integer.MAX_VALUE : users;
-        LeafReader training = new LeafReader(name, images, notes::add);
+        LeafReader training = new LeafReader(name, images, imageSize, notes::add);
         training.read(files.get(0), user -> true, most);
         List<String> clients = training.users();
         require(
@@ -104,7 +122,7 @@ public record Leaf(Path path, Path test, int users, Path images, Target target, 
                 "users(count) needs at most the " + clients.size() + " users of " + name + ", got " + users);
         List<RawExamples> parts = new ArrayList<>(List.of(training.examples(clients)));
         if (files.size() == 2) {
-            LeafReader testing = new LeafReader(name, images, notes::add);
+            LeafReader testing = new LeafReader(name, images, imageSize, notes::add);
             if (users > 0) testing.read(files.get(1), Set.copyOf(clients)::contains, most);
             if (testing.users().isEmpty()) testing.read(files.get(1), user -> true, most); // LEAF can split by user
             parts.add(testing.examples(clients));

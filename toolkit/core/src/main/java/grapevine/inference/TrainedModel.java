@@ -4,11 +4,13 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.data.Samples;
+import grapevine.inference.internal.AdapterFolder;
 import grapevine.inference.internal.InputEncoding;
 import grapevine.inference.internal.InputFiles;
 import grapevine.inference.internal.ModelFile;
 import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.TokenSampler;
+import grapevine.tasks.internal.LanguageModel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -51,7 +53,7 @@ public final class TrainedModel {
      * @throws IllegalArgumentException if the file is missing, damaged or something else
      */
     public static TrainedModel load(Path path) {
-        return new TrainedModel(ModelFile.read(LOAD, path, file -> Predictor.of(file, null)));
+        return read(path, null);
     }
 
     /**
@@ -61,7 +63,14 @@ public final class TrainedModel {
      */
     public static TrainedModel load(Path path, Supplier<? extends Block> block) {
         require(block != null, "TrainedModel.load(path, block) needs a block, got null");
-        return new TrainedModel(ModelFile.read(LOAD, path, file -> Predictor.of(file, block)));
+        return read(path, block);
+    }
+
+    private static TrainedModel read(Path path, Supplier<? extends Block> block) {
+        return new TrainedModel(ModelFile.read(LOAD, path, file -> {
+            file.featuresNote().ifPresent(note -> System.err.println(path.getFileName() + ": " + note));
+            return Predictor.of(file, block);
+        }));
     }
 
     /**
@@ -213,6 +222,9 @@ public final class TrainedModel {
      * Saves the weights and the encoding as one safetensors file, completely or not at all. {@link #load(Path)},
      * {@code experiment.startFrom(path)} and Python's {@code safetensors} read it.
      *
+     * <p>Adapters that are saved as {@code adapter_model.safetensors} get an {@code adapter_config.json} beside them, so
+     * that Python's PEFT loads the folder. Another file of that name is renamed, with a note.
+     *
      * @return the file
      * @throws UncheckedIOException if it cannot be written
      */
@@ -220,6 +232,8 @@ public final class TrainedModel {
         require(path != null, "save(path) needs a file, got null");
         try {
             ModelFile.write(path, predictor.weights(), predictor.description());
+            if (AdapterFolder.isPeftName(path) && predictor.block().get() instanceof LanguageModel language)
+                AdapterFolder.writeConfig(path, language.adapterConfig());
             return path;
         } catch (IOException e) {
             throw new UncheckedIOException("save(path) needs a place that can be written, got " + path + ": " + e, e);

@@ -17,6 +17,7 @@ import grapevine.core.Layout;
 import grapevine.machine.Parallel;
 import grapevine.tasks.internal.EngineLock;
 import grapevine.tasks.internal.LanguageModel;
+import grapevine.tasks.internal.NamedBlock;
 import grapevine.tasks.internal.OutputLayer;
 import grapevine.tasks.internal.ParameterRole;
 import grapevine.tasks.internal.WholeModel;
@@ -80,7 +81,7 @@ final class Network implements AutoCloseable {
         }
         Shape[] made = block.getOutputShapes(new Shape[] {input});
         if (made.length != 1 || !made[0].equals(output))
-            throw new IllegalArgumentException("model(() -> block) needs " + needed + ", got the shape "
+            throw new IllegalArgumentException(NamedBlock.call(block) + " needs " + needed + ", got the shape "
                     + Arrays.toString(made) + " for a batch of " + input.get(0));
         layout = new Layout(slices());
         untrained = new UntrainedParameters(block);
@@ -100,7 +101,7 @@ final class Network implements AutoCloseable {
             for (int p = 0; p < parameters.size(); p++)
                 if (lent.unasked(parameters.get(p)))
                     throw new IllegalArgumentException(
-                            "model(() -> block) needs layers that ask the ParameterStore they"
+                            NamedBlock.call(block) + " needs layers that ask the ParameterStore they"
                                     + " are given for their parameters, got one that does not ask for "
                                     + layout.slices().get(p).name());
         }
@@ -151,8 +152,8 @@ final class Network implements AutoCloseable {
             Parameter parameter = pair.getValue();
             if (ParameterRole.of(parameter) != ParameterRole.TRAINED) continue;
             if (parameters.contains(parameter))
-                throw new IllegalArgumentException(
-                        "model(() -> block) needs layers that are used once, got " + pair.getKey() + " a second time");
+                throw new IllegalArgumentException(NamedBlock.call(block) + " needs layers that are used once, got "
+                        + pair.getKey() + " a second time");
             Layout.Slice slice =
                     new Layout.Slice(pair.getKey(), offset, sides(parameter.getArray()), kind(parameter.getType()));
             slices.add(slice);
@@ -161,7 +162,8 @@ final class Network implements AutoCloseable {
             columns.add(new NDIndex().addAllDim().addSliceDim(slice.offset(), offset));
         }
         if (slices.isEmpty())
-            throw new IllegalArgumentException("model(() -> block) needs a parameter that is not frozen, got none");
+            throw new IllegalArgumentException(
+                    NamedBlock.call(block) + " needs a parameter that is not frozen, got none");
         return slices;
     }
 

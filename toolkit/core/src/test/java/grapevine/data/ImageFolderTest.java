@@ -10,9 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.data.internal.images.ImageEncoding;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.CRC32;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,30 @@ class ImageFolderTest {
         assertEquals(List.of("files that are not images of a class are left out: 1, such as README"), data.notes());
         assertEquals(
                 List.of(1, 32, 32), new ImageFolder(folder).gray(true).load().shape());
+    }
+
+    @Test
+    void shrinkingToTheDefaultSizeIsNoted() throws IOException {
+        images("car", 0, 33);
+        images("train", 255, 5);
+        assertEquals(
+                List.of("images are shrunk to 32 x 32 pixels here; size(pixels) keeps more of them"),
+                new ImageFolder(folder).load().notes());
+    }
+
+    @Test
+    void anImageAboveTheLimitIsNotCalledDamaged() throws IOException {
+        images("car", 0, 1);
+        Path file = folder.resolve("car/0.PNG");
+        byte[] png = Files.readAllBytes(file);
+        ByteBuffer.wrap(png).putInt(16, 9000).putInt(20, 8000); // the width and the height
+        CRC32 sum = new CRC32();
+        sum.update(png, 12, 17);
+        Files.write(file, ByteBuffer.wrap(png).putInt(29, (int) sum.getValue()).array());
+        assertEquals(
+                file + " needs at most 64 million pixels, got 9000 x 8000; save a smaller copy in its place",
+                assertThrows(IllegalArgumentException.class, () -> new ImageEncoding(3, 8, 8).encode(file))
+                        .getMessage());
     }
 
     @Test

@@ -4,10 +4,15 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.core.Quoted;
+import grapevine.data.Source;
 import grapevine.internal.code.Text;
+import grapevine.internal.sources.ImageSizes;
+import grapevine.internal.stored.Added;
 import grapevine.pretrained.internal.export.ExportedBlock;
 import grapevine.pretrained.internal.export.ExportedFiles;
+import grapevine.tasks.internal.SourceEncoder;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -32,10 +37,12 @@ import java.util.stream.Stream;
  *
  * @param file written by {@code torch.export.save}
  * @param sha256 the file's checksum, in hexadecimal digits; a file with another one is refused
+ * @param legacy whether a model without logits may learn masks, as in runs of release 07a7cf10
  */
-public record Exported(Path file, String sha256) implements Supplier<Block> {
+public record Exported(Path file, String sha256, @Added("false") boolean legacy)
+        implements Supplier<Block>, SourceEncoder {
 
-    /** A model whose file is read when a run needs it, as in a saved run. */
+    /** Checks the values, and reads no file. */
     public Exported {
         require(file != null, "Exported(file, sha256) needs a file, got null");
         require(
@@ -43,15 +50,20 @@ public record Exported(Path file, String sha256) implements Supplier<Block> {
                 "Exported(file, sha256) needs a SHA-256 of 64 digits 0-9 and a-f, got " + Quoted.of(sha256));
     }
 
+    /** A model whose file is read when a run needs it, as in a saved run. */
+    public Exported(Path file, String sha256) {
+        this(file, sha256, false);
+    }
+
     /**
-     * The model that is now in this file. Prints a line if layers were exported in evaluation mode, or the last is a softmax.
+     * The model that is now in this file. Prints a line if layers were exported in evaluation mode, or the last is a softmax or a sigmoid.
      *
      * @throws IllegalArgumentException if the file cannot be used, with all operators that are not supported
      */
     public Exported(Path file) {
         this(file, ExportedFiles.checksum(file));
         var model = ExportedFiles.model(file, sha256);
-        Stream.concat(model.modeNotice().stream(), model.softmaxNotice().stream())
+        Stream.concat(model.modeNotice().stream(), model.activationNotice().stream())
                 .forEach(notice -> System.err.println(file.getFileName() + ": " + notice + "."));
     }
 
@@ -65,8 +77,32 @@ public record Exported(Path file, String sha256) implements Supplier<Block> {
         return new ExportedBlock(ExportedFiles.model(file, sha256), toString());
     }
 
+    /** With true, a model that ends in a sigmoid is not refused for masks. Its scores are wrong; it only opens earlier results. */
+    public Exported legacy(boolean legacy) {
+        return new Exported(file, sha256, legacy);
+    }
+
+    /**
+     * The data, with image files read at this model's size unless they have their own. An experiment calls this itself.
+     *
+     * @throws IllegalArgumentException if they have masks, and the model ends in a sigmoid or a softmax
+     */
+    @Override
+    public Source encode(Source data) {
+        var model = ExportedFiles.known(file, sha256);
+        OptionalInt side = model.imageSize();
+        Source sized = side.isPresent() ? ImageSizes.exactly(data, side.getAsInt()) : data;
+        model.activation()
+                .ifPresent(last -> require(
+                        legacy || !sized.load().masked(),
+                        this + " needs to give a logit per pixel for masks, got a model that ends in " + last
+                                + ", so that " + (last.givesProbabilities() ? "every" : "no")
+                                + " pixel would count as found; export it without that layer"));
+        return sized;
+    }
+
     @Override
     public String toString() {
-        return "new Exported(" + Text.of(file) + ")";
+        return "new Exported(" + Text.of(file) + ")" + (legacy ? ".legacy(true)" : "");
     }
 }

@@ -13,18 +13,20 @@ import grapevine.data.Texts;
 import grapevine.data.internal.formats.ImageFolderReader;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.inference.internal.InputEncoding;
+import grapevine.internal.sources.ImageSizes;
 import grapevine.pretrained.internal.encoders.FeatureCache;
 import grapevine.pretrained.internal.encoders.Inputs;
+import grapevine.pretrained.internal.encoders.PhotoFiles;
 import grapevine.pretrained.internal.resnet.ImagePreparation;
-import java.nio.FloatBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Another source's images or texts as the features of a frozen, pretrained model. The clients then train a small model
@@ -34,6 +36,8 @@ import java.util.Objects;
  *   Experiment.ring(8).data(new Features(new Cifar100(), "timm/resnet18.a1_in1k"))
  *   Experiment.ring(8).data(new Features(new Banking77(), "sentence-transformers/all-MiniLM-L6-v2"))
  * }</pre>
+ *
+ * <p>Photos in an {@code ImageFolder} are read at the size at which the model sees them, unless the folder has a size.
  *
  * <p>The features are computed once and kept in {@code grapevine/features} in the user's cache folder, or where {@code
  * GRAPEVINE_FEATURES} says. After an interrupt, the computation goes on where it stopped.
@@ -89,7 +93,7 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
     /** Computes the features, or returns them from memory or from the disk. */
     @Override
     public Dataset load() {
-        if (!(source instanceof TextSource written)) return Derived.super.load();
+        if (!(source instanceof TextSource written)) return ofImages();
         Texts texts = written.texts(); // without counting their words
         return Memory.recall(texts, List.of(this), () -> ofTexts(texts));
     }
@@ -105,11 +109,37 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
         return finished(texts.dataset(train.load(), test.load()), train, test);
     }
 
+    /** The source, with image files read at the model's size. */
+    private Source sized() {
+        return ImageSizes.upTo(source, imageSize > 0 ? imageSize : LARGE_IMAGES);
+    }
+
+    /** Empty for a source that stays as it is: the checksums in stored runs come from its pixels. */
+    private Optional<PhotoFiles> photos(Source sized) {
+        return sized.equals(source) ? Optional.empty() : PhotoFiles.of(sized);
+    }
+
+    private Dataset ofImages() {
+        Source sized = sized();
+        PhotoFiles photos = photos(sized).orElse(null);
+        if (photos == null) {
+            Dataset all = sized.load();
+            require(all != null, "Features needs a source that loads a data set, got null");
+            return Memory.recall(all.train().features(), List.of(this), () -> ofImages(all));
+        }
+        int size = size(photos.encoding().shape());
+        return Memory.recall(
+                photos, List.of(this), () -> ofImages(photos.examples(sized), some -> photos.inputs(some, size)));
+    }
+
     private Dataset ofImages(Dataset all) {
         requireImages(all);
-        FeatureCache train =
-                cache(all.name() + " (training)", images(all.train().features(), all.shape()));
-        FeatureCache test = cache(all.name() + " (test)", images(all.test().features(), all.shape()));
+        return ofImages(all, some -> Inputs.images(some.features(), all.shape(), size(all.shape())));
+    }
+
+    private Dataset ofImages(Dataset all, Function<Samples, Inputs> inputs) {
+        FeatureCache train = cache(all.name() + " (training)", inputs.apply(all.train()));
+        FeatureCache test = cache(all.name() + " (test)", inputs.apply(all.test()));
         Samples training = replaced(all.train(), train.load()), testing = replaced(all.test(), test.load());
         Metadata metadata = all.metadata().with("featureScales", List.of());
         return finished(
@@ -122,10 +152,10 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
         return new FeatureCache(name, model.sha256(), model::open, inputs);
     }
 
-    private Inputs images(float[] pixels, List<Integer> shape) {
+    /** The height and width at which the model sees images of this shape. */
+    private int size(List<Integer> shape) {
         int side = Math.max(shape.get(1), shape.get(2));
-        return Inputs.images(
-                pixels, shape, imageSize > 0 ? imageSize : Math.max(SMALL_IMAGES, Math.min(LARGE_IMAGES, side)));
+        return imageSize > 0 ? imageSize : Math.max(SMALL_IMAGES, Math.min(LARGE_IMAGES, side));
     }
 
     private static Samples replaced(Samples old, float[] features) {
@@ -165,8 +195,8 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
     }
 
     /**
-     * The same for an image file, or for all images in a folder in the order of their names. They are first brought to the
-     * shape of the source's images.
+     * The same for an image file, or for all images in a folder in the order of their names. They are resized as the
+     * source's images are.
      *
      * @throws IllegalArgumentException if the source has texts, or there is no readable image
      */
@@ -177,18 +207,19 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
         require(images != null && Files.exists(images), "encode(images) needs a file or folder, got none at " + images);
         List<Path> files = Files.isDirectory(images) ? ImageFolderReader.images(images) : List.of(images);
         require(!files.isEmpty(), "encode(images) needs a folder with images, got none in " + images);
-        Dataset all = source.load();
+        Source sized = sized();
+        ImageEncoding encoding = photos(sized).map(PhotoFiles::encoding).orElseGet(() -> encoding(sized));
+        return rows(Inputs.files(files, List.of(), encoding, size(encoding.shape()))); // not stored, so no checksums
+    }
+
+    private ImageEncoding encoding(Source sized) {
+        Dataset all = sized.load();
         requireImages(all);
-        InputEncoding input = InputEncoding.of(source, all).get();
+        InputEncoding input = InputEncoding.of(sized, all).get();
         require(
                 input.kind() == InputEncoding.Kind.IMAGE && input.scales().isEmpty(),
                 "encode(images) needs a source whose pixels are those of image files, got one that changes them");
-        int width = all.train().width();
-        Reading.requireMemory(
-                "encode(images)", files.size(), width, Runtime.getRuntime().maxMemory() / 2);
-        FloatBuffer pixels = FloatBuffer.allocate(files.size() * width);
-        for (Path file : files) pixels.put(ImageEncoding.of(all.shape()).encode(file));
-        return rows(images(pixels.array(), all.shape()));
+        return ImageEncoding.of(all.shape());
     }
 
     private double[][] rows(Inputs inputs) {

@@ -8,6 +8,7 @@ import grapevine.core.Records;
 import grapevine.data.Source;
 import grapevine.pretrained.internal.files.Architecture;
 import grapevine.pretrained.internal.files.ModelFiles;
+import grapevine.pretrained.internal.language.Adapters;
 import grapevine.pretrained.internal.language.LlamaConfig;
 import grapevine.pretrained.internal.language.LoraBlock;
 import grapevine.pretrained.internal.language.Projection;
@@ -125,7 +126,7 @@ public record Lora(
                     files.architecture() == Architecture.LLAMA,
                     "Lora(model) needs a Llama, such as HuggingFaceTB/SmolLM2-135M, got " + files.name()
                             + "; for encoders use new Features(source, name)");
-            LlamaConfig sizes = LlamaConfig.of(files.config());
+            LlamaConfig sizes = LlamaConfig.of(files);
             require(
                     layers <= sizes.layers(),
                     "layers(layers) needs at most the " + sizes.layers() + " of " + files.name() + ", got " + layers);
@@ -146,7 +147,7 @@ public record Lora(
                 .toList();
         int first = layers == 0 ? 0 : sizes.layers() - layers;
         return new LoraBlock(
-                model.sha256(), model::open, sizes, new LoraBlock.Adapters(first, projections, rank, alpha / rank));
+                model.sha256(), model::open, sizes, new Adapters(model.name(), first, projections, rank, alpha));
     }
 
     /**

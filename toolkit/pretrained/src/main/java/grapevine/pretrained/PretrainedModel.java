@@ -120,6 +120,11 @@ public record PretrainedModel(String name, String commit, Path folder, String sh
                 label() + " needs its files, got none in " + files.path() + "; "
                         + (folder == null ? "call " + this + " to download them" : "copy them there"));
         String got = files.sha256();
+        if (!got.equals(sha256) && files.filesSha256().equals(sha256)) {
+            System.err.println("warning: " + label() + " goes on without the settings of its tokenizer, as in the"
+                    + " version that saved it; call " + this + " again to use them");
+            return new ModelFiles(files, true);
+        }
         require(
                 got.equals(sha256),
                 label() + " needs files with the SHA-256 " + sha256 + ", got " + got + " in " + files.path() + "; "

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.data.Source;
+import grapevine.internal.sources.ImageSizes;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ResNetTensors;
 import grapevine.pretrained.internal.resnet.ImagePreparation;
@@ -86,13 +87,14 @@ public record PretrainedResNet(PretrainedModel model, int size, int frozenStages
     }
 
     /**
-     * The data as they are. An experiment calls this itself.
+     * The data, with image files read at this model's size unless they have their own. An experiment calls this itself.
      *
      * @throws IllegalArgumentException unless they are grey or colour images with pixels in [0, 1]
      */
     @Override
     public Source encode(Source data) {
-        ImagePreparation.require("PretrainedResNet(name) needs ", data.load(), "choose another model");
-        return data;
+        Source sized = ImageSizes.upTo(data, size);
+        ImagePreparation.require("PretrainedResNet(name) needs ", sized.load(), "choose another model");
+        return sized;
     }
 }

@@ -38,7 +38,7 @@ record TokenSource(TextSource texts, PretrainedModel model, int context) impleme
         return Memory.recall(all, List.of(this), () -> {
             try (ModelFiles files = model.open();
                     Tokenizer tokenizer = files.tokenizer()) {
-                return new Passages(tokenizer, LlamaConfig.of(files.config()).vocabulary(), context).of(all);
+                return new Passages(tokenizer, LlamaConfig.of(files).vocabulary(), context).of(all);
             }
         });
     }

@@ -17,6 +17,7 @@ import grapevine.Sweep;
 import grapevine.core.Engines;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
+import grapevine.data.Polyps;
 import grapevine.data.Samples;
 import grapevine.data.Sine;
 import grapevine.inference.TrainedModel;
@@ -180,6 +181,38 @@ class ExportedTest {
                 printed(() -> new Exported(file("softmax")).get()));
     }
 
+    @Test
+    void aFinalSigmoidIsPointedOutAlsoBeforeAReshape() {
+        assertEquals(
+                "sigmoid-classes.pt2: it ends in a sigmoid, and will learn slowly, since the loss needs logits; leave that layer out.",
+                printed(() -> new Exported(file("sigmoid-classes")).get()));
+        assertTrue(printed(() -> new Exported(file("softmax-mask")).get()).contains("it ends in a softmax"));
+        assertEquals("", printed(() -> new Exported(file("gated-mask")).get()));
+    }
+
+    @Test
+    void probabilitiesAreRefusedForMasks() {
+        Polyps masks = new Polyps(12, 4, 16, 0);
+        for (String last : List.of("sigmoid", "softmax"))
+            assertEquals(
+                    new Exported(file(last + "-mask"))
+                            + " needs to give a logit per pixel for masks, got a model that ends in a " + last
+                            + ", so that every pixel would count as found; export it without that layer",
+                    refusal(() -> on(file(last + "-mask")).data(masks).run(0)));
+        on(file("gated-mask")).data(masks).run(1).close();
+    }
+
+    @Test
+    void errorsNameTheCallThatWasTyped() {
+        Exported cnn = new Exported(file("cnn"));
+        String engine = refusal(() -> on(cnn.file()).engine("Java").run(0));
+        assertTrue(engine.contains("got model(" + cnn + ")"), engine);
+        String weights = refusal(() -> on(cnn.file())
+                .startFrom(ExportedFixtures.FOLDER.resolve("gru.safetensors"))
+                .run(0));
+        assertTrue(weights.startsWith("startFrom(weights) needs weights for " + cnn), weights);
+    }
+
     /** Sequences of six equal tokens. */
     private static Experiment tokens(float... tokens) {
         float[] features = new float[6 * tokens.length];
@@ -216,7 +249,7 @@ class ExportedTest {
         Samples all = new Samples(new float[4 * 6], new int[] {0, 1, 0, 1});
         Dataset two = new Dataset("two", List.of(6), List.of("a", "b"), all, all);
         assertEquals(
-                "model(() -> block) needs one output per class, 2, got the shape [(1, 3)] for a batch of 1",
+                new Exported(file("lstm")) + " needs one output per class, 2, got the shape [(1, 3)] for a batch of 1",
                 refusal(() -> on(file("lstm")).data(two).run(1)));
     }
 

@@ -140,6 +140,79 @@ class HubTest {
         assertEquals(List.of(), hub.tensorDownloads());
     }
 
+    private Path mark(String file) {
+        return cached.resolve(".no_exist").resolve(FIRST).resolve(file);
+    }
+
+    private static void assertWhole() {
+        assertEquals(TinyModels.model("bert").sha256(), PretrainedModel.of(NAME).sha256());
+    }
+
+    @Test
+    void aStray404IsAskedAgain() {
+        hub.stray("HEAD modules.json", 404);
+        hub.stray("HEAD config.json", 404);
+        assertWhole();
+        assertFalse(Files.exists(mark("modules.json")));
+    }
+
+    @Test
+    void aMirrorWithoutTheHubsHeadersIsAskedForItsListOfFiles() throws IOException {
+        hub.explains = false;
+        assertFalse(printed(HubTest::assertWhole).contains("warning"));
+        asInANewProcess();
+        PretrainedModel.of(NAME, FIRST);
+        assertEquals(List.of(), hub.requests);
+    }
+
+    @Test
+    @Tag("long") // the pauses between attempts
+    void a404ThatStaysInDoubtIsNeverRememberedOrSilent() {
+        hub.stray("HEAD modules.json", 404, 404, 404, 404, 404, 404);
+        assertContains(
+                "HTTP status 404 for modules.json from " + hub.address() + ", which lists that file",
+                assertThrows(UncheckedIOException.class, () -> PretrainedModel.of(NAME))
+                        .getMessage());
+        hub.lists = false;
+        assertContains("warning: owner/model is used without modules.json", printed(() -> PretrainedModel.of(NAME)));
+        assertFalse(Files.exists(mark("modules.json")));
+    }
+
+    @Test
+    void aWrongMarkOfAnEarlierReleaseIsPointedOutOfflineAndRemovedOnline() throws IOException {
+        PretrainedModel whole = PretrainedModel.of(NAME);
+        Files.delete(snapshot("modules.json"));
+        Files.createFile(mark("modules.json"));
+        asInANewProcess();
+        caches.set("HF_HUB_OFFLINE", "1");
+        assertContains("it is used without modules.json", printed(() -> PretrainedModel.of(NAME, FIRST)));
+        asInANewProcess();
+        caches.set("HF_HUB_OFFLINE", "0");
+        assertContains(
+                "said wrongly that owner/model has no modules.json",
+                printed(() -> assertEquals(whole, PretrainedModel.of(NAME, FIRST))));
+        assertFalse(Files.exists(mark("modules.json")));
+    }
+
+    @Test
+    void aBusyHubIsAskedAgain() {
+        hub.stray("HEAD config.json", 429);
+        hub.stray("HEAD " + TENSORS, 503);
+        assertWhole();
+    }
+
+    @Test
+    void aPauseOfMoreThanAMinuteIsNotWaitedFor() {
+        hub.retryAfter = "3600";
+        for (String request : List.of("HEAD config.json", "GET " + TENSORS)) {
+            hub.stray(request, 429);
+            assertContains(
+                    "(HTTP status 429; try again in 3600 s)",
+                    assertThrows(UncheckedIOException.class, () -> PretrainedModel.of(NAME))
+                            .getMessage());
+        }
+    }
+
     @Test
     void aTokenGoesOnlyToTheHubAndIntoNoFileOrMessage() throws IOException {
         hub.token = TOKEN;

@@ -122,6 +122,26 @@ class LoraTest {
         }
     }
 
+    /** The tokens are 2 to 27 for a to z. */
+    @Test
+    void theEndTokensOfTheGenerationSettingsOverruleThoseOfTheModel() throws IOException {
+        String whole = reference("tied").get("continuation").getAsString();
+        char first = whole.charAt(0),
+                end = whole.replaceAll("[^a-z]|" + first, "").charAt(0);
+        Path model = copyOfTied();
+        TinyModels.edit(model.resolve("config.json"), json -> json.addProperty("eos_token_id", first - 'a' + 2));
+        Files.writeString(model.resolve("generation_config.json"), "{\"eos_token_id\": [0, " + (end - 'a' + 2) + "]}");
+        try (Run run = atPeftsAdapters("tied")
+                .model(new Lora(PretrainedModel.of(model))
+                        .rank(2)
+                        .alpha(3)
+                        .context(16)
+                        .layers(2))
+                .run(0)) {
+            assertEquals(whole.substring(0, whole.indexOf(end)), run.model().generate(TEXT, 20));
+        }
+    }
+
     @Test
     void drawnTextFollowsItsSeed() {
         try (Run run = atPeftsAdapters("tied").run(0)) {

@@ -6,14 +6,19 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
@@ -40,6 +45,14 @@ final class MockHub implements AutoCloseable {
 
     /** Whether every connection is closed without an answer. */
     volatile boolean unreachable;
+
+    /** Whether a 404 has the hub's headers, and whether the files of a commit are listed. Mirrors may do neither. */
+    volatile boolean explains = true, lists = true;
+
+    /** The header Retry-After of stray answers; null: none. */
+    volatile String retryAfter;
+
+    private final Map<String, Queue<Integer>> strays = new ConcurrentHashMap<>();
 
     /** Null: the model is public. */
     volatile String token;
@@ -71,6 +84,11 @@ final class MockHub implements AutoCloseable {
         folders.put(commit, folder);
     }
 
+    /** Answers the next requests such as "HEAD config.json" with these statuses. */
+    void stray(String request, Integer... statuses) {
+        strays.put(request, new ConcurrentLinkedQueue<>(List.of(statuses)));
+    }
+
     String address() {
         return address(hub);
     }
@@ -92,6 +110,17 @@ final class MockHub implements AutoCloseable {
         requests.add(request);
         if (unreachable) return;
         told.set("Connection", "close");
+        String last = path.substring(path.lastIndexOf('/') + 1);
+        Queue<Integer> stray = strays.get(request.method() + " " + last);
+        if (stray != null && !stray.isEmpty()) {
+            if (retryAfter != null) told.set("Retry-After", retryAfter);
+            exchange.sendResponseHeaders(stray.remove(), -1);
+            return;
+        }
+        if (lists && path.startsWith("/api/models/" + NAME + "/revision/")) {
+            list(exchange, last);
+            return;
+        }
         Matcher parts = FILE.matcher(path);
         if (!parts.matches() || (isHub && token != null && !("Bearer " + token).equals(request.authorization()))) {
             exchange.sendResponseHeaders(401, -1);
@@ -100,6 +129,8 @@ final class MockHub implements AutoCloseable {
         String commit = parts.group(2).equals(NAME) ? commits.get(parts.group(3)) : null;
         Path file = commit == null ? null : folders.get(commit).resolve(parts.group(4));
         if (file == null || !Files.exists(file)) {
+            if (explains) told.set("X-Error-Code", file == null ? "RevisionNotFound" : "EntryNotFound");
+            if (explains && file != null) told.set("X-Repo-Commit", commit);
             exchange.sendResponseHeaders(404, -1);
             return;
         }
@@ -117,6 +148,19 @@ final class MockHub implements AutoCloseable {
             if (head) told.set("Content-Length", Integer.toString(bytes.length));
             exchange.sendResponseHeaders(200, head ? -1 : bytes.length);
             if (!head) exchange.getResponseBody().write(bytes);
+        }
+    }
+
+    private void list(HttpExchange exchange, String commit) throws IOException {
+        Path folder = folders.get(commit);
+        try (Stream<Path> files = Files.walk(folder)) {
+            byte[] json = files.filter(Files::isRegularFile)
+                    .map(file -> "{\"rfilename\": \""
+                            + folder.relativize(file).toString().replace('\\', '/') + "\"}")
+                    .collect(Collectors.joining(", ", "{\"sha\": \"" + commit + "\", \"siblings\": [", "]}"))
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, json.length);
+            exchange.getResponseBody().write(json);
         }
     }
 

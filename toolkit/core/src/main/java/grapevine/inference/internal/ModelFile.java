@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
@@ -23,24 +25,46 @@ import java.util.zip.CRC32C;
  *
  * @param description null if another program wrote the file
  * @param checksum of the weights and the description
+ * @param earlierFeatures whether it was trained on features of a pretrained model in release 07a7cf10
  */
-public record ModelFile(Map<String, Tensor> weights, ModelDescription description, String checksum) {
+public record ModelFile(
+        Map<String, Tensor> weights, ModelDescription description, String checksum, boolean earlierFeatures) {
     private static final String VERSION_KEY = "grapevine.version";
     private static final String MODEL_KEY = "grapevine.model";
     private static final String CHECKSUM_KEY = "grapevine.checksum";
+    /** Marks a model of pretrained features that was not written by release 07a7cf10, which shrank photos first. */
+    private static final String FEATURES_KEY = "grapevine.features";
+
     private static final String VERSION = "1";
     private static final Gson GSON = new Gson();
 
+    /** What the user should know before giving the model new features. */
+    public Optional<String> featuresNote() {
+        return Optional.of("it was saved by an earlier version. If its Features were those of an ImageFolder without a"
+                        + " size, add size(32) to the folder to get the same features; for Leaf, add imageSize(84)")
+                .filter(note -> earlierFeatures);
+    }
+
     /** Writes a model file, completely or not at all. */
     public static void write(Path path, Map<String, Tensor> weights, ModelDescription description) throws IOException {
-        write(path, weights, GSON.toJson(description));
+        Map<String, String> more = usesFeatures(description) ? Map.of(FEATURES_KEY, "2") : Map.of();
+        write(path, weights, GSON.toJson(description), more);
     }
 
     static void write(Path path, Map<String, Tensor> weights, String json) throws IOException {
-        SafetensorsWriter.write(
-                path,
-                weights,
+        write(path, weights, json, Map.of());
+    }
+
+    private static void write(Path path, Map<String, Tensor> weights, String json, Map<String, String> more)
+            throws IOException {
+        Map<String, String> metadata = new HashMap<>(more);
+        metadata.putAll(
                 Map.of("format", "pt", VERSION_KEY, VERSION, MODEL_KEY, json, CHECKSUM_KEY, checksum(weights, json)));
+        SafetensorsWriter.write(path, weights, metadata);
+    }
+
+    private static boolean usesFeatures(ModelDescription description) {
+        return description != null && description.input().kind() == InputEncoding.Kind.PRETRAINED;
     }
 
     /**
@@ -73,7 +97,9 @@ public record ModelFile(Map<String, Tensor> weights, ModelDescription descriptio
                 !described || checksum.equals(metadata.get(CHECKSUM_KEY)),
                 "it was damaged or changed after it was saved");
         weights.forEach(ModelFile::requireFinite);
-        return new ModelFile(weights, described ? parse(json) : null, checksum);
+        ModelDescription description = described ? parse(json) : null;
+        return new ModelFile(
+                weights, description, checksum, usesFeatures(description) && !metadata.containsKey(FEATURES_KEY));
     }
 
     private static ModelDescription parse(String json) {

@@ -7,8 +7,11 @@ import ai.djl.nn.Parameter;
 import grapevine.core.Quoted;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.inference.internal.safetensors.Tensor;
+import grapevine.tasks.internal.LanguageModel;
+import grapevine.tasks.internal.NamedBlock;
 import grapevine.tasks.internal.ParameterRole;
 import java.nio.FloatBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,26 +30,41 @@ public final class WarmStart {
      * The weights in a file, checked against the model of a run.
      *
      * @param checksum of the file when it was chosen
+     * @param adapterConfig whether PEFT's settings lay beside it then
      * @param wanted the run's model and data
      * @param warn gets what the user should know about them
      */
     public static Predictor read(
             Path path,
             String checksum,
+            boolean adapterConfig,
             ModelDescription wanted,
             Supplier<? extends Block> block,
             String engine,
             Consumer<String> warn) {
-        return ModelFile.read(
-                "startFrom(weights) needs weights for " + wanted.name() + " on these data", path, file -> {
-                    require(
-                            file.checksum().equals(checksum),
-                            "it has changed since it was chosen; call startFrom(weights) again");
-                    List<String> warnings = new ArrayList<>();
-                    Predictor model = Predictor.checked(wanted, block, weights(file, wanted, engine, warnings), engine);
-                    for (String warning : warnings) warn.accept(path.getFileName() + ": " + warning);
-                    return model;
-                });
+        String name =
+                wanted.architecture() == null && block.get() instanceof NamedBlock own ? own.call() : wanted.name();
+        return ModelFile.read("startFrom(weights) needs weights for " + name + " on these data", path, file -> {
+            require(
+                    file.checksum().equals(checksum),
+                    "it has changed since it was chosen; call startFrom(weights) again");
+            List<String> warnings = new ArrayList<>();
+            file.featuresNote().ifPresent(warnings::add);
+            if (file.description() == null && wanted.base() != null)
+                checkAdapters(path, adapterConfig, (LanguageModel) block.get(), warnings);
+            Predictor model = Predictor.checked(wanted, block, weights(file, wanted, engine, warnings), engine);
+            for (String warning : warnings) warn.accept(path.getFileName() + ": " + warning);
+            return model;
+        });
+    }
+
+    /** The tensors of adapters do not tell by what they are scaled. */
+    private static void checkAdapters(Path weights, boolean configured, LanguageModel model, List<String> warnings) {
+        Path config = AdapterFolder.config(weights);
+        if (configured && Files.exists(config)) model.checkAdapterConfig(config, warnings::add);
+        else
+            warnings.add("it is read without an " + config.getFileName()
+                    + ", so see that alpha(alpha) is the one with which the adapters were trained");
     }
 
     /** The trained weights of a model as a row of X. */
@@ -99,6 +117,11 @@ public final class WarmStart {
             return TableTransfer.weights(Predictor.checked(saved, saved::block, file.weights(), engine), wanted);
         }
         if (before != null && now != null) requireSame("feature", before.featureNames(), now.featureNames());
+        if (saved.input().kind() == InputEncoding.Kind.IMAGE
+                && !saved.input().shape().equals(wanted.input().shape()))
+            warnings.add(
+                    "it was trained on images of the shape " + saved.input().shape() + ", and these have "
+                            + wanted.input().shape() + ", so round 0 does not predict as it does");
         if (!saved.input().scalesLike(wanted.input())
                 || !saved.output().targetScale().equals(wanted.output().targetScale()))
             warnings.add("it was trained on data with another scaling, so round 0 does not predict as it does");

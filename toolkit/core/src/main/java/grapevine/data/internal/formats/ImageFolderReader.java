@@ -3,6 +3,7 @@ package grapevine.data.internal.formats;
 import static grapevine.core.Records.require;
 
 import grapevine.data.internal.images.ImageEncoding;
+import grapevine.data.internal.io.Memory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -55,12 +57,25 @@ public final class ImageFolderReader {
                 .toList();
     }
 
+    /** How large the images in a folder are: the longest side in a sample of them. */
+    public static int longestSide(Path folder) {
+        List<Path> images = images(folder);
+        return Memory.recall(
+                ImageFolderReader.class, List.of(FileTree.state(images)), () -> ImageEncoding.longestSide(images));
+    }
+
     private static boolean hasFolders(Path folder) {
         return FileTree.children(folder).stream().anyMatch(Files::isDirectory);
     }
 
     /** The images by class and name, with the names of their folders as labels. */
     public static RawExamples read(Path folder, ImageEncoding encoding, Consumer<String> notes) {
+        return read(folder, encoding.shape(), images -> pixels(FileTree.name(folder), images, encoding), notes);
+    }
+
+    /** The same with other features than the pixels. */
+    public static RawExamples read(
+            Path folder, List<Integer> shape, Function<List<Path>, float[]> features, Consumer<String> notes) {
         List<Path> images = new ArrayList<>(), others = new ArrayList<>();
         List<String> labels = new ArrayList<>();
         for (Path child : FileTree.children(folder)) {
@@ -78,8 +93,7 @@ public final class ImageFolderReader {
         if (!others.isEmpty())
             notes.accept("files that are not images of a class are left out: " + others.size() + ", such as "
                     + folder.relativize(others.get(0)));
-        return new RawExamples(
-                encoding.shape(), pixels(FileTree.name(folder), images, encoding), new double[0], labels, new int[0]);
+        return new RawExamples(shape, features.apply(images), new double[0], labels, new int[0]);
     }
 
     /** Goes on after a damaged image, so that one error names several. */

@@ -19,17 +19,18 @@ import java.util.stream.Stream;
 /** Collects the x of LEAF's examples: arrays of numbers, texts of one length, or names of images. */
 final class LeafFeatures {
     private static final int FEMNIST_SIDE = 28;
-    private static final ImageEncoding CELEBA = new ImageEncoding(3, 84, 84);
     private static final Pattern IMAGE = Pattern.compile("(?i).+\\.(jpe?g|png)");
     private static final int ASCII = 128;
 
     private final String name;
     private final Path images;
+    private final ImageEncoding encoding;
     private final Consumer<String> notes;
     private final List<float[]> rows = new ArrayList<>();
     private List<Integer> stored;
 
-    LeafFeatures(String name, Path images, Consumer<String> notes) {
+    LeafFeatures(String name, Path images, int imageSize, Consumer<String> notes) {
+        encoding = new ImageEncoding(3, imageSize, imageSize);
         this.name = name;
         this.images = images;
         this.notes = notes;
@@ -80,8 +81,8 @@ final class LeafFeatures {
             Path folder = images.toAbsolutePath().normalize(),
                     image = folder.resolve(text).normalize();
             require(image.startsWith(folder), name + " needs images within " + images + ", got " + Quoted.of(text));
-            for (float value : CELEBA.encode(image)) numbers.add(value);
-            return CELEBA.shape();
+            for (float value : encoding.encode(image)) numbers.add(value);
+            return encoding.shape();
         }
         require(
                 !IMAGE.matcher(text).matches(),

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 
 /** Reads some or all users of LEAF's JSON files, either those for training or those for testing. */
 public final class LeafReader {
+    /** The side of the images in LEAF's own models for CelebA. */
+    public static final int IMAGE_SIZE = 84;
+
     private static final String EXPECTED = "LEAF's JSON, {\"user_data\": {user: {\"x\": [...], \"y\": [...]}}}";
 
     private final String name;
@@ -30,11 +33,11 @@ public final class LeafReader {
     private final List<Double> numbers = new ArrayList<>();
     private final List<String> words = new ArrayList<>();
 
-    /** A reader for the data set of this name, with the folder of its images or null. */
-    public LeafReader(String name, Path images, Consumer<String> notes) {
+    /** A reader for the data set of this name, with the folder of its images or null, and their size or 0. */
+    public LeafReader(String name, Path images, int imageSize, Consumer<String> notes) {
         this.name = name;
         this.notes = notes;
-        features = new LeafFeatures(name, images, notes);
+        features = new LeafFeatures(name, images, imageSize == 0 ? IMAGE_SIZE : imageSize, notes);
     }
 
     /** The files for training and, if there are any, those for testing. */

@@ -16,6 +16,7 @@ public record ImageEncoding(int channels, int height, int width) {
     /** The longest side, in pixels. */
     public static final int LONGEST = 4096;
 
+    private static final int SAMPLED = 256; // images
     private static final double[] LUMA = {0.299, 0.587, 0.114}; // ITU-R BT.601
 
     public ImageEncoding {
@@ -29,6 +30,14 @@ public record ImageEncoding(int channels, int height, int width) {
     public static ImageEncoding of(List<Integer> shape) {
         Records.require(shape.size() == 3, "images need the shape (channels, height, width), got " + shape);
         return new ImageEncoding(shape.get(0), shape.get(1), shape.get(2));
+    }
+
+    /** The largest height or width among evenly spaced ones of these images; 0 if none can be read. */
+    public static int longestSide(List<Path> images) {
+        int sampled = Math.min(SAMPLED, images.size()), longest = 0;
+        for (long k = 0; k < sampled; k++)
+            longest = Math.max(longest, ImageFile.longerSide(images.get((int) (k * images.size() / sampled))));
+        return longest;
     }
 
     /** The shape of one example. */

@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
 import javax.imageio.plugins.tiff.BaselineTIFFTagSet;
 import javax.imageio.plugins.tiff.TIFFDirectory;
 import javax.imageio.plugins.tiff.TIFFField;
+import javax.imageio.stream.FileImageInputStream;
 import javax.imageio.stream.ImageInputStream;
 import javax.imageio.stream.MemoryCacheImageInputStream;
 
@@ -31,13 +33,27 @@ record ImageFile(BufferedImage image, int orientation) {
     private static final int MOST_PIXELS = 64_000_000;
     private static final int MOST_BYTES = 256_000_000;
 
+    /** An image that may be intact, but is above a limit. */
+    private static final class ImageTooLarge extends IOException {
+        private static final long serialVersionUID = 1;
+
+        ImageTooLarge(String most, String got) {
+            super("at most " + most + ", got " + got);
+        }
+    }
+
     static ImageFile read(Path file) {
         if (Thread.currentThread().isInterrupted()) throw new CancellationException("interrupted");
         try {
             if (!Files.isRegularFile(file)) throw new IOException("no such file");
-            if (Files.size(file) > MOST_BYTES) throw new IOException("more than " + MOST_BYTES / 1_000_000 + " MB");
+            if (Files.size(file) > MOST_BYTES)
+                throw new ImageTooLarge(
+                        MOST_BYTES / 1_000_000 + " MB", String.format(Locale.ROOT, "%,d bytes", Files.size(file)));
             byte[] bytes = Files.readAllBytes(file);
             return new ImageFile(decode(bytes), ExifOrientation.of(bytes));
+        } catch (ImageTooLarge e) {
+            throw new IllegalArgumentException(
+                    file + " needs " + e.getMessage() + "; save a smaller copy in its place", e);
         } catch (IOException | RuntimeException e) { // ImageIO throws both at damaged files
             throw new IllegalArgumentException(
                     file + " needs to be a whole PNG, JPEG, BMP, GIF or TIFF image, got "
@@ -45,6 +61,23 @@ record ImageFile(BufferedImage image, int orientation) {
                                     ? e.getMessage()
                                     : "one that cannot be decoded (" + e.getMessage() + ")"),
                     e);
+        }
+    }
+
+    /** The larger of height and width, from the header alone; 0 for a file that {@link #read} refuses as damaged. */
+    static int longerSide(Path file) {
+        try (ImageInputStream stream = new FileImageInputStream(file.toFile())) {
+            Iterator<ImageReader> readers = ImageIO.getImageReaders(stream);
+            if (!readers.hasNext()) return 0;
+            ImageReader reader = readers.next();
+            try {
+                reader.setInput(stream, true, true);
+                return Math.max(reader.getWidth(0), reader.getHeight(0));
+            } finally {
+                reader.dispose();
+            }
+        } catch (IOException | RuntimeException damaged) {
+            return 0;
         }
     }
 
@@ -64,8 +97,8 @@ record ImageFile(BufferedImage image, int orientation) {
 
     private static BufferedImage firstImage(ImageReader reader) throws IOException {
         if ((long) reader.getWidth(0) * reader.getHeight(0) > MOST_PIXELS)
-            throw new IOException(
-                    reader.getWidth(0) + " x " + reader.getHeight(0) + " pixels, more than " + MOST_PIXELS);
+            throw new ImageTooLarge(
+                    MOST_PIXELS / 1_000_000 + " million pixels", reader.getWidth(0) + " x " + reader.getHeight(0));
         if (isCielab(reader)) throw new IOException("CIELAB colours; save it as RGB");
         List<String> warnings = new ArrayList<>();
         reader.addIIOReadWarningListener((source, warning) -> warnings.add(warning));

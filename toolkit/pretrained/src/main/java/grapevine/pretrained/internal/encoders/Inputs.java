@@ -1,12 +1,15 @@
 package grapevine.pretrained.internal.encoders;
 
 import ai.djl.ndarray.NDManager;
+import grapevine.data.internal.images.ImageEncoding;
 import grapevine.machine.TorchScript;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ResNetTensors;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.FloatBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -29,6 +32,7 @@ public record Inputs(
         Consumer<MessageDigest> contents,
         BiFunction<ModelFiles, NDManager, Encoder> encoder) {
     private static final int PART = 1 << 14; // pixels that are hashed together
+    private static final int IMAGES = 32; // in a chunk
 
     /** Gives the features of the inputs {@code from} (inclusive) to {@code to} (exclusive). */
     public interface Encoder {
@@ -40,7 +44,7 @@ public record Inputs(
         return new Inputs(
                 "images",
                 pixels.length / (shape.get(0) * shape.get(1) * shape.get(2)),
-                32,
+                IMAGES,
                 digest -> {
                     add(digest, shape + " " + size);
                     ByteBuffer part = ByteBuffer.allocate(PART * Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -51,10 +55,37 @@ public record Inputs(
                     }
                 },
                 (files, manager) -> {
-                    ResNetEncoder network = new ResNetEncoder(
-                            new ResNetTensors(files), manager, shape, size, TorchScript.oneDnn(manager));
+                    ResNetEncoder network = resNet(files, manager, shape, size);
                     return (from, to) -> network.encode(pixels, from, to);
                 });
+    }
+
+    /**
+     * Image files, which are decoded chunk by chunk.
+     *
+     * @param checksums one for each file
+     */
+    public static Inputs files(List<Path> images, List<String> checksums, ImageEncoding encoding, int size) {
+        return new Inputs(
+                "images",
+                images.size(),
+                IMAGES,
+                digest -> {
+                    add(digest, "files " + encoding.shape() + " " + size);
+                    checksums.forEach(checksum -> add(digest, checksum));
+                },
+                (files, manager) -> {
+                    ResNetEncoder network = resNet(files, manager, encoding.shape(), size);
+                    return (from, to) -> {
+                        FloatBuffer pixels = FloatBuffer.allocate((to - from) * encoding.features());
+                        for (Path image : images.subList(from, to)) pixels.put(encoding.encode(image));
+                        return network.encode(pixels.array(), 0, to - from);
+                    };
+                });
+    }
+
+    private static ResNetEncoder resNet(ModelFiles files, NDManager manager, List<Integer> shape, int size) {
+        return new ResNetEncoder(new ResNetTensors(files), manager, shape, size, TorchScript.oneDnn(manager));
     }
 
     /** Texts. */

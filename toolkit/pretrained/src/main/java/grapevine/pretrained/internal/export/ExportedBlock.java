@@ -14,6 +14,7 @@ import ai.djl.nn.Parameter;
 import ai.djl.training.ParameterStore;
 import ai.djl.util.PairList;
 import grapevine.machine.TorchScript;
+import grapevine.tasks.internal.NamedBlock;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +25,7 @@ import java.util.regex.Pattern;
  * An exported model as a block, with one parameter per tensor under PyTorch's name. All values come from the parameter
  * store, and training updates the store's running statistics in place. Several threads may call it at the same time.
  */
-public final class ExportedBlock extends AbstractBlock {
+public final class ExportedBlock extends AbstractBlock implements NamedBlock {
     private static final Pattern REASON =
             Pattern.compile("(?s).*" + ProgramWriter.MARK + "([^@\\n]+)" + ProgramWriter.MARK + "\\s*");
 
@@ -51,6 +52,11 @@ public final class ExportedBlock extends AbstractBlock {
                     .optShape(shape(tensor.value(), 1))
                     .optInitializer((owner, shape, type) -> initial(tensor, owner, shape))
                     .build());
+    }
+
+    @Override
+    public String call() {
+        return name;
     }
 
     /** A parameter is initialised outside {@link #initialize} to draw another random model, which a file cannot give. */

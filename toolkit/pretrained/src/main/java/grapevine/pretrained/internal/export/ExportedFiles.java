@@ -36,9 +36,15 @@ public final class ExportedFiles {
     /** The model in a file, which must still have this checksum. */
     public static ExportedModel model(Path file, String checksum) {
         requireUnchanged(file, checksum);
+        return known(file, checksum);
+    }
+
+    /** The same without looking at the file if the model is in memory. */
+    public static ExportedModel known(Path file, String checksum) {
         SoftReference<ExportedModel> known = MODELS.get(checksum);
         ExportedModel model = known == null ? null : known.get();
         if (model != null) return model;
+        requireUnchanged(file, checksum);
         model = read(file);
         requireUnchanged(file, checksum); // Python may have written it meanwhile
         MODELS.values().removeIf(reference -> reference.refersTo(null));

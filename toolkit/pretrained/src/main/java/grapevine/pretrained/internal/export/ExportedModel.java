@@ -4,12 +4,14 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Parameter;
 import com.sun.management.OperatingSystemMXBean;
+import grapevine.data.internal.images.ImageEncoding;
 import grapevine.pretrained.internal.export.StoredTensor.Role;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /** A checked graph with its tensors. It is immutable and belongs to no engine. */
@@ -120,16 +122,24 @@ public final class ExportedModel {
                         + " mode, so they train without dropout and with fixed statistics; export model.train() to change that");
     }
 
-    /** A warning if the last operator is a softmax, which the loss applies once more. */
-    public Optional<String> softmaxNotice() {
-        return nodes.stream()
-                .filter(node -> node.results().contains(output)
-                        && node.operator().name().contains("softmax")
-                        && !node.operator().name().contains("log_"))
-                .findFirst()
-                .map(
-                        node ->
-                                "it ends in a softmax, and will learn slowly, since the loss needs logits; leave that layer out");
+    /** The last layer, if it is one that leaves no logits. */
+    public Optional<FinalActivation> activation() {
+        return FinalActivation.of(nodes, output);
+    }
+
+    /** A warning if it gives probabilities, to which the loss applies a softmax or a sigmoid once more. */
+    public Optional<String> activationNotice() {
+        return activation()
+                .filter(FinalActivation::givesProbabilities)
+                .map(last -> "it ends in " + last
+                        + ", and will learn slowly, since the loss needs logits; leave that layer out");
+    }
+
+    /** The side of its examples, if they are square images. */
+    public OptionalInt imageSize() {
+        double[] shape = input.shape(1);
+        boolean image = shape.length == 4 && shape[2] == shape[3] && shape[2] >= 1 && shape[2] <= ImageEncoding.LONGEST;
+        return image ? OptionalInt.of((int) shape[2]) : OptionalInt.empty();
     }
 
     Value input() {

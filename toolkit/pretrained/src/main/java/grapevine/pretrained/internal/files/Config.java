@@ -137,6 +137,17 @@ public final class Config {
         return has(key) ? list(key).stream().map(value -> object(key, value)).toList() : List.of();
     }
 
+    /** The steps of a tokenizer's stage, which may be a sequence of further ones under this key. */
+    List<Config> steps(String sequence) {
+        if (keys().isEmpty()) return List.of();
+        if (!has("type")) throw refused("a type for each step", "none");
+        if (!has(sequence)) return List.of(this);
+        require("type", "Sequence");
+        return objects(sequence).stream()
+                .flatMap(step -> step.steps(sequence).stream())
+                .toList();
+    }
+
     private List<JsonElement> list(String key) {
         if (json.get(key) instanceof JsonArray list) return list.asList();
         throw refused("a list as " + key, shown(json.get(key)));

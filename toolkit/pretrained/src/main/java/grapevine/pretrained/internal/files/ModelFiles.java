@@ -36,12 +36,19 @@ public final class ModelFiles implements AutoCloseable {
 
     private final ModelFolder folder;
     private final Architecture architecture;
+    private final boolean legacy;
     private final Map<String, SafetensorsReader> shards = new LinkedHashMap<>();
     private final Map<String, String> shardOf = new LinkedHashMap<>();
 
     /** Checks the architecture and the headers of all files with tensors. */
     public ModelFiles(ModelFolder folder) {
+        this(folder, false);
+    }
+
+    /** The same; with {@code legacy}, its tokenizer ignores tokenizer_config.json. */
+    public ModelFiles(ModelFolder folder, boolean legacy) {
         this.folder = folder;
+        this.legacy = legacy;
         architecture = folder.architecture();
         try {
             for (String shard : folder.shards()) open(shard);
@@ -109,12 +116,12 @@ public final class ModelFiles implements AutoCloseable {
 
     /** A tokenizer that cuts no text; the caller closes it. */
     public Tokenizer tokenizer() {
-        return new Tokenizer(folder, 0);
+        return tokenizer(0);
     }
 
     /** A tokenizer that keeps this many tokens of a text, special ones included. */
     public Tokenizer tokenizer(int maxTokens) {
-        return new Tokenizer(folder, maxTokens);
+        return new Tokenizer(folder, maxTokens, legacy);
     }
 
     /** The names of all tensors. */

@@ -22,21 +22,20 @@ public record ModelFolder(String name, Path path) {
     public static final String TENSORS = "model.safetensors";
     public static final String INDEX = "model.safetensors.index.json";
     public static final String MODULES = "modules.json";
-    static final String TOKENIZER = "tokenizer.json";
+    public static final String GENERATION = "generation_config.json";
+    static final String TOKENIZER = "tokenizer.json", TOKENIZER_CONFIG = "tokenizer_config.json";
+    private static final String PREPROCESSOR = "preprocessor_config.json";
+    private static final List<String> OF_MODULES =
+            List.of("sentence_bert_config.json", "config_sentence_transformers.json", "1_Pooling/config.json");
 
     /** The further files that are used if the model has them. Saved checksums depend on this list. */
-    public static final List<String> OPTIONAL = List.of(
-            TOKENIZER,
-            "tokenizer_config.json",
-            "generation_config.json",
-            "preprocessor_config.json",
-            MODULES,
-            "sentence_bert_config.json",
-            "config_sentence_transformers.json",
-            "1_Pooling/config.json");
+    public static final List<String> OPTIONAL = Stream.concat(
+                    Stream.of(TOKENIZER, TOKENIZER_CONFIG, GENERATION, PREPROCESSOR, MODULES), OF_MODULES.stream())
+            .toList();
 
     private static final int MAX_SHARDS = 1000, MAX_JSON_BYTES = 1 << 23;
     private static final Map<List<?>, String> CHECKSUMS = new ConcurrentHashMap<>();
+    private static final Map<String, Boolean> ADJUSTED = new ConcurrentHashMap<>(); // by the checksum of the files
 
     public boolean has(String file) {
         return Files.isRegularFile(path.resolve(file));
@@ -51,6 +50,18 @@ public record ModelFolder(String name, Path path) {
     public Architecture architecture() {
         require(CONFIG);
         return Architecture.of(name, json(CONFIG));
+    }
+
+    /** Those of {@link #OPTIONAL} that this model would do without, but with other results. */
+    public List<String> settings() {
+        return switch (architecture()) {
+            case TIMM_RESNET -> List.of();
+            case RESNET -> List.of(PREPROCESSOR);
+            case LLAMA -> List.of(TOKENIZER_CONFIG, GENERATION);
+            case BERT, DISTILBERT ->
+                Stream.concat(Stream.of(TOKENIZER_CONFIG, MODULES), has(MODULES) ? OF_MODULES.stream() : Stream.of())
+                        .toList();
+        };
     }
 
     void require(String file) {
@@ -79,8 +90,20 @@ public record ModelFolder(String name, Path path) {
         return has(CONFIG) && (has(TENSORS) || has(INDEX)) && shards().stream().allMatch(this::has);
     }
 
-    /** The SHA-256 of what {@code sha256sum} prints for the files that are used, sorted by name. */
+    /**
+     * Identifies the model's results, and so its stored features. It is {@link #filesSha256()}, except for an encoder
+     * whose settings change its tokenizer: release 07a7cf10 ignored those, and stored other features under that checksum.
+     */
     public String sha256() {
+        String files = filesSha256();
+        boolean encoder = architecture() == Architecture.BERT || architecture() == Architecture.DISTILBERT;
+        return encoder && has(TOKENIZER) && ADJUSTED.computeIfAbsent(files, any -> TokenizerFile.isAdjusted(this))
+                ? DigestUtils.sha256Hex(files + " " + TOKENIZER_CONFIG)
+                : files;
+    }
+
+    /** The SHA-256 of what {@code sha256sum} prints for the files that are used, sorted by name. */
+    public String filesSha256() {
         require(CONFIG);
         TreeSet<String> files = new TreeSet<>(shards());
         files.forEach(this::require);

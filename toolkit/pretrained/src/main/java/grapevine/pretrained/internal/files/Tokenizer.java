@@ -18,19 +18,31 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** The tokenizer in a model's tokenizer.json. It never pads. */
+/** The tokenizer in a model's tokenizer.json, with the settings in its tokenizer_config.json. It never pads. */
 public final class Tokenizer implements AutoCloseable {
     private final String model;
     private final int maxTokens;
+    private final boolean cutsLeft;
     private final HuggingFaceTokenizer tokenizer;
 
-    /** Keeps {@code maxTokens} of a text, or all if that is 0. */
-    Tokenizer(ModelFolder folder, int maxTokens) {
+    /**
+     * Keeps {@code maxTokens} of a text, or all if that is 0.
+     *
+     * @param legacy whether the settings are ignored
+     */
+    Tokenizer(ModelFolder folder, int maxTokens, boolean legacy) {
         model = folder.name();
         this.maxTokens = maxTokens;
         requireLibrary(System.getProperty("os.name"), System.getProperty("os.arch"));
         Path libraries = Engines.cache(); // this also turns off DJL's downloads and telemetry
-        byte[] json = TokenizerFile.checked(folder).getBytes(StandardCharsets.UTF_8);
+        Config file = TokenizerFile.read(folder);
+        if (legacy) cutsLeft = false;
+        else {
+            TokenizerSettings settings = new TokenizerSettings(folder, file);
+            settings.apply();
+            cutsLeft = settings.cutsLeft();
+        }
+        byte[] json = TokenizerFile.checked(file).getBytes(StandardCharsets.UTF_8);
         try (InputStream in = new ByteArrayInputStream(json)) {
             tokenizer = HuggingFaceTokenizer.newInstance(in, Map.of("padding", "false", "truncation", "false"));
         } catch (EngineException | LinkageError e) {
@@ -106,13 +118,14 @@ public final class Tokenizer implements AutoCloseable {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
-    /** Drops the end of a long text, but not the marks behind it. */
+    /** Drops the end or the beginning of a long text, but not the marks around it. */
     private long[] cut(Encoding encoding) {
         long[] ids = encoding.getIds(), marks = encoding.getSpecialTokenMask();
         if (maxTokens == 0 || ids.length <= maxTokens) return ids;
         long room = maxTokens - LongStream.of(marks).sum();
         LongStream.Builder kept = LongStream.builder();
-        for (int k = 0; k < ids.length; k++) if (marks[k] == 1 || room-- > 0) kept.add(ids[k]);
+        long skipped = cutsLeft ? ids.length - maxTokens : 0;
+        for (int k = 0; k < ids.length; k++) if (marks[k] == 1 || (skipped-- <= 0 && room-- > 0)) kept.add(ids[k]);
         return kept.build().toArray();
     }
 

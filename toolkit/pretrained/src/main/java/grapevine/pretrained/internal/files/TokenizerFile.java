@@ -18,26 +18,41 @@ final class TokenizerFile {
 
     private TokenizerFile() {}
 
-    /** The file as well-formed JSON, without its settings for padding and truncation. */
-    static String checked(ModelFolder folder) {
+    static Config read(ModelFolder folder) {
         folder.require(ModelFolder.TOKENIZER);
         Config file = Config.read(folder.name(), folder.path(), ModelFolder.TOKENIZER, MAX_BYTES);
+        requirePlain(file, file.json(), 0);
+        return file;
+    }
+
+    /** Whether the model's settings give other tokens than this file alone. */
+    static boolean isAdjusted(ModelFolder folder) {
+        try {
+            Config file = read(folder);
+            TokenizerSettings settings = new TokenizerSettings(folder, file);
+            return settings.apply() || settings.cutsLeft();
+        } catch (IllegalArgumentException refused) {
+            return true; // so no stored features are found, and making the tokenizer reports it
+        }
+    }
+
+    /** The file as well-formed JSON, without its settings for padding and truncation. */
+    static String checked(Config file) {
         file.json().remove("padding");
         file.json().remove("truncation");
-        requirePlain(file, file.json(), 0);
         Config model = file.object("model");
         if (model.has("merges")) {
             String prefix = model.text("continuing_subword_prefix", "");
             if (!prefix.isEmpty()) throw model.refused("no prefix for merged tokens", prefix);
             if (model.number("dropout", 0) != 0) throw model.refused("no dropout", model.number("dropout", 0));
         }
-        steps(file.object("normalizer"), "normalizers").forEach(TokenizerFile::checkNormalizer);
-        List<Config> marking = steps(file.object("post_processor"), "processors").stream()
+        file.object("normalizer").steps("normalizers").forEach(TokenizerFile::checkNormalizer);
+        List<Config> marking = file.object("post_processor").steps("processors").stream()
                 .filter(step -> !step.text("type", "").equals("ByteLevel"))
                 .toList();
         if (marking.size() > 1) throw file.refused("one step that adds special tokens", marking.size());
         marking.forEach(TokenizerFile::checkTemplate);
-        for (Config step : steps(file.object("decoder"), "decoders"))
+        for (Config step : file.object("decoder").steps("decoders"))
             if (step.number("stop", 0) != 0) throw step.refused("a decoder that keeps the end of a text", "a stop");
         return file.json().toString();
     }
@@ -50,17 +65,6 @@ final class TokenizerFile {
                 ? value.getAsJsonObject().asMap().values()
                 : value.isJsonArray() ? value.getAsJsonArray().asList() : List.of();
         for (JsonElement part : parts) requirePlain(file, part, depth + 1);
-    }
-
-    /** The steps of a stage, which may be a sequence of further ones. */
-    private static List<Config> steps(Config stage, String sequence) {
-        if (stage.keys().isEmpty()) return List.of();
-        if (!stage.has("type")) throw stage.refused("a type for each step", "none");
-        if (!stage.has(sequence)) return List.of(stage);
-        stage.require("type", "Sequence");
-        return stage.objects(sequence).stream()
-                .flatMap(step -> steps(step, sequence).stream())
-                .toList();
     }
 
     private static void checkNormalizer(Config step) {

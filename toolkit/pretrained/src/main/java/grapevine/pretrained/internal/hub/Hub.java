@@ -7,7 +7,7 @@ import grapevine.data.internal.io.EnvironmentProxies;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
-import grapevine.pretrained.internal.files.Architecture;
+import grapevine.data.internal.io.Retries;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -17,6 +17,7 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
@@ -29,6 +30,7 @@ public final class Hub {
     private final HubCache cache;
     private final String name, revision;
     private Connections connections;
+    private FileList listing;
 
     /** The caller has checked that name and revision are safe in a path and in an address. */
     public Hub(HubSettings settings, String name, String revision) {
@@ -62,13 +64,18 @@ public final class Hub {
         return cache.commit(revision).filter(commit -> cache.snapshot(commit).isComplete());
     }
 
-    /** Python downloads only the files that it uses, and a model for texts gives other features without its modules. */
+    /** Python downloads only the files that it uses, and a model gives other results without its settings. */
     private String unconfirmed(String commit) {
-        Architecture architecture = cache.snapshot(commit).architecture();
-        if ((architecture == Architecture.BERT || architecture == Architecture.DISTILBERT)
-                && !cache.knows(commit, ModelFolder.MODULES))
-            System.err.println("warning: the cache has only some files of " + name + ", so a text becomes the mean of"
-                    + " its tokens, whatever the model's own pooling is; load it once with a network");
+        List<String> unknown = cache.snapshot(commit).settings().stream()
+                .filter(file -> !cache.knows(commit, file))
+                .toList();
+        if (!unknown.isEmpty())
+            System.err.println("warning: the cache has only some files of " + name + ", so it is used without "
+                    + String.join(", ", unknown)
+                    + (unknown.contains(ModelFolder.MODULES)
+                            ? ", and a text becomes the mean of its tokens, whatever the model's own pooling is"
+                            : "")
+                    + "; load it once with a network");
         return commit;
     }
 
@@ -97,6 +104,7 @@ public final class Hub {
     /** Asks which commit the revision names. */
     private String commit() throws IOException {
         HttpResponse<Void> answer = head(revision, ModelFolder.CONFIG);
+        if (isDoubtful(answer)) answer = again(revision, ModelFolder.CONFIG, 1);
         if (answer.statusCode() == NOT_FOUND)
             throw new IllegalArgumentException(
                     "PretrainedModel.of(name, revision) needs a model with a config.json, got none for " + name + " at "
@@ -110,11 +118,12 @@ public final class Hub {
 
     private void fetch(String commit, String file) throws IOException {
         if (cache.knows(commit, file)) return;
-        HttpResponse<Void> answer = head(commit, file);
-        if (answer.statusCode() == NOT_FOUND) {
-            cache.markAbsent(commit, file);
-            return;
-        }
+        Optional<HttpResponse<Void>> found = find(commit, file);
+        if (found.isEmpty()) return;
+        if (cache.unmarkAbsent(commit, file))
+            System.err.println("warning: the cache said wrongly that " + name + " has no " + file
+                    + "; it is downloaded now, so results may differ from earlier ones");
+        HttpResponse<Void> answer = found.get();
         String etag = etag(answer.headers(), file);
         long bytes = size(answer);
         Remote remote = new Remote(
@@ -135,6 +144,57 @@ public final class Hub {
             }
             cache.link(commit, file, blob);
         });
+    }
+
+    /** The headers of a file; empty if there is none. That is remembered only if the hub itself says so. */
+    private Optional<HttpResponse<Void>> find(String commit, String file) throws IOException {
+        HttpResponse<Void> answer = head(commit, file);
+        if (answer.statusCode() != NOT_FOUND) return Optional.of(answer);
+        if (!saysAbsent(answer, commit)) {
+            if (listing == null) listing = FileList.of(settings, connections(), name, commit);
+            if (!listing.lacks(file)) return insist(commit, file);
+        }
+        cache.markAbsent(commit, file);
+        return Optional.empty();
+    }
+
+    /** Asks again after a 404 that may have come from a mirror or a proxy. */
+    private Optional<HttpResponse<Void>> insist(String commit, String file) throws IOException {
+        for (int attempt = 1; attempt < (listing.has(file) ? Retries.ATTEMPTS : 2); attempt++) {
+            HttpResponse<Void> answer = again(commit, file, attempt);
+            if (answer.statusCode() != NOT_FOUND) return Optional.of(answer);
+            if (saysAbsent(answer, commit)) {
+                cache.markAbsent(commit, file);
+                return Optional.empty();
+            }
+        }
+        String got = "HTTP status 404 for " + file + " from " + settings.endpoint();
+        if (listing.has(file)) throw new IOException(got + ", which lists that file");
+        if (cache.snapshot(commit).settings().contains(file))
+            System.err.println("warning: " + name + " is used without " + file + ", after " + got
+                    + ", which does not say whether the model has that file; if it has, the results are wrong");
+        return Optional.empty();
+    }
+
+    private static boolean saysAbsent(HttpResponse<Void> answer, String commit) {
+        return answer.headers().allValues("X-Error-Code").contains("EntryNotFound")
+                && answer.headers().allValues("X-Repo-Commit").contains(commit);
+    }
+
+    /** Whether it is a 404 without the hub's reason. */
+    private static boolean isDoubtful(HttpResponse<Void> answer) {
+        return answer.statusCode() == NOT_FOUND
+                && answer.headers().firstValue("X-Error-Code").isEmpty();
+    }
+
+    private HttpResponse<Void> again(String at, String file, int attempt) throws IOException {
+        try {
+            Thread.sleep(Retries.PAUSE.toMillis() << (attempt - 1));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+        return head(at, file);
     }
 
     private String etag(HttpHeaders headers, String file) throws IOException {
@@ -164,6 +224,8 @@ public final class Hub {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
+        } catch (Retries.ServerBusy busy) {
+            throw new IOException("no file from " + settings.endpoint() + " (" + busy.getMessage() + ")", busy);
         } catch (IOException e) {
             throw new IOException(
                     "no answer from " + settings.endpoint() + " ("

@@ -15,9 +15,12 @@ import java.util.UUID;
  * <pre>
  *   models--OWNER--NAME/blobs/ETAG                 the contents of a file
  *                       snapshots/COMMIT/FILE      a link to them
- *                       .no_exist/COMMIT/FILE      empty: the commit has no such file
+ *                       .no_exist/COMMIT/FILE      the commit has no such file
  *                       refs/BRANCH                its commit
  * </pre>
+ *
+ * <p>Python reads only whether a mark of absence exists. Release 07a7cf10 left an empty one after any 404, so here only
+ * marks with a text are believed.
  */
 public final class HubCache {
     /** The pattern of a commit. */
@@ -59,7 +62,7 @@ public final class HubCache {
 
     /** Whether the file is there, or known not to exist. */
     boolean knows(String commit, String file) {
-        return snapshot(commit).has(file) || Files.exists(absence(commit, file));
+        return snapshot(commit).has(file) || absence(commit, file).toFile().length() > 0;
     }
 
     /** Whether nothing of a commit is left to download. */
@@ -80,7 +83,14 @@ public final class HubCache {
     }
 
     void markAbsent(String commit, String file) throws IOException {
-        Files.write(inFolder(absence(commit, file)), new byte[0]);
+        Path mark = absence(commit, file);
+        if (Files.exists(mark) && !Files.isWritable(mark)) return; // a shared cache that is complete may be read-only
+        Files.writeString(inFolder(mark), "confirmed\n");
+    }
+
+    /** Removes the mark of a file that exists after all, and says whether there was one. */
+    boolean unmarkAbsent(String commit, String file) throws IOException {
+        return Files.deleteIfExists(absence(commit, file));
     }
 
     private Path absence(String commit, String file) {

@@ -48,7 +48,7 @@ final class Llama {
 
     private Llama(ModelFiles files, NDManager manager) {
         this.manager = manager;
-        sizes = LlamaConfig.of(files.config());
+        sizes = LlamaConfig.of(files);
         embedding = files.tensor(manager, "model.embed_tokens.weight", sizes.vocabulary(), sizes.width());
         output = sizes.tied() ? embedding : files.tensor(manager, "lm_head.weight", sizes.vocabulary(), sizes.width());
         norm = files.tensor(manager, "model.norm.weight", sizes.width());

@@ -2,6 +2,9 @@ package grapevine.pretrained.internal.language;
 
 import com.google.gson.JsonArray;
 import grapevine.pretrained.internal.files.Config;
+import grapevine.pretrained.internal.files.ModelFiles;
+import grapevine.pretrained.internal.files.ModelFolder;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -30,9 +33,11 @@ public record LlamaConfig(
         List<Double> frequencies,
         List<Double> ends) {
     private static final int MOST_LAYERS = 1000, MOST_HEAD_WIDTH = 1 << 12;
+    private static final String END = "eos_token_id";
 
     /** Reads the sizes, and rejects options that would need other layers. */
-    public static LlamaConfig of(Config config) {
+    public static LlamaConfig of(ModelFiles files) {
+        Config config = files.config();
         config.require("hidden_act", "silu");
         for (String option : List.of("attention_bias", "mlp_bias", "rope_interleaved"))
             if (config.flag(option, false)) throw config.refused("false as " + option, true);
@@ -57,9 +62,23 @@ public record LlamaConfig(
                 epsilon,
                 config.flag("tie_word_embeddings", false),
                 frequencies(config, headWidth),
-                config.json().get("eos_token_id") instanceof JsonArray
-                        ? config.numbers("eos_token_id", List.of())
-                        : List.of(config.number("eos_token_id", -1)));
+                ends(config, files.json(ModelFolder.GENERATION)));
+    }
+
+    /** As in transformers, generation_config.json overrules config.json. A token that both name comes first. */
+    private static List<Double> ends(Config config, Config generation) {
+        List<Double> own = ends(config);
+        if (generation.has("entries")) throw generation.refused("a JSON object", "a list");
+        if (!generation.has(END)) return own;
+        return ends(generation).stream()
+                .sorted(Comparator.comparing(token -> !own.contains(token)))
+                .toList();
+    }
+
+    private static List<Double> ends(Config config) {
+        return config.json().get(END) instanceof JsonArray
+                ? config.numbers(END, List.of())
+                : List.of(config.number(END, -1));
     }
 
     private static List<Double> frequencies(Config config, int headWidth) {

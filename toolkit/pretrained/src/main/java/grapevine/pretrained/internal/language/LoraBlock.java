@@ -17,12 +17,14 @@ import ai.djl.util.PairList;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.tasks.internal.LanguageModel;
 import java.nio.FloatBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
@@ -37,13 +39,6 @@ public final class LoraBlock extends AbstractBlock implements LanguageModel {
     private final List<List<Parameter>> ofLayer = new ArrayList<>();
     private final Map<FloatBuffer, float[]> belowAdapters = new ConcurrentHashMap<>(); // by the tokens of a test batch
     private Llama llama;
-
-    /**
-     * Where the adapters are, and their size.
-     *
-     * @param first the lowest layer that has adapters
-     */
-    public record Adapters(int first, List<Projection> projections, int rank, double scale) {}
 
     /**
      * Reads no weights until it is initialised.
@@ -117,6 +112,16 @@ public final class LoraBlock extends AbstractBlock implements LanguageModel {
     @Override
     public String base() {
         return checksum + " " + adapters.scale();
+    }
+
+    @Override
+    public String adapterConfig() {
+        return PeftConfig.text(adapters, sizes.layers());
+    }
+
+    @Override
+    public void checkAdapterConfig(Path file, Consumer<String> warn) {
+        PeftConfig.check(file, adapters, warn);
     }
 
     @Override

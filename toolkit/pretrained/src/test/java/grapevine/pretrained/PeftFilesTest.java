@@ -1,0 +1,122 @@
+package grapevine.pretrained;
+
+import static grapevine.pretrained.TinyModels.assertContains;
+import static grapevine.pretrained.TinyModels.printed;
+import static grapevine.pretrained.TinyModels.refusal;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import grapevine.Experiment;
+import grapevine.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The references come from PEFT, by src/test/python/settings_files.py. */
+class PeftFilesTest {
+    private static final Path FIXTURES = Path.of("src/test/resources/language");
+    private static final JsonObject PYTHON = TinyModels.json(FIXTURES.resolve("peft.json"));
+    private static final String TEXT = "the quick brown f";
+
+    @TempDir
+    Path folder;
+
+    private Path weights, config;
+    private Lora lora;
+
+    @BeforeEach
+    void copy() throws IOException {
+        weights =
+                Files.copy(FIXTURES.resolve("tied-adapters.safetensors"), folder.resolve("adapter_model.safetensors"));
+        config = folder.resolve("adapter_config.json");
+        lora = new Lora(PretrainedModel.of(FIXTURES.resolve("tied")))
+                .rank(2)
+                .layers(2)
+                .context(16);
+    }
+
+    private void configure(String name) throws IOException {
+        Files.writeString(config, PYTHON.getAsJsonObject(name).get("config").toString());
+    }
+
+    private Run start(Lora model) {
+        return Experiment.complete(2)
+                .data(new LoraTest.Lines(List.of(TEXT, TEXT)))
+                .model(model)
+                .startFrom(weights)
+                .run(0);
+    }
+
+    private void assertLoss(String name, double alpha) {
+        try (Run run = start(lora.alpha(alpha))) {
+            assertEquals(PYTHON.getAsJsonObject(name).get("loss").getAsDouble(), run.value("loss"), 1e-5);
+        }
+    }
+
+    @Test
+    void anotherScaleIsRefusedWithTheAlphaThatGivesPeftsLoss() throws IOException {
+        configure("plain");
+        assertContains(
+                "its adapter_config.json has r 2 and lora_alpha 32, and the model has rank(2).alpha(8); call lora.rank(2).alpha(32)",
+                refusal(() -> start(lora)));
+        assertLoss("plain", 32);
+        configure("rslora");
+        assertContains("call lora.rank(2).alpha(4.242640687119286)", refusal(() -> start(lora.alpha(3))));
+        assertLoss("rslora", 4.242640687119286);
+    }
+
+    @Test
+    void everyOtherSettingThatChangesTheNumbersIsRefused() throws IOException {
+        for (var setting : Map.of(
+                        "use_dora", "true",
+                        "alpha_pattern", "{q_proj: 4}",
+                        "init_lora_weights", "pissa",
+                        "layer_replication", "[[0, 2], [1, 2]]",
+                        "alora_invocation_tokens", "[3]",
+                        "bias", "all",
+                        "peft_type", "ADALORA",
+                        "task_type", "SEQ_CLS",
+                        "of_a_later_version", "0.5")
+                .entrySet()) {
+            configure("plain");
+            TinyModels.edit(config, json -> json.add(setting.getKey(), JsonParser.parseString(setting.getValue())));
+            assertContains(setting.getKey(), refusal(() -> start(lora.alpha(32))));
+        }
+    }
+
+    @Test
+    void missingSettingsAndDropoutArePointedOut() throws IOException {
+        assertContains(
+                "without an adapter_config.json", printed(() -> start(lora).close()));
+        configure("plain");
+        assertFalse(printed(() -> start(lora.alpha(32)).close()).contains("adapter_model"));
+        TinyModels.edit(config, json -> json.addProperty("lora_dropout", 0.1));
+        assertContains(
+                "its lora_dropout is 0.1", printed(() -> start(lora.alpha(32)).close()));
+    }
+
+    @Test
+    void savingWritesTheSettingsAndKeepsOthers() throws IOException {
+        configure("plain");
+        String theirs = Files.readString(config);
+        try (Run run = start(lora.alpha(32))) {
+            run.model().save(folder.resolve("other.safetensors"));
+            assertEquals(theirs, Files.readString(config));
+            assertContains("kept as adapter_config.json.1.bak", printed(() -> run.model()
+                    .save(weights)));
+            assertEquals("", printed(() -> run.model().save(weights)));
+        }
+        assertEquals(theirs, Files.readString(folder.resolve("adapter_config.json.1.bak")));
+        assertEquals(
+                JsonParser.parseString("{peft_type: LORA, task_type: CAUSAL_LM, r: 2, lora_alpha: 32,"
+                        + " target_modules: [q_proj, v_proj], layers_to_transform: [1, 2]}"),
+                TinyModels.json(config));
+    }
+}

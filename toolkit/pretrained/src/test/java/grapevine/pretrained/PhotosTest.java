@@ -1,0 +1,164 @@
+package grapevine.pretrained;
+
+import static grapevine.pretrained.TinyModels.assertContains;
+import static grapevine.pretrained.TinyModels.printed;
+import static grapevine.pretrained.TinyModels.refusal;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import grapevine.Experiment;
+import grapevine.Run;
+import grapevine.data.Dataset;
+import grapevine.data.EachSeed;
+import grapevine.data.FirstExamples;
+import grapevine.data.HeldOut;
+import grapevine.data.ImageFolder;
+import grapevine.data.Leaf;
+import grapevine.data.Source;
+import grapevine.pretrained.fixtures.Negatives;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The size at which image files reach pretrained and exported models. */
+class PhotosTest {
+    private static final int SIDE = 100;
+
+    @RegisterExtension
+    final OwnCaches caches = new OwnCaches();
+
+    private ImageFolder photos;
+    private Path photo;
+
+    /** Stripes of one pixel, which no thumbnail shows. */
+    @BeforeEach
+    void write() throws IOException {
+        photos = new ImageFolder(caches.folder().resolve("photos"));
+        for (int k = 0; k < 10; k++) {
+            BufferedImage image = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_INT_RGB);
+            for (int p = 0; p < SIDE * SIDE; p++)
+                image.setRGB(p % SIDE, p / SIDE, (k < 5 ? p : p / SIDE) % 2 * 0xFFFF00 + 20 * k);
+            photo = Files.createDirectories(photos.folder().resolve(k < 5 ? "columns" : "rows"))
+                    .resolve(k + ".png");
+            ImageIO.write(image, "png", photo.toFile());
+        }
+    }
+
+    private static Features features(Source source) {
+        return new Features(source, TinyModels.model("resnet-basic")).standardised(false);
+    }
+
+    private static PretrainedResNet resNet() {
+        return new PretrainedResNet(PretrainedModel.of(Path.of("src/test/resources/fine-tuning/resnet")));
+    }
+
+    private static void assertSameExamples(Source expected, Source got) {
+        Dataset one = expected.forSeed(3).load(), other = got.forSeed(3).load();
+        assertArrayEquals(one.train().features(), other.train().features(), 1e-5f);
+        assertArrayEquals(one.test().features(), other.test().features(), 1e-5f);
+        assertArrayEquals(one.train().labels(), other.train().labels());
+        assertEquals(one.classes(), other.classes());
+    }
+
+    @Test
+    void featuresAreThoseOfTheOriginalsAlsoIfThoseOfThumbnailsAreStored() {
+        Dataset thumbnails = features(photos.size(32)).imageSize(64).load();
+        assertSameExamples(
+                features(photos.size(64)).imageSize(64), features(photos).imageSize(64));
+        assertNotEquals(
+                thumbnails.checksum(), features(photos).imageSize(64).load().checksum());
+        assertSameExamples(features(photos.size(SIDE)), features(photos));
+        assertSameExamples(
+                features(photos.size(SIDE).gray(true)).imageSize(128),
+                features(photos.gray(true)).imageSize(128));
+    }
+
+    @Test
+    void sourcesAroundTheFolderGetTheOriginals() throws IOException {
+        Files.copy(photo, photo.resolveSibling("copy.png"));
+        for (UnaryOperator<Source> around : List.<UnaryOperator<Source>>of(
+                source -> new HeldOut(new FirstExamples(source, 6, 1), 0.3, 1), EachSeed::new, Negatives::new))
+            assertSameExamples(
+                    features(around.apply(photos.size(48))).imageSize(48),
+                    features(around.apply(photos)).imageSize(48));
+    }
+
+    @Test
+    void newPhotosAreEncodedLikeThoseOfTheFolder() {
+        assertArrayEquals(
+                features(photos.size(SIDE)).encode(photo)[0], features(photos).encode(photo)[0], 1e-5);
+    }
+
+    @Test
+    void anEditedPhotoGetsNewFeaturesAndADamagedOneIsNamed() throws IOException {
+        Features features = features(photos).imageSize(48);
+        String before = features.load().checksum();
+        ImageIO.write(new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_INT_RGB), "png", photo.toFile());
+        assertNotEquals(before, features.load().checksum());
+        Files.writeString(photo, "no image");
+        assertContains(photo + " needs to be a whole PNG", refusal(features::load));
+    }
+
+    @Test
+    void aSmallerSizeThatWasChosenStaysWithOneWarning() {
+        String warning =
+                "photos: warning: size(32) shrinks the images before the pretrained model sees them; without it,"
+                        + " they are read at 64 x 64 pixels";
+        String said = printed(() -> {
+            assertEquals(
+                    List.of(3, 32, 32), resNet().encode(photos.size(32)).load().shape());
+            resNet().encode(photos.size(32));
+        });
+        assertEquals(
+                List.of(warning),
+                said.lines().filter(line -> line.contains("warning")).toList());
+        assertEquals(
+                "", printed(() -> features(photos.size(SIDE)).imageSize(128).load()));
+        assertContains(
+                "\")).thumbnails(true))",
+                Experiment.ring(3).data(photos.size(32)).toString());
+    }
+
+    @Test
+    void aFineTunedResNetLearnsAndPredictsAtItsSize() {
+        try (Run run = Experiment.complete(2)
+                .data(photos)
+                .model(resNet().size(48))
+                .batch(2)
+                .run(0)) {
+            assertEquals(3 * 48 * 48, run.model().encode(photo)[0].length);
+        }
+    }
+
+    @Test
+    void anExportedModelGetsItsOwnSize() {
+        Exported model = new Exported(ExportedFixtures.file("sigmoid-classes"));
+        try (Run run = Experiment.complete(2)
+                .data(new FirstExamples(photos, 8, 2))
+                .model(model)
+                .batch(2)
+                .run(1)) {
+            assertEquals(3 * 16 * 16, run.model().encode(photo)[0].length);
+        }
+    }
+
+    @Test
+    void leafReadsItsImagesAtTheSizeOfTheModel() throws IOException {
+        Path file = Files.writeString(
+                caches.folder().resolve("faces.json"),
+                "{'user_data': {'u': {'x': ['rows/5.png', 'columns/0.png'], 'y': [0, 1]}}}".replace('\'', '"'));
+        Leaf faces = new Leaf(file).test(file).images(photos.folder());
+        assertEquals(List.of(3, 96, 96), resNet().size(96).encode(faces).load().shape());
+        assertEquals(
+                List.of(3, 84, 84),
+                resNet().size(96).encode(faces.imageSize(84)).load().shape());
+    }
+}
