@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The size at which image files reach pretrained and exported models. */
+@Tag("slow")
 class PhotosTest {
     private static final int SIDE = 100;
 
