@@ -109,7 +109,7 @@ final class Cell implements LatexTable.Entry {
     private Object source() {
         Learning learning = experiment.setup().learning();
         return learning instanceof FromData from
-                ? List.of(from.data(), from.partition().checksum())
+                ? List.of(from.data(), from.encoder(), from.partition().checksum())
                 : learning;
     }
 

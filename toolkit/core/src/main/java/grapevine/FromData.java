@@ -36,6 +36,7 @@ import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.SourceEncoder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -82,7 +83,14 @@ record FromData(
 
     /** The data as the model reads them. */
     Source source() {
-        return model instanceof Own own && own.block() instanceof SourceEncoder encoder ? encoder.encode(data) : data;
+        return encoder().map(encoder -> encoder.encode(data)).orElse(data);
+    }
+
+    /** The model, if it reads the data in a way of its own. */
+    Optional<SourceEncoder> encoder() {
+        return model instanceof Own own && own.block() instanceof SourceEncoder encoder
+                ? Optional.of(encoder)
+                : Optional.empty();
     }
 
     /** The name of the chosen model, the one it starts from, or the default for the data; null for a DJL block. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Sweep;
 import grapevine.data.Dataset;
 import grapevine.data.EachSeed;
 import grapevine.data.FirstExamples;
@@ -138,6 +139,17 @@ class PhotosTest {
                 .run(0)) {
             assertEquals(3 * 48 * 48, run.model().encode(photo)[0].length);
         }
+    }
+
+    @Test
+    void aPublishedSweepWhoseModelsReadThePhotosAtTwoSizesCanBeExtended() {
+        Sweep sweep = Sweep.of(Experiment.complete(2).data(photos).batch(2))
+                .setting("thumbnails", e -> e.model("softmax"))
+                .setting("photos", e -> e.model(resNet().size(48)))
+                .algorithm("SGD", e -> e.gossipSgd());
+        Path published = caches.folder().resolve("published.csv");
+        sweep.seeds(0).run(1).publish(published);
+        assertEquals(2, sweep.seeds(0, 1).reuse(published).run(1).computed());
     }
 
     @Test
