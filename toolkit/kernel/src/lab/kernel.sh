@@ -62,6 +62,7 @@ kernel_json() { # kernel_json NAME COMMAND [VARIABLE]: words in quotes, separate
     $3}
     "OPT_OUT_TRACKING": "true",$(find_allocator; [ -z "$allocator" ] ||
     printf '\n    "LD_PRELOAD": %s,\n    "MALLOC_CONF": %s,' "$(quoted "$allocator")" "$(quoted "$allocator_settings")")
+    "XDG_CACHE_HOME": $(quoted "$XDG_CACHE_HOME"),
     "DJL_CACHE_DIR": $(quoted "$DJL_CACHE_DIR"),
     "GRAPEVINE_DATASETS": $(quoted "$GRAPEVINE_DATASETS")
   }
@@ -88,11 +89,14 @@ record_classes() {
   unlock
 }
 
+rehearse() { "$java" "@$archive.args" grapevine.kernel.Rehearsal "$first_cell" </dev/null >"$archive.log" 2>&1 && [ -s "$archive.new" ]; }
+
 record() {
   rm -f "$archive" "$archive.new"
   archive_key >"$archive.key.new"
   { java_arguments; quoted "-XX:ArchiveClassesAtExit=$archive.new"; } >"$archive.args"
-  if "$java" "@$archive.args" grapevine.kernel.Rehearsal "$first_cell" </dev/null >"$archive.log" 2>&1 && [ -s "$archive.new" ]; then
+  # The archive serves all terminals, so it is made without the options of this one, unless Java does not run without them.
+  if (unset JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS; rehearse) || rehearse; then
     mv -f "$archive.new" "$archive"
   else
     say "kernels will start more slowly: Java could not record its classes, see $archive.log"
@@ -116,6 +120,7 @@ prepare() { # prepare TOOL ...: the tools, the build, and the kernel as Jupyter 
   mkdir -p "$spec"
   record_classes
   share_libraries
+  share_user_cache
   { java_arguments; archive_arguments; } | write "$own/java.args"
   kernel_json "Grapevine (Java)" "$(quoted "$java"), $(quoted "@$own/java.args"), \"grapevine.kernel.Main\"" | write "$spec/kernel.json"
   write "$spec/logo-svg.svg" <"$root/toolkit/kernel/src/wheel/kernelspec/logo-svg.svg"
@@ -131,6 +136,36 @@ share_libraries() { # native ones, which engines unpack at their first start, in
       [ -e "$link" ] || [ ! -r "$unpacked" ] || { mkdir -p "${link%/*}" && ln -s "$unpacked" "$link"; }
     done
   fi
+}
+
+# The user's own cache may hold models and features from Python, from an installation by pip or from a Java program. Links
+# make them a part of our cache, so that they are not downloaded or computed again.
+
+share_user_cache() {
+  [ "$user_cache" != "$XDG_CACHE_HOME" ] || return 0
+  link_missing huggingface token
+  link_missing huggingface/hub 'models--*'
+  link_missing grapevine/features '*.features'
+  link_missing grapevine/reproductions '*'
+}
+
+link_missing() { # link_missing FOLDER PATTERN: a folder that both caches have is merged
+  for ours in "$XDG_CACHE_HOME/$1"/$2; do # a job may run on a machine that does not see the user's cache
+    [ -e "$ours" ] || [ -n "$keep_dead_links" ] || [ ! -L "$ours" ] || rm -f "$ours"
+  done
+  for theirs in "$user_cache/$1"/$2; do
+    ours=$XDG_CACHE_HOME/$1/${theirs##*/}
+    case $theirs in *.incomplete | *.part) continue ;; esac
+    if [ -L "$ours" ] || [ ! -e "$theirs" ]; then
+      continue
+    elif [ ! -e "$ours" ]; then
+      mkdir -p "${ours%/*}"
+      ln -sn "$theirs" "$ours" 2>/dev/null || [ -e "$ours" ] || say "$theirs could not be linked into ${ours%/*}"
+    fi
+  done
+  for ours in "$XDG_CACHE_HOME/$1"/$2; do
+    [ -L "$ours" ] || [ ! -d "$ours" ] || link_missing "$1/${ours##*/}" '*'
+  done
 }
 
 stock_kernel() { # JJava as pip brings it, with the toolkit on its class path; notebooks that ask for "java" find it

@@ -29,6 +29,8 @@ use_own() { # what was set up here comes before what the machine has
 find_java() { # sets java, java_build and java_version
   java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java") || java=
   java_build=$("${java:-false}" -version 2>&1) || java_build=
+  # The other lines change with JDK_JAVA_OPTIONS and its relatives.
+  java_build=$(echo "$java_build" | sed -n -e '/^[A-Za-z]* version "/p' -e '/^[A-Za-z() ]* Runtime Environment/p')
   java_version=$(echo "$java_build" | sed -n 's/.* version "\([0-9]*\).*/\1/p')
   has "${java%java}javac" && [ "${java_version:-0}" -ge 17 ] && return
   [ -z "${JAVA_HOME:-}" ] ||

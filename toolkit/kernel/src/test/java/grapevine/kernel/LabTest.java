@@ -9,8 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -119,6 +121,81 @@ class LabTest {
         program("dpkg-deb", "mkdir -p usr/lib/here && touch usr/lib/here/libjemalloc.so.2");
         List<String> said = lab();
         assertTrue(Files.exists(folder.resolve("build/jemalloc/usr/lib/here/libjemalloc.so.2")), said::toString);
+    }
+
+    /** Makes the copy look built, with a Python that prints its cache and a Java that counts its recordings. */
+    private void pretendBuilt() throws IOException {
+        for (String module : List.of("", "-pretrained", "-studies", "-kernel", "-spark"))
+            Files.createFile(file("build/lib/grapevine" + module + ".jar"));
+        for (String module : List.of("core", "pretrained", "kernel"))
+            Files.createFile(file("toolkit/" + module + "/target/lib/a.jar"));
+        Files.createFile(file("toolkit/kernel/src/wheel/kernelspec/logo-svg.svg"));
+        Files.createFile(file("build/built"));
+        program("javac", "");
+        program(
+                "java",
+                "case $1 in -version) exec '" + Path.of(System.getProperty("java.home"), "bin", "java")
+                        + "' -version ;; esac\necho \"recorded$JDK_JAVA_OPTIONS\" >>recordings; echo >build/kernel.jsa.new");
+        program("python3", "echo \"$XDG_CACHE_HOME\"");
+        Files.copy(folder.resolve("bin/python3"), file("build/python/bin/python"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(file("toolkit/kernel/src/lab/jupyter.txt"), "");
+        Files.writeString(file("build/python/jupyter.key"), folder.toRealPath().resolve("build") + "\n");
+    }
+
+    /** The last line that a command prints, for a user whose home is in the copy. */
+    private String lab(String command, Map<String, String> variables) throws IOException, InterruptedException {
+        ProcessBuilder lab = new ProcessBuilder("sh", "lab", command).directory(folder.toFile());
+        lab.environment().keySet().retainAll(Set.of("PATH"));
+        lab.environment().merge("PATH", folder.resolve("bin") + ":", (path, bin) -> bin + path);
+        lab.environment().put("HOME", folder.resolve("home").toString());
+        lab.environment().putAll(variables);
+        Path said = folder.resolve("said");
+        int status = lab.redirectErrorStream(true)
+                .redirectOutput(said.toFile())
+                .start()
+                .waitFor();
+        List<String> lines = Files.readAllLines(said);
+        assertEquals(0, status, lines::toString);
+        return lines.get(lines.size() - 1);
+    }
+
+    @Test
+    void javasOptionsDoNotChangeTheArchiveOfClasses() throws Exception {
+        pretendBuilt();
+        lab("exec", Map.of("JDK_JAVA_OPTIONS", "-Xmx1g"));
+        lab("exec", Map.of());
+        for (String variable : List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS"))
+            lab("exec", Map.of(variable, "-Xshare:off -Xlog:gc"));
+        assertEquals(List.of("recorded"), Files.readAllLines(folder.resolve("recordings")));
+    }
+
+    @Test
+    void allCommandsAndTheKernelUseOneCache() throws Exception {
+        pretendBuilt();
+        String cache = folder.toRealPath().resolve("build/private/cache").toString();
+        for (String command : List.of("run", "figures", "grade", "exec", "job"))
+            assertEquals(cache, lab(command, Map.of()), command);
+        assertTrue(Files.readString(folder.resolve("build/jupyter/kernels/grapevine/kernel.json"))
+                .contains("\"XDG_CACHE_HOME\": \"" + cache + "\""));
+    }
+
+    @Test
+    void whatTheUsersOwnCacheHasIsFoundAndLeftAsItIs() throws Exception {
+        pretendBuilt();
+        String both = "huggingface/hub/models--a--both/", only = "huggingface/hub/models--a--only";
+        List<String> theirs = List.of(
+                both + "blobs/1", only + "/blobs/2", "grapevine/features/3.features", "grapevine/reproductions/kl/4");
+        for (String name : theirs) Files.writeString(file("home/.cache/" + name), "theirs");
+        Files.writeString(file("home/.cache/" + both + "refs/main"), "theirs");
+        Files.writeString(file("build/private/cache/" + both + "refs/main"), "ours");
+        Path cache = Path.of(lab("job", Map.of()));
+        for (String name : theirs) assertEquals("theirs", Files.readString(cache.resolve(name)));
+        assertEquals("ours", Files.readString(cache.resolve(both + "refs/main")));
+        assertEquals("theirs", Files.readString(file("home/.cache/" + both + "refs/main")));
+
+        Files.move(file("home/.cache/" + only), file("deleted"));
+        lab("run", Map.of());
+        assertFalse(Files.isSymbolicLink(cache.resolve(only)), "a dead link would block the next download");
     }
 
     /** The toolkit is built, by somebody else: nothing here can be written. Root, who can write anywhere, becomes nobody. */

@@ -27,9 +27,7 @@ public final class JobCommands {
      * @param waiting the numbers of the jobs without an answer, ascending; at least one
      */
     public static String instructions(Path file, int jobs, List<Integer> waiting) {
-        String command = Devices.chosen()
-                        .map(device -> "env GRAPEVINE_DEVICE=" + Devices.shortName(device) + " ")
-                        .orElse("")
+        String command = environment()
                 + program(path(
                         JobCommands.class.getProtectionDomain().getCodeSource().getLocation())) + " "
                 + quoted(file.toAbsolutePath().toString());
@@ -48,6 +46,19 @@ public final class JobCommands {
                             + quoted(command + " " + n) + "\n");
                 });
         return text + "Then run this cell again.";
+    }
+
+    /** Passes on this process's device, and the folders that it was told to keep models and features in. */
+    private static String environment() {
+        List<String> words = new ArrayList<>();
+        Devices.chosen().ifPresent(device -> words.add("GRAPEVINE_DEVICE=" + Devices.shortName(device)));
+        for (String variable : List.of("HF_HOME", "HF_HUB_CACHE", "HUGGINGFACE_HUB_CACHE", "GRAPEVINE_FEATURES")) {
+            String property = variable.equals("GRAPEVINE_FEATURES") ? "grapevine.features" : variable;
+            String folder = System.getProperty(property, System.getenv(variable));
+            if (folder == null || folder.isBlank()) continue;
+            words.add(quoted(variable + "=" + (folder.startsWith("~") ? folder : new File(folder).getAbsolutePath())));
+        }
+        return words.isEmpty() ? "" : "env " + String.join(" ", words) + " ";
     }
 
     /** Such as {@code 0-3,7}. */

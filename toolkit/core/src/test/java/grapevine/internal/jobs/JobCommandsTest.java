@@ -18,6 +18,8 @@ class JobCommandsTest {
     @AfterEach
     void forget() {
         System.clearProperty("grapevine.device");
+        System.clearProperty("HF_HUB_CACHE");
+        System.clearProperty("grapevine.features");
     }
 
     private static String instructions(int jobs) {
@@ -40,6 +42,16 @@ class JobCommandsTest {
         String text = instructions(1200);
         assertTrue(text.contains("--array=0-999 ") && text.contains("--array=0-199 "), text);
         assertTrue(text.contains(" $((SLURM_ARRAY_TASK_ID + 1000))'"), text);
+    }
+
+    @Test
+    void jobsGetTheCachesThatTheNotebookChose() {
+        System.setProperty("HF_HUB_CACHE", "/shared/my models");
+        System.setProperty("grapevine.features", "features");
+        String text = instructions(1);
+        assertTrue(
+                text.contains(" 'HF_HUB_CACHE=" + Path.of("/shared/my models").toAbsolutePath() + "' "), text);
+        assertTrue(text.contains("GRAPEVINE_FEATURES=" + Path.of("features").toAbsolutePath()), text);
     }
 
     @Test
