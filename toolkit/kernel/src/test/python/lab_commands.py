@@ -150,6 +150,17 @@ class Commands(LabCase):
         (self.folder / "a.jsh").write_text('System.out.println("answer" + 6 * 7);\nmissing();\n')
         self.assertIn("answer42", self.lab("exec", "a.jsh", status=1))
 
+    def test_exec_and_both_kernels_show_each_failed_check_once(self):
+        cell = 'for (int i = 1; i < 3; i++) Check.same(i, 2);\nCheck.same(3, 4).about("x");\nCheck.same(5, 6)'
+        said = [self.lab("exec", "-", typed=cell)]
+        for kernel, result in ("grapevine", "out/checks.ipynb"), ("java", "out/java/checks.ipynb"):
+            self.lab("run", "--kernel", kernel, "--output=out", self.notebook("checks.ipynb", cell, "Check.same(7, 7)"))
+            failing, passing = (str(cell.outputs) for cell in nbformat.read(self.folder / result, 4).cells)
+            self.assertNotIn("Not yet", passing)
+            said.append(failing)
+        for text in said:
+            self.assertEqual(["1", "3", "5"], sorted(re.findall(r"Not yet: [^.]*yours is (\d)", text)), text)
+
     def test_job_does_a_run_of_a_sweep(self):
         sweep = """
             var task = Quadratic.of(new double[][] {{1}, {1}, {1}}, new double[][] {{0}, {1}, {2}});

@@ -36,6 +36,7 @@ public final class Notebook implements Extension {
         Session session = new Session(outlet(kernel), "static".equals(still));
         boolean none = "none".equals(still);
         if (!none) register(kernel.getRenderer(), session);
+        CheckReport.install(kernel);
         if (!(kernel instanceof IntSupplier))
             evaluate(
                     kernel,

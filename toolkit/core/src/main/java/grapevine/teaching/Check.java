@@ -1,8 +1,9 @@
 package grapevine.teaching;
 
-import java.lang.reflect.Array;
-import java.util.Arrays;
-import java.util.Objects;
+import grapevine.core.internal.FailedChecks;
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.function.BiPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -14,56 +15,78 @@ import java.util.stream.IntStream;
  *   Check.near(gap, 0.146).points(2)      // the same, and 2 or 0 points for nbgrader and ./lab grade
  * }</pre>
  *
+ * <p>A failed check throws nothing, so a notebook with open exercises runs to its end. Wherever it stands in a cell, it
+ * is shown, and a graded cell earns 0. Only {@link #points} gives partial credit, and {@link #right} leaves the decision
+ * to the caller.
+ *
  * @param right whether the answer is right
  * @param sentence what to tell the student
  */
 public record Check(boolean right, String sentence) {
     private static final double TOLERANCE = 0.01;
 
-    /** Expects the same value; arrays and lists are compared by their contents. */
+    private static final int ALL_DIGITS = 17;
+
+    /** A check with a hint of your own: {@code new Check(gap < 0.2, "look at the second chart.")}. */
+    public Check(boolean right, String sentence) {
+        this.right = right;
+        this.sentence = sentence;
+        if (!right) FailedChecks.add(this, text());
+    }
+
+    /**
+     * Expects the same value. Numbers are compared by value, so {@code 80L} is {@code 80.0} and {@code 0.1f} is {@code
+     * 0.1}. Arrays, lists, sets and maps are compared by their contents. Use {@link #near} for computed fractions.
+     */
     public static Check same(Object yours, Object expected) {
-        return compared(Objects.deepEquals(yours, expected), yours, expected, "");
+        return Values.same(yours, expected)
+                ? new Check(
+                        true,
+                        Values.text(expected, false) + " is expected, and yours is " + Values.text(yours, false) + ".")
+                : new Check(false, Values.difference(yours, expected));
     }
 
     /** Expects a number that is at most 1 % off. */
     public static Check near(double yours, double expected) {
-        return near(yours, expected, TOLERANCE * Math.abs(expected));
+        return near(yours, expected, Double.isFinite(expected) ? TOLERANCE * Math.abs(expected) : 0);
     }
 
     /**
      * Expects numbers that are at most this far off.
      *
-     * @param yours a number or an array of any dimension, such as {@code run.models()}
+     * @param yours a number, or an array or list of any dimension, such as {@code run.models()}
      */
     public static Check near(Object yours, Object expected, double tolerance) {
         double[] mine = numbers(yours).toArray(), right = numbers(expected).toArray();
         if (mine.length != right.length)
             return new Check(false, right.length + " numbers are expected, and you have " + mine.length + ".");
         double off = IntStream.range(0, right.length)
-                .mapToDouble(k -> Math.abs(mine[k] - right[k]))
+                .mapToDouble(k -> distance(mine[k], right[k], tolerance))
                 .reduce(0, Math::max); // NaN stays NaN
-        if (right.length == 1)
-            return compared(off <= tolerance, yours, expected, " to within " + Law.number(tolerance));
+        if (right.length == 1) {
+            String sentence = "%2$s is expected to within " + Law.number(tolerance) + ", and yours is %1$s.";
+            return compared(mine[0], right[0], (a, b) -> distance(a, b, tolerance) <= tolerance, sentence);
+        }
         return off <= tolerance
                 ? new Check(true, "")
-                : new Check(
-                        false,
-                        "your numbers are off by up to " + Law.number(off) + ", and " + Law.number(tolerance)
-                                + " is allowed.");
+                : compared(off, tolerance, (a, b) -> a <= b, "your numbers are off by up to %s, and %s is allowed.");
+    }
+
+    /** Beyond the tolerance it is computed in decimals, since in binary 1.01 is more than 0.01 away from 1. */
+    private static double distance(double a, double b, double tolerance) {
+        double binary = a == b ? 0 : Math.abs(a - b);
+        if (binary <= tolerance || !Double.isFinite(binary)) return binary;
+        return BigDecimal.valueOf(a).subtract(BigDecimal.valueOf(b)).abs().doubleValue();
     }
 
     /** Expects an amount that is no larger than this, such as {@code run.bytes()} and {@code 20e6}. */
     public static Check within(double amount, double most) {
-        return new Check(
-                amount <= most,
-                "at most " + Law.number(most) + " is allowed, and yours is " + Law.number(amount) + ".");
+        return compared(amount, most, (a, b) -> a <= b, "at most %2$s is allowed, and yours is %1$s.");
     }
 
     /** Expects an amount that is no smaller than this: {@code Check.atLeast(run.accuracy(), 0.5)}. */
     public static Check atLeast(double amount, double least) {
-        return new Check(
-                amount >= least,
-                "at least " + Law.number(least) + " is needed, and yours is " + Law.number(amount) + ".");
+        return compared(amount, least, (a, b) -> a >= b, "at least %2$s is needed, and yours is %1$s.");
     }
 
     /**
@@ -75,35 +98,50 @@ public record Check(boolean right, String sentence) {
     public Check about(String quantity) {
         if (quantity == null || quantity.isBlank())
             throw new IllegalArgumentException("about(quantity) needs a name such as \"the accuracy\", got none");
+        FailedChecks.remove(this);
         return new Check(right, "for " + quantity + ", " + sentence);
     }
 
-    private static Check compared(boolean right, Object yours, Object expected, String how) {
-        return new Check(right, text(expected) + " is expected" + how + ", and yours is " + text(yours) + ".");
+    /** Prints both numbers with so many digits that the rounded ones give the same verdict. */
+    private static Check compared(double yours, double other, BiPredicate<Double, Double> passes, String sentence) {
+        boolean right = passes.test(yours, other);
+        for (int digits = Law.DIGITS; ; digits++) {
+            String a = Law.number(yours, digits), b = Law.number(other, digits);
+            if (digits == ALL_DIGITS || passes.test(Double.valueOf(a), Double.valueOf(b)) == right)
+                return new Check(right, String.format(Locale.ROOT, sentence, a, b));
+        }
     }
 
     private static DoubleStream numbers(Object value) {
         if (value instanceof Number number) return DoubleStream.of(number.doubleValue());
-        if (value == null || !value.getClass().isArray())
+        if (!Values.isSequence(value))
             throw new IllegalArgumentException("Check.near needs numbers or arrays of them, got " + value);
-        return IntStream.range(0, Array.getLength(value)).boxed().flatMapToDouble(k -> numbers(Array.get(value, k)));
+        return Values.elements(value).stream().flatMapToDouble(Check::numbers);
     }
 
-    private static String text(Object value) {
-        if (value instanceof Double number) return Law.number(number);
-        String array = Arrays.deepToString(new Object[] {value});
-        return array.substring(1, array.length() - 1);
+    /** Whether the answer is right. A cell that asks this decides for itself what a failure costs. */
+    @Override
+    public boolean right() {
+        if (!right) FailedChecks.remove(this);
+        return right;
     }
 
     /** Prints the result, and returns these points or 0. */
     public double points(double points) {
-        System.out.println(this);
+        System.out.println(text());
+        if (!right) FailedChecks.addScored(this, text());
         return right ? points : 0;
     }
 
     /** The result in a sentence. */
     @Override
     public String toString() {
+        // If it was inspected before, the cell still must not show "Not yet" and earn all its points.
+        if (!right && !FailedChecks.markShown(this)) FailedChecks.addScored(this, text());
+        return text();
+    }
+
+    private String text() {
         return right ? "Right." : "Not yet: " + sentence;
     }
 }

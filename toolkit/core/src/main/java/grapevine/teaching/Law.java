@@ -1,30 +1,39 @@
 package grapevine.teaching;
 
+import static grapevine.teaching.Trial.D;
+import static grapevine.teaching.Trial.N;
+import static grapevine.teaching.Trial.equalRows;
+import static grapevine.teaching.Trial.farthest;
+import static grapevine.teaching.Trial.mean;
+import static grapevine.teaching.Trial.random;
+
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
-import grapevine.core.RandomStreams;
 import grapevine.core.Records;
 import grapevine.core.Sampler;
 import grapevine.core.Schedule;
-import grapevine.graph.MixingMatrix;
-import grapevine.graph.Topology;
 import grapevine.schedules.ConstantRate;
 import grapevine.schedules.CosineDecay;
-import grapevine.simulation.Observation;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.Training;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Random;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** What a gossip algorithm should do. The project's own tests hold its algorithms to the same laws. */
+/**
+ * What a gossip algorithm should do. The project's own tests hold its algorithms to the same laws.
+ *
+ * <p>Laws are tried on a ring of eight clients or, if the algorithm refuses that, with a server, on a chain or on a
+ * complete graph. The four laws that say where the models go are tried without {@code priorVariance}, {@code
+ * weightDecay} and a sampler's {@code temperature}, since these change the objective.
+ */
 public enum Law {
     /** A step returns a new state, and leaves the arrays of the old one as they were. */
     STEPS("a step runs, and leaves the old state as it was", null, Law::steps),
@@ -38,27 +47,26 @@ public enum Law {
     AGREEMENT("without gradients, the clients agree on their mean", Promise.AGREEMENT, Law::agrees),
     /** Clients with the same objective find its minimum. */
     OPTIMUM("the clients find the minimum of a quadratic", Promise.AGREEMENT, Law::findsTheOptimum),
-    /** A client learns nothing about others except through messages. */
-    ONE_LINK("news travels one link per exchange", null, Law::travelsByLinks),
+    /** A client learns nothing about others except through messages, however many exchanges a round has. */
+    ONE_LINK("news travels one link per exchange", null, trial -> new Locality(trial).broken()),
     /** The learning rate follows the schedule. */
     SCHEDULE("half the schedule is half the learning rate", null, Law::followsTheSchedule),
     /** No client is special: with other numbers for the clients, the result is the same. */
     CLIENTS_ALIKE("all clients are treated alike", null, Law::treatsClientsAlike);
 
-    private static final int N = 8;
-    private static final int D = 5;
-    private static final MixingMatrix RING = MixingMatrix.metropolis(Topology.ring(N));
-    private static final double[][] NOWHERE = new double[N][D];
+    static final int DIGITS = 4;
+    private static final int MOST_ROUNDS = 20_000;
+    private static final int MOST_RATE_FACTOR = 10_000;
 
     private final String sentence;
     private final Promise promise;
-    private final Function<Algorithm<?>, String> test;
+    private final Function<Trial, String> test;
 
     /**
      * @param promise the algorithms to which the law applies; null: all
      * @param test returns how an algorithm breaks the law, or null
      */
-    Law(String sentence, Promise promise, Function<Algorithm<?>, String> test) {
+    Law(String sentence, Promise promise, Function<Trial, String> test) {
         this.sentence = sentence;
         this.promise = promise;
         this.test = test;
@@ -66,171 +74,189 @@ public enum Law {
 
     /** Whether the law applies to an algorithm, which may not promise it. */
     public boolean appliesTo(Algorithm<?> algorithm) {
-        if (this == SCHEDULE) return Records.components((Record) algorithm).get("learningRate") instanceof Double;
-        boolean moves = algorithm.draws() || algorithm instanceof Sampler;
-        if (moves && (this == CONSENSUS_STAYS || this == CLIENTS_ALIKE)) return false;
-        return promise == null || algorithm.promises().contains(promise);
+        return exemption(algorithm).isEmpty();
+    }
+
+    /** Why the law does not apply to an algorithm; empty if it does. */
+    Optional<String> exemption(Algorithm<?> algorithm) {
+        if (promise != null && !algorithm.promises().contains(promise))
+            return Optional.of("The algorithm does not promise this.");
+        if (this == SCHEDULE && rateName(algorithm).isEmpty())
+            return Optional.of("The algorithm has no component named learningRate.");
+        boolean noisy = algorithm.draws() || algorithm instanceof Sampler;
+        boolean excused = this == CLIENTS_ALIKE
+                ? noisy || Trial.of(algorithm).dependsOnTheSeed()
+                : this == CONSENSUS_STAYS && noisy && brokenBy(algorithm).isPresent();
+        return excused ? Optional.of("This cannot be tried, since the clients draw random numbers.") : Optional.empty();
     }
 
     /** How an algorithm breaks the law, with an example to work out by hand; empty if it keeps it. */
     public Optional<String> brokenBy(Algorithm<?> algorithm) {
         try {
-            return Optional.ofNullable(test.apply(algorithm));
+            Trial trial = Trial.of(algorithm);
+            if (promise == null) return Optional.ofNullable(test.apply(trial));
+            Trial plain = trial.unregularized();
+            return Optional.ofNullable(test.apply(plain))
+                    .map(why -> plain.dependsOnTheSeed()
+                            ? why + " If noise is meant to move them, leave " + promise + " out of promises()."
+                            : why);
         } catch (IllegalArgumentException refused) {
-            return Optional.of(refused.getMessage());
+            return Optional.of(Objects.toString(refused.getMessage(), "It stopped with " + refused));
         } catch (RuntimeException | StackOverflowError failure) {
             return Optional.of("It stopped with " + failure);
         }
     }
 
-    private static String steps(Algorithm<?> algorithm) {
-        run(algorithm, random(1), random(2), 1, 2);
+    private static String steps(Trial trial) {
+        trial.run(trial.start(1), random(2), 1, 2);
         return null;
     }
 
-    private static String repeats(Algorithm<?> algorithm) {
-        double[][] once = run(algorithm, random(1), random(2), 1, 20);
-        double[][] again = run(algorithm, random(1), random(2), 1, 20);
+    private static String repeats(Trial trial) {
+        double[][] once = trial.run(trial.start(1), random(2), 1, 20);
+        double[][] again = trial.run(trial.start(1), random(2), 1, 20);
         return Arrays.deepEquals(once, again)
                 ? null
-                : "After 20 rounds, client 0 is at " + number(once[0][0]) + " in one run and at " + number(again[0][0])
-                        + " in the other. Take random numbers from round.local() only.";
+                : "After 20 rounds, two runs are " + number(apart(once, again))
+                        + " apart. Take random numbers from round.local() only.";
     }
 
-    private static String staysInConsensus(Algorithm<?> algorithm) {
-        double[][] start = new double[N][];
-        Arrays.fill(start, random(3)[0]);
-        if (farthest(run(algorithm, start, NOWHERE, 0, 10), start[0]) < 1e-12) return null;
-        return "Two clients are both at 1, and their gradients are 0. " + byHand(algorithm, 1, 1, 0, 1)
-                + " They should stay at 1.";
+    private static String staysInConsensus(Trial trial) {
+        double[][] start = equalRows(3);
+        double off = farthest(trial.run(start, new double[N][D], 0, 10), start[0]);
+        if (off < 1e-12) return null;
+        return byHand(trial, 1, 1, 0, X -> farthest(X, new double[] {1}) > 1e-3, 1)
+                .map(seen ->
+                        "Two clients are both at 1, and their gradients are 0. " + seen + " They should stay at 1.")
+                .orElse(trial.scene() + " with the same model, and their gradients are 0. After 10 rounds, one of"
+                        + " yours has moved by " + number(off) + ".");
     }
 
-    private static String keepsTheMean(Algorithm<?> algorithm) {
+    private static String keepsTheMean(Trial trial) {
         double[][] start = random(4);
-        double[] before = mean(start), after = mean(run(algorithm, start, NOWHERE, 0, 3));
-        if (farthest(new double[][] {after}, before) < 1e-9) return null;
-        return "Two clients are at 0 and 2, and their gradients are 0. " + byHand(algorithm, 0, 2, 0, 1)
-                + " Their mean should stay 1.";
+        double off = farthest(new double[][] {mean(trial.run(start, new double[N][D], 0, 3))}, mean(start));
+        if (off < 1e-9) return null;
+        return byHand(trial, 0, 2, 0, X -> Math.abs(mean(X)[0] - 1) > 1e-3, 1)
+                .map(seen ->
+                        "Two clients are at 0 and 2, and their gradients are 0. " + seen + " Their mean should stay 1.")
+                .orElse(trial.scene() + ", and their gradients are 0. After 3 rounds, their mean has moved by "
+                        + number(off) + ".");
     }
 
-    private static String agrees(Algorithm<?> algorithm) {
+    /** The law sets no speed, so the run goes on as long as the clients come closer. */
+    private static String agrees(Trial trial) {
         double[][] start = random(5);
-        if (farthest(run(algorithm, start, NOWHERE, 0, 300), mean(start)) < 1e-9) return null;
-        return "Two clients are at 0 and 2, and their gradients are 0. " + byHand(algorithm, 0, 2, 0, 1, 100)
-                + " They should meet at 1.";
+        double off = farthest(start, mean(start)), before;
+        int rounds = 0;
+        try (Simulation<?> simulation = Simulation.of(trial.plan(new Bowls(start, new double[N][D], 0)))) {
+            do {
+                int more = Math.max(300, rounds);
+                simulation.run(more, t -> {});
+                rounds += more;
+                before = off;
+                off = farthest(simulation.models(), mean(start));
+                if (off < 1e-9) return null;
+            } while (off < 0.9 * before && 2 * rounds <= MOST_ROUNDS);
+        }
+        return byHand(trial, 0, 2, 0, X -> farthest(X, new double[] {1}) > 1e-3, 1, 100)
+                .map(seen ->
+                        "Two clients are at 0 and 2, and their gradients are 0. " + seen + " They should meet at 1.")
+                .orElse(trial.scene() + ", and their gradients are 0. After " + rounds
+                        + " rounds, one of yours is still " + number(off) + " away from their first mean.");
     }
 
-    private static String findsTheOptimum(Algorithm<?> algorithm) {
-        double[][] center = new double[N][];
-        Arrays.fill(center, random(6)[0]);
-        Plan plan = plan(algorithm, RING, new Bowls(random(7), center, 1), new CosineDecay(3000));
-        if (farthest(run(plan, 3000), center[0]) < 1e-4) return null;
-        return "Two clients are at 0 and 2, and both minimise (x - 3)^2 / 2. " + byHand(algorithm, 0, 2, 1, 1, 100)
-                + " They should move towards 3.";
+    /** A small learning rate is no mistake, so larger ones are tried as long as they help. */
+    private static String findsTheOptimum(Trial trial) {
+        Bowls task = new Bowls(trial.start(7), equalRows(6), 1);
+        double[] optimum = task.center()[0];
+        double best = farthest(task.start(), optimum);
+        for (int factor = 1; factor <= MOST_RATE_FACTOR; factor *= 10) {
+            double off = Trial.distance(trial.plan(task, new Scaled(factor, new CosineDecay(3000))), 3000, optimum);
+            if (off < 1e-4) return null;
+            if (off > 0.9999 * best) break;
+            best = off;
+        }
+        return byHand(trial, 0, 2, 1, X -> farthest(X, new double[] {3}) > 1e-3, 1, 100)
+                .map(seen -> "Two clients are at 0 and 2, and both minimise (x - 3)^2 / 2. " + seen
+                        + " They should move towards 3.")
+                .orElse(trial.scene() + ", and all minimise the same quadratic. After 3000 rounds, one of yours is"
+                        + " still " + number(best) + " or more away from its minimum.");
     }
 
-    private static String travelsByLinks(Algorithm<?> algorithm) {
-        double[][] start = random(8), moved = random(8);
-        moved[N / 2][0] += 1;
-        double[] here = run(algorithm, start, NOWHERE, 1, 1)[0], there = run(algorithm, moved, NOWHERE, 1, 1)[0];
-        return Arrays.equals(here, there)
-                ? null
-                : "Eight clients stand in a ring. After one round, client 0 is at " + number(here[0])
-                        + ", but at " + number(there[0]) + " if client 4 starts elsewhere, four links away."
-                        + " Clients may use what round.mix brings them, and no other rows of X.";
+    private static Optional<String> rateName(Algorithm<?> algorithm) {
+        Map<String, Object> values = algorithm instanceof Record settings ? Records.components(settings) : Map.of();
+        return Stream.of("learningRate", "lr", "eta", "stepSize")
+                .filter(name -> values.get(name) instanceof Double || values.get(name) instanceof Float)
+                .findFirst();
     }
 
-    private static String followsTheSchedule(Algorithm<?> algorithm) {
-        Map<String, Object> values = Records.components((Record) algorithm);
-        values.put("learningRate", (double) values.get("learningRate") / 2);
-        Algorithm<?> slower = (Algorithm<?>) Records.rebuild(((Record) algorithm).getClass(), values);
-        Bowls task = new Bowls(random(1), random(2), 1);
-        double[][] scheduled = run(plan(algorithm, RING, task, new Half()), 12);
-        return Arrays.deepEquals(run(plan(slower, RING, task, new ConstantRate()), 12), scheduled)
+    private static String followsTheSchedule(Trial trial) {
+        String name = rateName(trial.algorithm())
+                .orElseThrow(() -> new IllegalArgumentException("The algorithm has no component named learningRate."));
+        Record settings = (Record) trial.algorithm();
+        Object rate = Records.components(settings).get(name);
+        Object half = rate instanceof Float single ? (Object) (single / 2) : (Object) ((double) rate / 2);
+        Trial slower = new Trial((Algorithm<?>) Records.with(settings, name, half), trial.network());
+        Bowls task = new Bowls(trial.start(1), random(2), 1);
+        double[][] scheduled = Trial.run(trial.plan(task, new Scaled(0.5, new ConstantRate())), 12);
+        return Arrays.deepEquals(Trial.run(slower.plan(task), 12), scheduled)
                 ? null
                 : "With half the learning rate, runs differ from those with a schedule that halves it."
-                        + " Step by round.scheduled(learningRate).";
+                        + " Step by round.scheduled(" + name + ").";
     }
 
-    private record Half() implements Schedule {
+    private record Scaled(double scale, Schedule schedule) implements Schedule {
         @Override
         public double factor(int t) {
-            return 0.5;
+            return scale * schedule.factor(t);
         }
     }
 
-    private static String treatsClientsAlike(Algorithm<?> algorithm) {
-        double[][] start = random(8), center = random(9);
-        double[][] plain = run(algorithm, start, center, 1, 15);
-        double[][] result = run(algorithm, turned(start), turned(center), 1, 15), expected = turned(plain);
-        for (int i = 0; i < N; i++)
-            if (farthest(new double[][] {result[i]}, expected[i]) > 1e-9)
-                return "Eight clients stand in a ring, and each takes the place and the data of the next one."
-                        + " The models should move along, and client " + i + " is at " + number(result[i][0])
-                        + " instead of " + number(expected[i][0]) + ".";
-        return null;
+    private static String treatsClientsAlike(Trial trial) {
+        double[][] start = trial.start(8), center = random(9);
+        double[][] plain = trial.run(start, center, 1, 15);
+        double off = apart(trial.run(moved(trial, start), moved(trial, center), 1, 15), moved(trial, plain));
+        return off <= 1e-9
+                ? null
+                : trial.scene() + ", and each takes the place and the data of "
+                        + (trial.network() == Trial.Network.CHAIN ? "its mirror image" : "the next one")
+                        + ". The models should move along, but after 15 rounds one is off by " + number(off) + ".";
     }
 
-    private static double[][] turned(double[][] rows) {
-        return IntStream.range(0, N).mapToObj(i -> rows[(i + 1) % N]).toArray(double[][]::new);
-    }
-
-    /** Where two clients with one number each are after some rounds. */
-    private static String byHand(Algorithm<?> algorithm, double one, double other, double curvature, int... rounds) {
-        double[][] start = {{one}, {other}}, center = {{3}, {3}};
-        MixingMatrix pair = MixingMatrix.metropolis(Topology.complete(2));
-        Plan plan = plan(algorithm, pair, new Bowls(start, center, curvature), new ConstantRate());
-        return Arrays.stream(rounds)
-                .mapToObj(t -> {
-                    double[][] X = run(plan, t);
-                    return (t == 1 ? "After one round, yours are at " : "after " + t + " rounds at ") + number(X[0][0])
-                            + " and " + number(X[1][0]);
-                })
-                .collect(Collectors.joining(", ", "", "."));
-    }
-
-    private static double[][] run(
-            Algorithm<?> algorithm, double[][] start, double[][] center, double curvature, int rounds) {
-        return run(plan(algorithm, RING, new Bowls(start, center, curvature), new ConstantRate()), rounds);
-    }
-
-    private static Plan plan(Algorithm<?> algorithm, MixingMatrix W, Bowls task, Schedule schedule) {
-        Plan plan = new Plan(algorithm, W, task, "Java");
-        plan = Records.with(plan, "training", new Training(1, 1, schedule, Double.POSITIVE_INFINITY, false));
-        plan = Records.with(plan, "observation", new Observation(1_000_000, List.of(), null));
-        return Records.with(plan, "streams", new RandomStreams(7));
-    }
-
-    private static double[][] run(Plan plan, int rounds) {
-        try (Simulation<?> simulation = Simulation.of(plan)) {
-            simulation.run(rounds, t -> {});
-            return simulation.models();
-        }
-    }
-
-    private static double[][] random(long seed) {
-        Random random = new Random(seed);
+    /** The rows in another order under which the graph stays the same. */
+    private static double[][] moved(Trial trial, double[][] rows) {
         return IntStream.range(0, N)
-                .mapToObj(i -> random.doubles(D, -2, 2).toArray())
+                .mapToObj(i -> rows[trial.network() == Trial.Network.CHAIN ? N - 1 - i : (i + 1) % N])
                 .toArray(double[][]::new);
     }
 
-    private static double[] mean(double[][] rows) {
-        return IntStream.range(0, rows[0].length)
-                .mapToDouble(k ->
-                        Arrays.stream(rows).mapToDouble(row -> row[k]).average().orElseThrow())
-                .toArray();
-    }
-
-    /** The largest distance of a row from a point, in any coordinate. */
-    private static double farthest(double[][] rows, double[] point) {
-        return Arrays.stream(rows)
-                .flatMapToDouble(row -> IntStream.range(0, point.length).mapToDouble(k -> Math.abs(row[k] - point[k])))
+    private static double apart(double[][] one, double[][] other) {
+        return IntStream.range(0, N)
+                .mapToDouble(i -> farthest(new double[][] {one[i]}, other[i]))
                 .reduce(0, Math::max);
     }
 
+    /** Where two clients with one number each are after some rounds; empty unless the last result shows the mistake. */
+    private static Optional<String> byHand(
+            Trial trial, double one, double other, double curvature, Predicate<double[][]> wrong, int... rounds) {
+        if (!trial.accepts(2)) return Optional.empty();
+        Plan plan = trial.plan(new Bowls(new double[][] {{one}, {other}}, new double[][] {{3}, {3}}, curvature));
+        if (!wrong.test(Trial.run(plan, rounds[rounds.length - 1]))) return Optional.empty();
+        return Optional.of(Arrays.stream(rounds)
+                .mapToObj(t -> {
+                    double[][] X = Trial.run(plan, t);
+                    return (t == 1 ? "After one round, yours are at " : "after " + t + " rounds at ") + number(X[0][0])
+                            + " and " + number(X[1][0]);
+                })
+                .collect(Collectors.joining(", ", "", ".")));
+    }
+
     static String number(double x) {
-        return String.format(Locale.ROOT, "%.4g", x)
+        return number(x, DIGITS);
+    }
+
+    static String number(double x, int digits) {
+        return String.format(Locale.ROOT, "%." + digits + "g", x)
                 .replaceAll("(\\.\\d*?)0+($|e)", "$1$2")
                 .replaceAll("\\.($|e)", "$1");
     }

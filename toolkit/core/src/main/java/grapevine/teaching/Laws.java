@@ -1,10 +1,12 @@
 package grapevine.teaching;
 
 import grapevine.core.Algorithm;
+import grapevine.core.internal.FailedChecks;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,18 +22,22 @@ import java.util.stream.Collectors;
  * <pre>{@code
  *   Laws.of(new Mine(0.1)).points(Map.of(Law.AGREEMENT, 2, Law.OPTIMUM, 1))
  * }</pre>
+ *
+ * <p>Unless a cell asks for {@link #points} or {@link #hold}, any broken law counts like a failed {@link Check}.
  */
 public final class Laws {
-    private final Algorithm<?> algorithm;
     private final Map<Law, Optional<String>> broken = new EnumMap<>(Law.class);
+    private final Map<Law, String> exempt = new EnumMap<>(Law.class);
 
     private Laws(Algorithm<?> algorithm) {
-        this.algorithm = algorithm;
         for (Law law : Law.values()) {
-            boolean fails = law != Law.STEPS && !hold(Law.STEPS);
-            if (fails) broken.put(law, Optional.of("Not tried, since a step fails."));
-            else if (law.appliesTo(algorithm)) broken.put(law, law.brokenBy(algorithm));
+            if (law != Law.STEPS && !kept(Law.STEPS)) broken.put(law, Optional.of("Not tried, since a step fails."));
+            else
+                law.exemption(algorithm)
+                        .ifPresentOrElse(why -> exempt.put(law, why), () -> broken.put(law, law.brokenBy(algorithm)));
         }
+        String failures = failures(broken.keySet());
+        if (!failures.isEmpty()) FailedChecks.add(this, "Not yet:\n" + failures);
     }
 
     /** Tries all laws, which takes a second. */
@@ -44,20 +50,32 @@ public final class Laws {
 
     /** Whether the algorithm promises this law and keeps it. */
     public boolean hold(Law law) {
+        FailedChecks.remove(this);
+        return kept(law);
+    }
+
+    private boolean kept(Law law) {
         return broken.getOrDefault(law, Optional.of("")).isEmpty();
     }
 
     /** Prints the laws that count, and returns the sum of the points for those that hold. */
     public double points(Map<Law, ? extends Number> points) {
         points.keySet().stream().sorted().map(this::line).forEach(System.out::println);
+        FailedChecks.remove(this);
+        String failures = failures(points.keySet());
+        if (!failures.isEmpty()) FailedChecks.addScored(new Object(), failures); // each call counts by itself
         return points.entrySet().stream()
-                .filter(law -> hold(law.getKey()))
+                .filter(law -> kept(law.getKey()))
                 .mapToDouble(law -> law.getValue().doubleValue())
                 .sum();
     }
 
+    private String failures(Set<Law> laws) {
+        return laws.stream().filter(law -> !kept(law)).map(this::line).collect(Collectors.joining("\n"));
+    }
+
     private String line(Law law) {
-        if (!broken.containsKey(law)) return "-    " + law + "\n        The algorithm does not promise this.";
+        if (exempt.containsKey(law)) return "-    " + law + "\n        " + exempt.get(law);
         return broken.get(law)
                 .map(why -> "no   " + law + why.replaceAll("(.{1,90})( +|$)", "\n        $1"))
                 .orElse("yes  " + law);
@@ -66,6 +84,7 @@ public final class Laws {
     /** One line per law. */
     @Override
     public String toString() {
+        FailedChecks.markShown(this);
         return Arrays.stream(Law.values()).map(this::line).collect(Collectors.joining("\n"));
     }
 }

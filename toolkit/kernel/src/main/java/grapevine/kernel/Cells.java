@@ -173,7 +173,9 @@ final class Cells {
                 else kernel.startFailures().forEach(f -> System.err.println(f.plain()));
                 String page = reply.getContext().getHeader().getSessionId();
                 evaluator.meanwhile(() -> showBelowNext(page));
-                return evaluator.run("cell " + count, request.getCode(), this::show);
+                Optional<Failure> failure = evaluator.run("cell " + count, request.getCode(), this::show);
+                kernel.endCell();
+                return failure;
             } catch (RuntimeException | Error e) {
                 LOG.warn("cell {} could not be evaluated", count, e);
                 String message = "Bug: the kernel could not evaluate the cell, " + e;

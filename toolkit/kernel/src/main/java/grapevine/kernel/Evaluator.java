@@ -132,6 +132,11 @@ final class Evaluator {
         return errors.thrown(thrown);
     }
 
+    /** Where the code of a frame was typed, if it was in a cell. */
+    Optional<Piece.Place> place(StackTraceElement frame) {
+        return origins.place(frame);
+    }
+
     /** Runs the kernel's own code, such as a comm handler, as if it were a cell. */
     Optional<Failure> run(Runnable code) {
         thread.begin();

@@ -55,6 +55,7 @@ public final class Exec {
         String script = exits ? code.substring(0, exit.start()) : code;
         Optional<Failure> failure = evaluator.run(name, script, value -> print(kernel, value));
         System.out.flush();
+        kernel.endCell();
         failure.ifPresent(f -> err.println(f.plain()));
         if (failure.isPresent() || !failures.isEmpty()) return 1;
         return exits && !exit.group(1).isEmpty() ? Integer.parseInt(exit.group(1)) : 0;

@@ -8,8 +8,11 @@ import grapevine.kernel.internal.protocol.KernelVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -38,9 +41,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Extensions receive this object as a {@link BaseKernel}. From any thread they can call {@code display(data)}, give
  * the data an id, and replace it later with {@code getIO().display.updateDisplay(id, data)}. Since the kernel is an
- * {@link IntSupplier}, they can also ask which cell is running.
+ * {@link IntSupplier}, they can also ask which cell is running. As an {@link Executor} it runs their tasks when
+ * that cell ends, and as a {@link Function} it tells them the cell and line of a stack frame.
  */
-public final class GrapevineKernel extends BaseKernel implements IntSupplier {
+public final class GrapevineKernel extends BaseKernel
+        implements IntSupplier, Executor, Function<StackTraceElement, String> {
     private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
     /** The oldest version of Java that runs notebooks. */
@@ -51,6 +56,7 @@ public final class GrapevineKernel extends BaseKernel implements IntSupplier {
     private final CellIO io;
     private final CompletableFuture<Evaluator> evaluator = new CompletableFuture<>();
     private final CompletableFuture<List<Failure>> started = new CompletableFuture<>();
+    private final Queue<Runnable> afterCell = new ConcurrentLinkedQueue<>();
     private Cells cells;
     private Assistant assistant;
     private boolean replacesStreams = true;
@@ -81,6 +87,24 @@ public final class GrapevineKernel extends BaseKernel implements IntSupplier {
     @Override
     public int getAsInt() {
         return cells == null ? 0 : cells.shown();
+    }
+
+    /** Runs a task once, when the running cell or script ends; what it shows belongs to that cell. */
+    @Override
+    public void execute(Runnable task) {
+        afterCell.add(task);
+    }
+
+    /** Where the code of a stack frame was typed, such as {@code cell 3, line 2}; empty if it was not in a cell. */
+    @Override
+    public String apply(StackTraceElement frame) {
+        return evaluator.join().place(frame).map(Object::toString).orElse("");
+    }
+
+    /** Runs the tasks that wait for the end of the cell, but none that are added meanwhile. */
+    void endCell() {
+        for (int waiting = afterCell.size(); waiting > 0; waiting--)
+            afterCell.remove().run();
     }
 
     /** Runs what jars offer as a service of type {@link Runnable}, such as loading what first cells need. */

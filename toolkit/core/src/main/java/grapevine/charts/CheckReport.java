@@ -1,0 +1,80 @@
+package grapevine.charts;
+
+import grapevine.core.internal.FailedChecks;
+import grapevine.core.internal.FailedChecks.Entry;
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.dflib.jjava.jupyter.channels.ReplyEnvironment;
+import org.dflib.jjava.jupyter.kernel.BaseKernel;
+import org.dflib.jjava.jupyter.kernel.DisplayStream;
+import org.dflib.jjava.jupyter.kernel.display.DisplayData;
+
+/**
+ * When a cell ends, shows the failed checks that it has not shown itself. With {@code GRAPEVINE_GRADING} set, it also
+ * sends all of them to the grader, as data that no printed text can imitate or hide.
+ */
+final class CheckReport {
+    private static final String MIME_TYPE = "application/vnd.grapevine.failed-checks+json";
+    private static final int MOST_SHOWN = 10;
+
+    private final BaseKernel kernel;
+    private final Map<StackTraceElement, String> places = new HashMap<>();
+
+    private CheckReport(BaseKernel kernel) {
+        this.kernel = kernel;
+    }
+
+    static void install(BaseKernel kernel) {
+        FailedChecks.listen(() -> afterCell(kernel, () -> new CheckReport(kernel).send(FailedChecks.take())));
+    }
+
+    /**
+     * This toolkit's kernel runs tasks after a cell; JJava does so only through a private field. If neither works, the
+     * task runs at once, and a check may be shown twice.
+     */
+    private static void afterCell(BaseKernel kernel, Runnable task) {
+        if (kernel instanceof Executor afterCell) afterCell.execute(task);
+        else if (request(kernel) instanceof ReplyEnvironment request) request.defer(task);
+        else task.run();
+    }
+
+    private static Object request(BaseKernel kernel) {
+        try {
+            Field field = DisplayStream.class.getDeclaredField("env");
+            field.setAccessible(true);
+            return field.get(kernel.getIO().display);
+        } catch (ReflectiveOperationException | RuntimeException unreachable) {
+            return null;
+        }
+    }
+
+    private void send(List<Entry> failed) {
+        List<Entry> unseen = failed.stream().filter(check -> !check.shown()).toList();
+        for (Entry check : unseen.subList(0, Math.min(MOST_SHOWN, unseen.size()))) {
+            String place = place(check);
+            System.err.println("A check failed" + (place.isEmpty() ? "" : " in " + place) + ". " + check.text());
+        }
+        if (unseen.size() > MOST_SHOWN) System.err.println("Further failed checks: " + (unseen.size() - MOST_SHOWN));
+        System.err.flush();
+        if (failed.isEmpty() || System.getenv("GRAPEVINE_GRADING") == null) return;
+        DisplayData data = new DisplayData();
+        data.putData(
+                MIME_TYPE,
+                failed.stream()
+                        .map(check -> Map.of("place", place(check), "scored", check.scored()))
+                        .distinct()
+                        .toList());
+        kernel.getIO().display.display(data);
+    }
+
+    /** Such as "cell 3, line 2"; empty if the kernel does not know. */
+    @SuppressWarnings("unchecked") // as this toolkit's kernel declares it
+    private String place(Entry check) {
+        if (check.frame() == null || !(kernel instanceof Function)) return "";
+        return places.computeIfAbsent(check.frame(), (Function<StackTraceElement, String>) kernel);
+    }
+}

@@ -1,0 +1,2 @@
+/** Machinery that several packages share. */
+package grapevine.core.internal;
