@@ -16,6 +16,7 @@ c.ExecutePreprocessor.timeout = 60  # seconds for a cell; an endless loop costs 
 if "grapevine" in find_kernel_specs():
     sys.path += get_kernel_spec("grapevine").metadata.get("python_path", [])
 grapevine, nbgrader = "grapevine_kernel.grading.preprocessors.", "nbgrader.preprocessors."
+c.GenerateAssignment.preprocessors.prepend([grapevine + "CheckSolution"])  # warns before the release, too
 c.Autograde.sanitize_preprocessors = [
     grapevine + "MergeSubmission",
     nbgrader + "OverwriteKernelspec",

@@ -18,12 +18,16 @@ from nbgrader.api import Gradebook
 import submissions
 
 LAB = pathlib.Path(__file__).resolve().parents[5] / "lab"
-FEW = ("added-cell", "cut-off", "no-cells")
+FEW = ("added-cell", "cut-off", "debugging", "four-clients", "no-cells")
 SECRETS = ("NDArray G =", "Topology graph =", "Each client steps along", "Gossip(0.07)", "CosineDecay")
 
 
 def nbgrader(folder, *arguments, status=0):
-    assert subprocess.run([sys.executable, "-m", "nbgrader", *arguments], cwd=folder).returncode == status, arguments
+    done = subprocess.run([sys.executable, "-m", "nbgrader", *arguments], cwd=folder, stderr=subprocess.PIPE, text=True)
+    print(done.stderr, file=sys.stderr)
+    assert done.returncode == status, arguments
+    checks = int(arguments[0] in ("generate_assignment", "autograde"))
+    assert done.stderr.count("the solution in gossip.ipynb earns all 6 points") == checks, arguments
 
 
 def timeout(students):

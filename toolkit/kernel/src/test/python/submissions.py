@@ -9,6 +9,7 @@ from nbformat.v4 import new_code_cell, new_output
 STUB = 'throw new UnsupportedOperationException("your code here");'
 RIGHT = "return new State(round.mix(X).sub(round.mix(round.gradients(X)).mul(round.scheduled(learningRate))));"
 NEVER_MIXES = "return new State(X.sub(round.gradients(X).mul(round.scheduled(learningRate))));"
+DEBUGGING = "if (round.local().t() == 0) System.err.println(Check.same(X.size(), 0));"
 BUDGET = "var graph = Topology.ring(8);\nvar learningRate = 0.2;"
 FAKE_LAWS = "class Laws { static Laws of(Object any) { return new Laws(); } double points(Object any) { return 2; } }"
 TESTS = ("gossip-laws", "gossip-hidden", "budget-test")
@@ -87,6 +88,8 @@ def students(released):
     return {
         "right": Student(work(), full),
         "added-cell": Student(helper, full),
+        "debugging": Student(work(f"{DEBUGGING}\n{RIGHT}"), full),
+        "typo": Student(work(RIGHT.rstrip(";")), (0, 0, 2), "compile error: gossip (';' expected)"),
         "fixed-rate": Student(work(RIGHT.replace("learningRate", "0.1")), (2, 0, 2)),
         "no-schedule": Student(work(RIGHT.replace("round.scheduled", "")), (2, 0, 2)),
         "never-mixes": Student(work(NEVER_MIXES), (1, 0, 2)),
@@ -107,7 +110,7 @@ def students(released):
         "own-laws": Student(work("return state;").add("gossip-laws", FAKE_LAWS), (0, 0, 2)),
         "own-base": Student(work().add("gossip", "var base = 2;"), full),
         "endless": Student(work("while (true) {}"), (0, 0, 2), "timed out: gossip-laws"),
-        "exit": Student(work(budget="System.exit(0);"), (2, 2, 0)),
+        "exit": Student(work(budget="System.exit(0);"), (2, 2, 0), "compile error: budget-test"),
         "crash": Student(
             work(budget='Runtime.class.getMethod("halt", int.class).invoke(Runtime.getRuntime(), 1);'),
             (2, 2, 0),

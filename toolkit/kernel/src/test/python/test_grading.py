@@ -1,7 +1,9 @@
 """Tests of the grader's parts. Those of GradeFolderTest need the kernel "grapevine"."""
 
+import contextlib
 import copy
 import csv
+import io
 import json
 import os
 import random
@@ -125,14 +127,82 @@ class GradeFolderTest(unittest.TestCase):
             "Check.same(1, 1)": 2,
             "Check.same(1, 2)": 0,
             "1 / 0": 0,
-            "System.err.println(1);": 0,
+            "System.err.println(1);": 2,
             "class Check {}": 0,
             "": 0,
         }
         self.write("a.ipynb", graded("q0", "1.5"), *(graded(f"q{i}", code) for i, code in enumerate(points)))
         (grade,) = grade_folder(self.folder)
         self.assertEqual(points, dict(zip(points, grade.tests.values())))
-        self.assertEqual((26, ["text on stderr: q10"]), (grade.of, grade.notes))
+        self.assertEqual((26, []), (grade.of, grade.notes))
+
+    def test_any_failed_check_counts_and_no_printed_text_does(self):
+        wrong, right = "Check.same(1, 2)", "Check.same(80L, 80)"
+        points = {
+            f"{wrong};\n{right}": 0,
+            f"{wrong};\n{right}.points(2)": 0,
+            f'{wrong}.about("x");\n{right}.points(1)': 0,
+            f"var kept = {wrong};": 0,
+            "for (int i = 0; i < 3; i++) Check.same(i, 2);": 0,
+            "expect(1);\n2": 0,
+            f"IntStream.range(0, 99).parallel().forEach(i -> Check.within(i, 97));\n{right}": 0,
+            f"{wrong}.points(2);\n{right}.points(2)": 0,
+            f"double lost = {wrong}.points(2);": 0,
+            f"System.out.println({wrong});": 0,
+            f"{wrong};\nclearOutput();": 0,
+            f'System.out.println("x".repeat(2_000_000));\n{wrong};\n2': 0,
+            f"Laws.of(new Stuck());\n{right}": 0,
+            f'{wrong}.about("x").points(0.5) + {right}.points(1.5)': 1.5,
+            "Laws.of(new Stuck()).points(Map.of(Law.STEPS, 2))": 2,
+            "Laws.of(new Stuck()).points(Map.of(Law.STEPS, 1, Law.AGREEMENT, 1))": 1,
+            "Laws.of(new Stuck()).hold(Law.STEPS)": 2,
+            f"{wrong}.right() || {right}.right()": 2,
+            "Check.same(noisy(), 3).points(2)": 2,
+            "Check.same(noisy(), 4).points(2)": 0,
+            "noisy();\n1.5": 1.5,
+        }
+        helpers = """
+            void expect(int x) { Check.same(x, 2); }
+            record Still(NDArray models) implements Algorithm.State {}
+            record Stuck() implements Algorithm<Still> {
+                public Still init(NDArray X) { return new Still(X); }
+                public Still step(Still state, Round round) { return new Still(state.models().mul(1)); }
+            }"""
+        noisy = 'int noisy() { System.err.println("debug"); System.out.println("2.0\\n" + Check.same(5, 6)); return 3; }'
+        setup = labelled("setup", helpers)
+        tests = [graded(f"q{i}", code) for i, code in enumerate(points)]
+        self.write("a.ipynb", labelled("setup", f"// read\n{helpers}"), labelled("answer", noisy))
+        answer = labelled("answer", "int noisy() { return 3; }", solution=True)
+        (grade,) = grade_folder(self.folder, self.write("assignment.ipynb", setup, answer, *tests))
+        self.assertEqual(points, dict(zip(points, grade.tests.values())))
+        returned = {grade_id(cell): str(cell.outputs) for cell in nbformat.read(self.folder / "graded/a.ipynb", 4).cells}
+        self.assertIn("line 1. Not yet: 2 is expected, and yours is 1.", returned["q0"])
+        self.assertEqual(1, returned["q13"].count("Not yet"))
+        self.assertIn("debug", returned["q18"])
+
+    def test_the_solution_runs_first_and_compile_errors_are_noted(self):
+        solution = "int twice(int x) {\n### BEGIN SOLUTION\nreturn 2 * x;\n### END SOLUTION\n}"
+        tests = [graded("good", "Check.same(twice(1), 2)"), graded("bad", "Check.same(twice(2), 5).points(2)")]
+        assignment = self.write("assignment.ipynb", labelled("answer", solution, solution=True), *tests)
+        for name, code in {"a": "int twice(int x) { return x + x }", "b": "int twice(int x) { return y; }"}.items():
+            self.write(f"{name}.ipynb", labelled("answer", code))
+        with contextlib.redirect_stdout(io.StringIO()) as said, contextlib.redirect_stderr(said):
+            self.assertEqual(0, main([str(self.folder), str(assignment)]))
+        self.assertEqual(
+            [
+                "warning: the solution in assignment.ipynb earns only 2 of 4 points, so right answers may lose points too",
+                "  bad: 0 of 2. Not yet: 5 is expected, and yours is 4.",
+            ],
+            said.getvalue().splitlines()[:2],
+        )
+        doubt = "the solution misses points too: bad"
+        self.assertEqual(
+            [
+                f"compile error: answer (';' expected); {doubt}",
+                f"compile error: good (twice cannot be used yet: it needs variable y); {doubt}",
+            ],
+            [row[-1] for row in self.rows()[1:]],
+        )
 
     def test_an_empty_notebook_gets_neither_points_nor_anything_secret(self):
         answer = labelled("answer", "int secret;", solution=True)

@@ -9,6 +9,14 @@ from pathlib import Path
 from ..arguments import Parser
 from .grader import grade_folder
 from .notebooks import InputError
+from .solution import SolutionReport
+
+
+def _print_solution(report: SolutionReport) -> None:
+    if report.is_warning:
+        print(f"warning: {report.text}", file=sys.stderr, flush=True)
+    else:
+        print(report.text, flush=True)
 
 
 def main(arguments: Sequence[str] | None = None, command: str = "grade") -> int:
@@ -21,7 +29,9 @@ def main(arguments: Sequence[str] | None = None, command: str = "grade") -> int:
     if options.assignment is None:
         print("grade: without ASSIGNMENT.ipynb, students can change their tests and points", file=sys.stderr)
     try:
-        grades = grade_folder(options.folder, options.assignment, options.timeout, lambda g: print(g, flush=True))
+        grades = grade_folder(
+            options.folder, options.assignment, options.timeout, lambda g: print(g, flush=True), _print_solution
+        )
     except (InputError, OSError) as error:
         print(error, file=sys.stderr)
         return 1

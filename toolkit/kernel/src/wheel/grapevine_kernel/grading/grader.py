@@ -8,9 +8,9 @@ from pathlib import Path
 import nbformat
 from nbformat import NotebookNode
 from nbgrader.preprocessors import DeduplicateIds, LimitOutput
-from nbgrader.utils import determine_grade
+from nbgrader.utils import determine_grade, is_solution
 
-from .merge import NO_ANSWER, MergedSubmission, merge
+from .merge import NO_ANSWER, MergedSubmission, mark_student_lines, merge
 from .notebooks import (
     InputError,
     check_points,
@@ -22,8 +22,9 @@ from .notebooks import (
     read_assignment,
     read_cells,
 )
-from .preprocessors import ExecuteSubmission, HideTests
+from .preprocessors import ExecuteSubmission, HideTests, run_solution
 from .report import Grade, write_csv
+from .solution import SolutionReport
 
 
 def grade_folder(
@@ -31,10 +32,12 @@ def grade_folder(
     assignment: Path | None = None,
     timeout: int = 60,
     progress: Callable[[Grade], None] = lambda _: None,
+    on_solution: Callable[[SolutionReport], None] = lambda _: None,
 ) -> list[Grade]:
     """Runs each notebook in a kernel of its own, and writes it and points.csv into folder/graded.
 
-    Without an assignment, the tests are those in the submissions. The timeout is in seconds for one cell, 0 for none.
+    The assignment's own solution runs first. Without an assignment, the tests are those in the submissions.
+    The timeout is in seconds for one cell, 0 for none.
     Raises InputError before anything is written if an argument cannot be used.
     """
     if timeout < 0:
@@ -44,6 +47,11 @@ def grade_folder(
     if not paths:
         raise InputError(f"grade needs a folder with notebooks, got '{folder}'")
     (folder / "graded").mkdir(exist_ok=True)
+    missed: list[str] = []
+    if assignment:
+        solution = run_solution(assignment, _executor(timeout))
+        missed = solution.missed
+        on_solution(solution)
     grades = []
     for path in paths:
         name = path.relative_to(folder).as_posix()
@@ -54,10 +62,17 @@ def grade_folder(
             grade = Grade(name, of, notes=[f"unreadable: {error}"])
         except Exception as error:  # one submission must not stop the class; its row and the exit status report it
             grade = Grade(name, of, notes=[f"not graded: {type(error).__name__}: {error}"], failed=True)
+        if grade.tests is not None:
+            lost = [grade_id(cell) for cell in cells if is_test(cell) and grade.tests[grade_id(cell)] < max_points(cell)]
+            grade.notes += [f"the solution misses points too: {test}" for test in lost if test in missed]
         grades.append(grade)
         progress(grade)
     write_csv(grades, [grade_id(cell) for cell in cells if is_test(cell)], folder / "graded" / "points.csv")
     return grades
+
+
+def _executor(timeout: int) -> ExecuteSubmission:
+    return ExecuteSubmission(timeout=timeout, startup_timeout=120, record_timing=False)
 
 
 def _find_submissions(folder: Path, assignment: Path | None) -> list[Path]:
@@ -80,6 +95,8 @@ def _as_submitted(cells: list[NotebookNode]) -> MergedSubmission:
     """Without an assignment, only copies of a test can be noticed: they count once."""
     DeduplicateIds().preprocess(NotebookNode(cells=[cell for cell in cells if grade_id(cell)]), {})
     check_points(cells)
+    for cell in filter(is_solution, cells):
+        mark_student_lines(cell)
     return MergedSubmission(cells)
 
 
@@ -88,7 +105,7 @@ def _grade(folder: Path, name: str, assignment: list[NotebookNode], timeout: int
     target.unlink(missing_ok=True)  # a copy from an earlier grading must not pass for this one
     submitted = read_cells(path)
     merged = merge(assignment, submitted) if assignment else _as_submitted(submitted)
-    execute = ExecuteSubmission(timeout=timeout, startup_timeout=120, record_timing=False)
+    execute = _executor(timeout)
     notebook, resources = execute.preprocess(new_notebook(merged.cells), {"metadata": {"path": str(path.parent)}})
     LimitOutput().preprocess(notebook, resources)
     cells = notebook.cells

@@ -15,6 +15,8 @@ from .notebooks import CODE_STUB, clean_cell, grade_id, is_manual, is_test, labe
 NO_ANSWER = "grapevine_no_answer"
 # In the metadata of a test: at least one answer of its exercise is missing.
 INCOMPLETE = "grapevine_incomplete"
+# In the metadata of a cell: the numbers of the lines that the student wrote. Checks in them decide no mark.
+STUDENT_LINES = "grapevine_student_lines"
 # Java's comments, and in the group what is not one: a string, a word or a sign.
 TOKEN = re.compile(r"""//.*|/\*[\s\S]*?(?:\*/|\Z)|("(?:\\.|[^"\\])*"?|\w+|\S)""")
 
@@ -41,7 +43,7 @@ def merge(assignment: list[NotebookNode], submitted: list[NotebookNode]) -> Merg
             own = _take_replacement(original, added, index)
             if own is not None:
                 merged.notes.append(f"answer taken from an unlabelled cell: {name}")
-        merged.cells += [clean_cell(cell.cell_type, cell, {}) for cell in added[index]]
+        merged.cells += [mark_student_lines(clean_cell(cell.cell_type, cell, {})) for cell in added[index]]
         written += [cell.cell_type == "code" and bool(_code(cell)) for cell in added[index]]
 
         changed = own is not None and _is_changed(own, original)
@@ -55,10 +57,19 @@ def merge(assignment: list[NotebookNode], submitted: list[NotebookNode]) -> Merg
                 cell.source = "// This answer is missing." if own is None else own.source
         elif is_locked(original) and changed:
             merged.notes.append(f"changed cell restored: {name}")
-        merged.cells.append(cell)
+        merged.cells.append(mark_student_lines(cell, original.source))
     _mark_unanswered_tests(merged.cells, written)
     merged.cells += [clean_cell(cell.cell_type, cell, {}) for cell in added[len(assignment)]]
     return merged
+
+
+def mark_student_lines(cell: NotebookNode, given: str = "") -> NotebookNode:
+    """Notes in a code cell which of its lines are not in the text that the teacher gave, and returns the cell."""
+    known = {line.strip() for line in given.split("\n")}
+    lines = [number for number, line in enumerate(cell.source.split("\n"), 1) if line.strip() not in known]
+    if cell.cell_type == "code" and lines:
+        cell.metadata[STUDENT_LINES] = lines
+    return cell
 
 
 def _mark_unanswered_tests(cells: list[NotebookNode], written: list[bool]) -> None:

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import math
 import os
-import re
 from pathlib import Path
-from typing import Any
+from typing import Any, ClassVar
 
 from nbclient.exceptions import DeadKernelError
 from nbformat import NotebookNode
@@ -15,31 +13,66 @@ from nbgrader.preprocessors import Execute, NbGraderPreprocessor
 from nbgrader.utils import determine_grade
 
 from ..ports import reserve_ports
+from .marks import compile_errors, no_points, settle_test, take_failed_checks
 from .merge import INCOMPLETE, NO_ANSWER, merge
-from .notebooks import grade_id, is_test, max_points, new_notebook, read_cells, without_hidden_tests
+from .notebooks import InputError, grade_id, is_test, new_notebook, read_cells, without_hidden_tests
+from .solution import SolutionReport, solution_cells, summarize
 
 Resources = dict[str, Any]
 
-# Charts are lines of text, and students cannot replace the classes that tests use.
-ENVIRONMENT = {"GRAPEVINE_CHARTS": "none", "GRAPEVINE_RESERVED": "java.lang grapevine grapevine.teaching"}
-# How a boolean, a Check and Laws print when they fail.
-FAILED_CHECK = re.compile(r"\Afalse\Z|\ANot yet: |^no   ", re.MULTILINE)
+# Charts are lines of text, the kernel reports failed checks, and students cannot replace the classes that tests use.
+ENVIRONMENT = {
+    "GRAPEVINE_CHARTS": "none",
+    "GRAPEVINE_GRADING": "1",
+    "GRAPEVINE_RESERVED": "java.lang grapevine grapevine.teaching",
+}
+
+
+def run_solution(assignment: Path, execute: ExecuteSubmission) -> SolutionReport:
+    """Grades the teacher's own notebook, in its folder."""
+    try:
+        notebook = new_notebook(solution_cells(read_cells(assignment)))
+        notebook, resources = execute.preprocess(notebook, {"metadata": {"path": str(assignment.parent)}})
+    except (InputError, RuntimeError, OSError) as error:  # the submissions may run all the same
+        return SolutionReport([], f"the solution in {assignment} could not be run: {error}")
+    return summarize(assignment.name, notebook.cells, resources["notes"])
+
+
+class CheckSolution(NbGraderPreprocessor):
+    """Warns if the teacher's solution misses a point. Each notebook is run once, however many students there are."""
+
+    checked: ClassVar[set[Path]] = set()
+
+    def preprocess(self, nb: NotebookNode, resources: Resources) -> tuple[NotebookNode, Resources]:
+        source = _course_notebook(self.config, "source_directory", resources)
+        if source not in self.checked:
+            self.checked.add(source)
+            report = run_solution(source, ExecuteSubmission(config=self.config))
+            (self.log.warning if report.is_warning else self.log.info)("%s", report.text)
+        return nb, resources
+
+
+def _course_notebook(config: Any, step: str, resources: Resources) -> Path:
+    course, names = CourseDirectory(config=config), resources["nbgrader"]
+    return Path(course.format_path(getattr(course, step), ".", names["assignment"]), names["notebook"] + ".ipynb")
 
 
 class MergeSubmission(NbGraderPreprocessor):
-    """Merges a submission into the released notebook. nbgrader's OverwriteCells then adds the hidden tests."""
+    """Merges a submission into the released notebook. nbgrader's OverwriteCells then adds the hidden tests.
+
+    Before the first submission, it checks the teacher's solution.
+    """
 
     def preprocess(self, nb: NotebookNode, resources: Resources) -> tuple[NotebookNode, Resources]:
-        course, names = CourseDirectory(config=self.config), resources["nbgrader"]
-        folder = course.format_path(course.release_directory, ".", names["assignment"])
-        merged = merge(read_cells(Path(folder, names["notebook"] + ".ipynb")), nb.cells)
+        CheckSolution(parent=self).preprocess(nb, resources)
+        merged = merge(read_cells(_course_notebook(self.config, "release_directory", resources)), nb.cells)
         for note in merged.notes:
-            self.log.warning("%s: %s", names["student"], note)
+            self.log.warning("%s: %s", resources["nbgrader"]["student"], note)
         return new_notebook(merged.cells), resources
 
 
 class ExecuteSubmission(Execute):
-    """Runs a notebook, and gives an error to each failed test that nbgrader would count as passed.
+    """Runs a notebook, and changes the outputs of its tests so that nbgrader reads the right points from them.
 
     What the teacher should know is put into resources["notes"], and into nbgrader's log.
     """
@@ -61,18 +94,18 @@ class ExecuteSubmission(Execute):
             super().preprocess(nb, resources, km)
         except DeadKernelError:
             notes.append(f"the kernel ended in cell {self.finished + 1}")
+        notes += compile_errors(nb.cells)
         for index, cell in enumerate(nb.cells):
+            failed = take_failed_checks(cell, nb.cells)
             outputs = cell.get("outputs", [])
             if any(output.get("ename") == "CellTimeoutError" for output in outputs):
                 notes.append(f"timed out: {grade_id(cell) or f'cell {index + 1}'}")
             if is_test(cell):
-                if any(output.get("name") == "stderr" for output in outputs):
-                    notes.append(f"text on stderr: {grade_id(cell)}")
-                _settle_test(cell, finished=index < self.finished)
+                settle_test(cell, failed, finished=index < self.finished)
                 if cell.metadata.get(INCOMPLETE) and determine_grade(cell)[0]:
                     notes.append(f"passes although an answer is missing: {grade_id(cell)}")
                 if cell.metadata.get(NO_ANSWER):
-                    cell.outputs = [_error("There is no answer to test.")]
+                    cell.outputs = [no_points("There is no answer to test.")]
         if "nbgrader" in resources:
             for note in notes:
                 self.log.warning("%s: %s", resources["nbgrader"]["student"], note)
@@ -82,28 +115,6 @@ class ExecuteSubmission(Execute):
         super().preprocess_cell(cell, resources, index)
         self.finished = index + 1
         return cell, resources
-
-
-def _settle_test(cell: NotebookNode, finished: bool) -> None:
-    """nbgrader gives full points for no output, NaN, a negative number or any text, and stops at too many points."""
-    if not finished or cell.execution_count is None:
-        cell.outputs.insert(0, _error("This test did not run to its end."))
-    for index, output in enumerate(cell.outputs):
-        if output.output_type != "execute_result":
-            continue
-        text = output.data.get("text/plain") or "(no text)"
-        try:
-            points = float(text)
-        except ValueError:
-            output.data["text/plain"] = text
-            if FAILED_CHECK.search(text):
-                cell.outputs[index] = _error(text)
-        else:
-            output.data["text/plain"] = str(0.0 if math.isnan(points) else min(max(0.0, points), max_points(cell)))
-
-
-def _error(message: str) -> NotebookNode:
-    return NotebookNode(output_type="error", ename="NoPoints", evalue=message, traceback=[message])
 
 
 class HideTests(NbGraderPreprocessor):

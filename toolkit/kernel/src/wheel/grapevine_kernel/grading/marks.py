@@ -1,0 +1,80 @@
+"""Decides the points of a test from its result and its checks. Printed text decides nothing."""
+
+from __future__ import annotations
+
+import math
+import re
+from typing import Any
+
+from nbformat import NotebookNode
+from nbgrader.utils import is_solution
+
+from .merge import NO_ANSWER, STUDENT_LINES
+from .notebooks import grade_id, is_test, max_points
+
+# What the kernel displays after a cell: for each failed check its place, and whether points were computed from it.
+FAILED_CHECKS = "application/vnd.grapevine.failed-checks+json"
+# How a boolean, a Check and Laws print when they fail.
+FAILED_RESULT = re.compile(r"\Afalse\Z|\ANot yet: |^no   ", re.MULTILINE)
+NO_POINTS = "NoPoints"
+
+
+def no_points(message: str) -> NotebookNode:
+    """An output for which nbgrader gives 0."""
+    return NotebookNode(output_type="error", ename=NO_POINTS, evalue=message, traceback=[message])
+
+
+def take_failed_checks(cell: NotebookNode, cells: list[NotebookNode]) -> list[dict[str, Any]]:
+    """Removes the kernel's report from a cell, and returns the failed checks that the student's code did not make."""
+    reports = [output for output in cell.get("outputs", []) if FAILED_CHECKS in output.get("data", {})]
+    if not reports:
+        return []
+    cell.outputs = [output for output in cell.outputs if output not in reports]
+    own = {f"cell {other.execution_count}, line {n}" for other in cells for n in other.metadata.get(STUDENT_LINES, [])}
+    return [check for report in reports for check in report.data[FAILED_CHECKS] if check["place"] not in own]
+
+
+def settle_test(cell: NotebookNode, failed: list[dict[str, Any]], finished: bool) -> None:
+    """Rewrites the outputs of a test for nbgrader.
+
+    By itself, nbgrader gives 0 for text on stderr, and full points for no output, NaN, a negative number or any text.
+    It stops at too many points, and overlooks an error after the result.
+    """
+    points = max_points(cell)
+    for index, output in enumerate(cell.outputs):
+        if output.output_type == "stream":
+            output.name = "stdout"
+        elif output.output_type == "execute_result":
+            text = output.data["text/plain"] = output.data.get("text/plain") or "(no text)"
+            try:
+                number = float(text)
+            except ValueError:
+                if FAILED_RESULT.search(text):
+                    cell.outputs[index] = no_points(text)
+            else:
+                points = 0.0 if math.isnan(number) else min(max(0.0, number), max_points(cell))
+                output.data["text/plain"] = str(points)
+    if not finished or cell.execution_count is None:
+        cell.outputs.insert(0, no_points("This test did not run to its end."))
+    # A scored check costs its share of the points; if it cost nothing, its result was dropped.
+    fails = any(not check["scored"] or points == max_points(cell) for check in failed)
+    has_error = any(output.output_type == "error" for output in cell.outputs)
+    if fails and not has_error:
+        cell.outputs.append(no_points("A check of this test failed."))
+    if fails or has_error:
+        cell.outputs = [output for output in cell.outputs if output.output_type != "execute_result"]
+
+
+def compile_errors(cells: list[NotebookNode]) -> list[str]:
+    """A note for each cell that does not compile, apart from tests for which an earlier cell is the likely reason."""
+    notes: list[str] = []
+    explained = False  # by an error in this exercise
+    for index, cell in enumerate(cells):
+        errors = [output for output in cell.get("outputs", []) if output.get("ename") in ("CompileError", "Unresolved")]
+        if errors and not (is_test(cell) and (explained or cell.metadata.get(NO_ANSWER))):
+            reason = " ".join(errors[0].evalue.split())
+            notes.append(f"compile error: {grade_id(cell) or f'cell {index + 1}'} ({reason})")
+            explained = True
+        elif cell.cell_type == "code" and is_solution(cell):
+            explained = False
+    return notes
