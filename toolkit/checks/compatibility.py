@@ -12,16 +12,12 @@ from xml.etree.ElementTree import Element
 from tools import SHORT_JVM, java_tools, jdk, libraries
 
 NOT_SHIPPED = {"toolkit/benchmarks"}
-# getHelpLinks() overrides a method of JJava's library, which renamed the type in its list; see docs/upgrading.md.
-FORCED_BY_LIBRARIES = {"grapevine.kernel.GrapevineKernel: METHOD_RETURN_TYPE_GENERICS_CHANGED"}
 
 
 def compatible(old: Path, new: Path) -> bool:
     """Whether programs for one built project link and compile with another, in every module that the old one shipped."""
     modules = {str(module.text) for module in ElementTree.parse(old / "pom.xml").findall("{*}modules/{*}module")}
     found = [line for module in sorted(modules - NOT_SHIPPED) for line in _breaks(_japicmp(old / module, new / module))]
-    for line in FORCED_BY_LIBRARIES & set(found):
-        found.remove(line)  # once: a second such change is reported
     if found:
         print("lab: these changes break programs of the last release; deprecate and forward instead:", *found, sep="\n  ")
     return not found
@@ -31,7 +27,7 @@ def _japicmp(old: Path, new: Path) -> Element:
     with tempfile.NamedTemporaryFile(suffix=".xml") as report:
         command = [
             *(jdk("java"), *SHORT_JVM, "-cp", java_tools(), "japicmp.JApiCmp"),
-            *("--old", str(_jar(old)), "--old-classpath", f"{_jar(old)}:{libraries(new)}:{java_tools()}"),
+            *("--old", str(_jar(old)), "--old-classpath", f"{_jar(old)}:{libraries(new)}"),
             *("--new", str(_jar(new)), "--new-classpath", f"{_jar(new)}:{libraries(new)}"),
             *("-a", "protected", "--exclude", "*.internal", "--no-annotations", "--xml-file", report.name),
         ]

@@ -24,17 +24,5 @@
       <artifactId>japicmp</artifactId>
       <version>0.27.0</version>
     </dependency>
-    <dependency>
-      <!-- A library of the last release that the toolkit no longer has; japicmp needs it to read that release. -->
-      <groupId>org.dflib.jjava</groupId>
-      <artifactId>jupyter-jvm-basekernel</artifactId>
-      <version>1.0-a5</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 </project>

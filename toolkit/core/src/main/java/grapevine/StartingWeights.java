@@ -4,6 +4,7 @@ import grapevine.inference.internal.AdapterFolder;
 import grapevine.inference.internal.ModelFile;
 import grapevine.internal.code.Text;
 import grapevine.internal.stored.Added;
+import grapevine.internal.stored.Persistent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -14,6 +15,7 @@ import java.nio.file.Path;
  * @param architecture the model that the file names; null: none
  * @param adapterConfig whether another program wrote the file, and left the settings of adapters beside it
  */
+@Persistent("saved runs, pictures, sweep keys and job files")
 record StartingWeights(Path file, String checksum, String architecture, @Added("false") boolean adapterConfig) {
 
     static StartingWeights of(Path file) {

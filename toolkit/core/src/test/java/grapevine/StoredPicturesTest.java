@@ -1,16 +1,20 @@
 package grapevine;
 
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
+import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.later;
+import static grapevine.fixtures.StoredFiles.noted;
 import static grapevine.fixtures.StoredFiles.notes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Pictures of other releases and other machines are repeated. */
@@ -50,6 +54,34 @@ class StoredPicturesTest {
         assertEquals(
                 Double.parseDouble(Files.readString(file(FORMAT_4, "sweep-loss.txt"))),
                 Results.from(file(FORMAT_4, "sweep.svg")).mean("skewed", "sgd", "loss"),
+                1e-4);
+    }
+
+    @Test
+    void picturesWithTrainingOptionsAndStartingWeightsAreRepeated() throws IOException {
+        Map<String, String> runs = Map.of(
+                "run.png",
+                "training-options",
+                "run.pdf",
+                "training-options",
+                "run.svg",
+                "training-options",
+                "start-from.svg",
+                "start-from");
+        for (String picture : runs.keySet())
+            try (Run run = Run.from(file(THIRD_RELEASE, picture))) {
+                assertNear(
+                        later(THIRD_RELEASE, runs.get(picture)), run.history().last());
+            }
+        try (Comparison both = Comparison.from(file(THIRD_RELEASE, "comparison.svg"))) {
+            for (String name : List.of("training-options", "batch-norm"))
+                assertNear(
+                        later(THIRD_RELEASE, name),
+                        both.runs().get(name).history().last());
+        }
+        assertArrayEquals(
+                noted(THIRD_RELEASE, "sweep", double[].class),
+                Results.from(file(THIRD_RELEASE, "sweep.svg")).values("skewed", "sgd", "loss"),
                 1e-4);
     }
 }

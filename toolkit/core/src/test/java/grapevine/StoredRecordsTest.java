@@ -6,7 +6,6 @@ import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.later;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.core.Records;
 import grapevine.fixtures.ForgedRuns;
@@ -18,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,28 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 class StoredRecordsTest {
     private record Grown(
             int size, @Added("2") long seed, @Added("[]") List<String> names, @Added Optional<Path> test) {}
-
-    @Test
-    void aReleasedRecordKeepsItsComponentsAndMarksNewOnes() throws IOException, ClassNotFoundException {
-        for (String line : Files.readAllLines(file(FORMAT_4, "records.txt"))) {
-            List<String> parts = List.of(line.split("; ", -1));
-            List<String> released = parts.subList(1, parts.size());
-            Class<?> type = Class.forName(parts.get(0));
-            if (type.isEnum()) {
-                List<String> constants = Stream.of(type.getEnumConstants())
-                        .map(c -> ((Enum<?>) c).name())
-                        .toList();
-                assertTrue(constants.containsAll(released), line);
-            } else
-                assertEquals(
-                        released,
-                        Stream.of(type.getRecordComponents())
-                                .filter(c -> !c.isAnnotationPresent(Added.class))
-                                .map(c -> c.getType().getSimpleName() + " " + c.getName())
-                                .toList(),
-                        type + " needs @Added on new components; see docs/stored-files.md");
-        }
-    }
 
     @Test
     void anAddedComponentIsStoredOnlyWhereItDiffersFromItsDefault() {

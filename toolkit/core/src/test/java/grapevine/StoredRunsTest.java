@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.fixtures.Refusals.refusal;
 import static grapevine.fixtures.StoredFiles.FORMAT_3;
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
+import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.later;
@@ -24,6 +25,9 @@ import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.StoredFiles;
 import grapevine.tasks.Models;
 import grapevine.tasks.Quadratic;
+import grapevine.training.GradientClipping;
+import grapevine.training.Momentum;
+import grapevine.training.WeightDecay;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,11 +44,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs that releases saved open whole, and continue as they did there. */
 class StoredRunsTest {
+    private static final List<String> RELEASES = List.of(FORMAT_3, FORMAT_4, THIRD_RELEASE);
     private static final Csv PLAIN = new Csv(file("data", "plain.csv"), "label");
     private static final List<String> SAMPLED = List.of(
             "predictiveAccuracy", "predictiveLoss", "predictiveEntropy", "mutualInformation", "calibrationError");
     static final Experiment RING =
             Experiment.ring(4).data(PLAIN).model("softmax").batch(4).engine("PyTorch");
+
+    static final Experiment WITH_OPTIONS =
+            RING.trainWith(new Momentum(0.9).nesterov(true), new WeightDecay(0.01), new GradientClipping(1));
 
     @TempDir
     private Path folder;
@@ -65,7 +73,7 @@ class StoredRunsTest {
     @TestFactory
     List<DynamicTest> aRunOfAReleaseIsWholeAndContinuesAsItDidThere() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        for (String release : List.of(FORMAT_3, FORMAT_4))
+        for (String release : RELEASES)
             for (StoredFiles.Expected expected : StoredFiles.expected(release))
                 tests.add(DynamicTest.dynamicTest(release + " " + expected.name(), () -> check(release, expected)));
         return tests;
@@ -109,7 +117,7 @@ class StoredRunsTest {
 
     @Test
     void aRunOfAReleaseIsResumedByTheLineThatMadeIt() throws IOException {
-        for (String release : List.of(FORMAT_3, FORMAT_4)) {
+        for (String release : RELEASES) {
             Path saved = file(release, "kl-adam.run");
             try (Run run = RING.dirichlet(0.1).klAdam().resume(saved)) {
                 try (Run again = RING.dirichlet(0.1).klAdam().resume(save(run.run(3)))) {
@@ -201,7 +209,7 @@ class StoredRunsTest {
 
     @Test
     void aCheckpointOfAReleaseGoesOnSavingItselfWhereItIsNow() throws IOException {
-        for (String release : List.of(FORMAT_3, FORMAT_4)) {
+        for (String release : RELEASES) {
             Path moved = Files.createDirectory(folder.resolve(release)).resolve("checkpoint.run");
             Run.resume(Files.copy(file(release, "checkpoint.run"), moved))
                     .run(4)
@@ -209,6 +217,14 @@ class StoredRunsTest {
             try (Run run = Run.resume(moved)) {
                 assertEquals(9, run.rounds());
             }
+        }
+    }
+
+    @Test
+    void aRunThatStartedFromWeightsIsResumedByTheLineThatMadeIt() throws IOException {
+        Experiment typed = RING.model("mlp(3)").startFrom(file(THIRD_RELEASE, "plain.safetensors"));
+        try (Run run = typed.resume(file(THIRD_RELEASE, "start-from.run"))) {
+            assertNear(later(THIRD_RELEASE, "start-from"), run.run(6).history().last());
         }
     }
 }

@@ -1,15 +1,21 @@
 package grapevine;
 
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
+import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
+import static grapevine.fixtures.StoredFiles.noted;
 import static grapevine.fixtures.StoredFiles.notes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.algorithms.GradientTracking;
+import grapevine.algorithms.LocalOnly;
 import grapevine.charts.Scorecard;
 import grapevine.consensus.GeometricMedian;
 import grapevine.core.Measurement;
+import grapevine.core.Verdict;
 import grapevine.data.Csv;
 import grapevine.data.LibSvm;
 import grapevine.data.Showers;
@@ -17,6 +23,7 @@ import grapevine.graph.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -26,9 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Saved sweeps, job files and scorecards that releases wrote. */
+/** Saved and published sweeps, job files, judgements and scorecards that releases wrote. */
 class StoredSweepsTest {
-    private static final Experiment RING = StoredRunsTest.RING;
+    private static final Experiment RING = StoredRunsTest.RING, WITH_OPTIONS = StoredRunsTest.WITH_OPTIONS;
 
     @TempDir
     private Path folder;
@@ -46,7 +53,14 @@ class StoredSweepsTest {
     }
 
     private Path copy(String name) throws IOException {
-        return Files.copy(file(FORMAT_4, name), folder.resolve(name));
+        return copy(FORMAT_4, name);
+    }
+
+    private Path copy(String release, String name) throws IOException {
+        Path copy = Files.createDirectories(folder.resolve(release)).resolve(name);
+        if (Files.isDirectory(file(release, name))) PathUtils.copyDirectory(file(release, name), copy);
+        else Files.copy(file(release, name), copy);
+        return copy;
     }
 
     @Test
@@ -86,28 +100,44 @@ class StoredSweepsTest {
 
     @Test
     void answersOfJobsAreFound() throws IOException {
-        Map<String, Sweep> sweeps = Map.of(
-                "sweep.jobs", tuned(RING.data(new Showers(40, 20, 1))),
-                "own-data.jobs", once(RING.data(new Csv(file("data", "plain.csv"), "label").load())));
-        for (String name : sweeps.keySet()) {
-            PathUtils.copyDirectory(file(FORMAT_4, name + ".answers"), folder.resolve(name + ".answers"));
-            Results results = sweeps.get(name).on(Cluster.file(copy(name))).run(2);
-            assertEquals(results.size(), results.done(), name);
-        }
+        assertAnswered(FORMAT_4, "sweep.jobs", tuned(RING.data(new Showers(40, 20, 1))));
+        assertAnswered(FORMAT_4, "own-data.jobs", once(RING.data(new Csv(file("data", "plain.csv"), "label").load())));
+        assertAnswered(THIRD_RELEASE, "sweep.jobs", tuned(WITH_OPTIONS.data(new Showers(40, 20, 1))));
+        assertAnswered(
+                THIRD_RELEASE,
+                "own-data.jobs",
+                once(RING.data(new Csv(file(THIRD_RELEASE, "inputs/visits.csv"), "label")
+                        .fillMissing(true)
+                        .dayFirst(true)
+                        .clients("site")
+                        .load())));
+    }
+
+    private void assertAnswered(String release, String name, Sweep sweep) throws IOException {
+        copy(release, name + ".answers");
+        Results results = sweep.on(Cluster.file(copy(release, name))).run(2);
+        assertEquals(results.size(), results.done(), release + " " + name);
     }
 
     @TestFactory
-    Stream<DynamicTest> aJobGetsTheAnswerThatItsReleaseGave() {
-        boolean linux = Files.exists(Path.of("/proc/self/cwd")); // the absolute path in csv.jobs begins so
-        return Stream.of("sweep.jobs", "own-code.jobs", "own-data.jobs", "csv.jobs")
-                .filter(name -> linux || !name.equals("csv.jobs"))
-                .map(name -> DynamicTest.dynamicTest(name, () -> {
-                    new JobFile(copy(name)).run(0);
-                    try (Stream<Path> answers = Files.list(folder.resolve(name + ".answers"))) {
-                        Path answer = answers.findFirst().orElseThrow();
-                        assertNear(last(file(FORMAT_4, name + ".answers").resolve(answer.getFileName())), last(answer));
-                    }
-                }));
+    List<DynamicTest> aJobGetsTheAnswerThatItsReleaseGave() {
+        List<DynamicTest> tests = new ArrayList<>();
+        boolean linux = Files.exists(Path.of("/proc/self/cwd")); // the absolute paths in jobs begin so
+        Map.of(FORMAT_4, "csv.jobs", THIRD_RELEASE, "start-from.jobs").forEach((release, withPaths) -> {
+            for (String name : List.of("sweep.jobs", "own-code.jobs", "own-data.jobs", withPaths))
+                if (linux || !name.equals(withPaths))
+                    tests.add(DynamicTest.dynamicTest(release + " " + name, () -> checkJob(release, name)));
+        });
+        return tests;
+    }
+
+    private void checkJob(String release, String name) throws IOException {
+        Path jobs = copy(release, name);
+        new JobFile(jobs).run(0);
+        try (Stream<Path> answers = Files.list(Path.of(jobs + ".answers"))) {
+            Path answer = answers.findFirst().orElseThrow();
+            assertNear(last(file(release, name + ".answers").resolve(answer.getFileName())), last(answer));
+        }
     }
 
     private static Measurement last(Path answer) throws IOException {
@@ -116,16 +146,72 @@ class StoredSweepsTest {
 
     @Test
     void aScorecardKeepsItsTexts() {
-        assertEquals(
-                List.of(
-                        List.of("4.1", "4.2"),
-                        List.of("Δ is small, \"always\"", "faster"),
-                        List.of("-0.5", "+2"),
-                        List.of("=0.4", "'1"),
-                        List.of("yes", "no")),
-                new Scorecard(file(FORMAT_4, "scorecard.csv"))
-                        .saved().columns().stream()
-                                .map(column -> column.asList())
-                                .toList());
+        for (String release : List.of(FORMAT_4, THIRD_RELEASE))
+            assertEquals(
+                    List.of(
+                            List.of("4.1", "4.2"),
+                            List.of("Δ is small, \"always\"", "faster"),
+                            List.of("-0.5", "+2"),
+                            List.of("=0.4", "'1"),
+                            List.of("yes", "no")),
+                    texts(new Scorecard(file(release, "scorecard.csv"))));
+    }
+
+    private static List<?> texts(Scorecard card) {
+        return card.saved().columns().stream().map(column -> column.asList()).toList();
+    }
+
+    private static void assertRead(Results results) throws IOException {
+        assertEquals(results.size(), results.done());
+        assertEquals(0, results.computed());
+        assertArrayEquals(noted(THIRD_RELEASE, "sweep", double[].class), results.values("skewed", "sgd", "loss"));
+    }
+
+    @Test
+    void sweepsWithTrainingOptionsStartingWeightsOrABudgetAreNotComputedAgain() throws IOException {
+        Path saved = copy(THIRD_RELEASE, "sweep.json");
+        assertRead(tuned(WITH_OPTIONS).saveTo(saved).run(2));
+        once(RING.model("mlp(3)").startFrom(file(THIRD_RELEASE, "plain.safetensors")))
+                .saveTo(saved)
+                .run(2);
+        tuned(RING).untilBytes("skewed", 1000).saveTo(saved).run(20);
+        assertEquals(-1, Files.mismatch(saved, file(THIRD_RELEASE, "sweep.json")));
+    }
+
+    @Test
+    void publishedSweepsAreReused() throws IOException {
+        for (String name : List.of("published.csv", "curves.csv"))
+            assertRead(tuned(WITH_OPTIONS).reuse(file(THIRD_RELEASE, name)).run(2));
+    }
+
+    @Test
+    void theResultsOfAPaperAreRead() throws IOException {
+        Reproduction paper = new Reproduction(copy(THIRD_RELEASE, "paper"), Scale.NOTEBOOK);
+        assertRead(paper.run("table-1", tuned(WITH_OPTIONS), 2));
+        assertArrayEquals(
+                new double[][] {{0.1, -2e-9}, {Double.NaN}, {}}, paper.numbers("pixels", () -> new double[0][]));
+        assertEquals(noted(THIRD_RELEASE, "paper/scorecard.csv", List.class), texts(paper.card()));
+    }
+
+    @Test
+    void aJudgementKeepsItsScoresAndItsClaimFindsTheSavedRuns() throws IOException {
+        Path saved = copy(THIRD_RELEASE, "claim.json");
+        Judgement again = Claim.that("Momentum helps")
+                .system(Contender.of("momentum", WITH_OPTIONS, 2))
+                .rival(Contender.of("tracking", RING.algorithm(new GradientTracking()), 2))
+                .control(Contender.of("plain", RING, 2))
+                .floor(Contender.of("alone", RING.algorithm(new LocalOnly(0.1)), 2))
+                .lowest("loss")
+                .rates(0.1, 1)
+                .seeds(1, 2)
+                .saveTo(saved)
+                .run();
+        assertEquals(-1, Files.mismatch(saved, file(THIRD_RELEASE, "claim.json")));
+        for (Judgement judgement : List.of(again, Judgement.from(file(THIRD_RELEASE, "judgement.json")))) {
+            assertArrayEquals(
+                    noted(THIRD_RELEASE, "judgement.json", double[][].class),
+                    Stream.of(Judgement.Role.values()).map(judgement::values).toArray(double[][]::new));
+            assertEquals(noted(THIRD_RELEASE, "verdict", Verdict.class), judgement.verdict());
+        }
     }
 }

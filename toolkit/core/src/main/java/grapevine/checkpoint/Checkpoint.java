@@ -11,6 +11,7 @@ import grapevine.checkpoint.internal.Format3;
 import grapevine.core.Algorithm;
 import grapevine.core.Measurement;
 import grapevine.core.Records;
+import grapevine.internal.stored.Persistent;
 import grapevine.internal.stored.StoredComponents;
 import java.io.EOFException;
 import java.io.FileInputStream;
@@ -69,6 +70,7 @@ public record Checkpoint(
             .serializeNulls()
             .create();
 
+    @Persistent("saved runs")
     private record Head(int grapevineRun, Checkpoint body) {}
 
     /** Reads all but the arrays; the error names the file and says what is wrong with it. */

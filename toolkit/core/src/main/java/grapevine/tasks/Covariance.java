@@ -1,5 +1,6 @@
 package grapevine.tasks;
 
+import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import org.ejml.data.DMatrixRMaj;
 import org.ejml.dense.row.CommonOps_DDRM;
@@ -10,6 +11,7 @@ import org.ejml.dense.row.factory.DecompositionFactory_DDRM;
  *
  * @param rows shape (p, p)
  */
+@Persistent("saved runs, pictures, sweep keys and job files")
 record Covariance(double[][] rows) {
 
     /** A copy of the user's matrix; throws if it is not symmetric and positive definite. */

@@ -8,6 +8,7 @@ import grapevine.core.Engines;
 import grapevine.core.ExactPosterior;
 import grapevine.core.Layout;
 import grapevine.core.RandomStreams;
+import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -50,6 +51,7 @@ public record GaussianMean(GaussianPoints data, String call, int replicas, doubl
      * @param mean of all points
      * @param least the loss at their mean
      */
+    @Persistent("saved runs, pictures, sweep keys and job files")
     record Summary(Covariance precision, double[][] means, double[] mean, double least) {
         static Summary of(GaussianPoints data) {
             Covariance precision = data.covariance().inverse();

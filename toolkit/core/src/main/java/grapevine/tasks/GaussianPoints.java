@@ -2,6 +2,7 @@ package grapevine.tasks;
 
 import static grapevine.core.Records.require;
 
+import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
  * @param points {@code points[i]} are those of client i, each of length p
  * @param covariance S, shape (p, p)
  */
+@Persistent("saved runs, pictures, sweep keys and job files")
 record GaussianPoints(double[][][] points, Covariance covariance) {
 
     /** A copy of the user's points; throws if a client has none or their lengths differ. */

@@ -1,26 +1,6 @@
-// The start of every script; ../README.md says how to run them.
-Path stored = Path.of("src/test/resources/stored");
-Path data(String name) { return stored.resolve("data").resolve(name); }
-Path out;
-
-void begin(String release) throws Exception {
-    out = Files.createDirectory(stored.resolve(release));
-}
-
-// Saves round 6, and notes its models and what this release computes for round 12.
-void save(String name, Experiment experiment) throws Exception {
-    try (Run run = experiment.run(6)) {
-        run.save(out.resolve(name + ".run"));
-        var expected = new LinkedHashMap<String, Object>();
-        expected.put("name", name);
-        expected.put("models", Arrays.deepHashCode(run.models()));
-        expected.put("later", run.run(6).history().last());
-        String line = new com.google.gson.GsonBuilder().serializeSpecialFloatingPointValues().create().toJson(expected);
-        Files.writeString(out.resolve("expected.jsonl"), line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    }
-}
-
+// The experiments that the scripts of all releases save in toolkit/core.
 var plain = new Csv(data("plain.csv"), "label");
+var fractions = new LibSvm(data("fractions.svm"));
 Experiment small(Experiment graph) { return graph.data(plain).model("softmax").batch(4).engine("PyTorch"); }
 var ring = small(Experiment.ring(4));
 var pair = small(Experiment.complete(2));
@@ -49,7 +29,7 @@ void saveCommon() throws Exception {
     save("csv-indexed", ring.data(new Csv(data("indexed.csv"), "label", 3)));
     save("libsvm", ring.data(new LibSvm(data("copies.svm"))));
     save("libsvm-pair", ring.data(new LibSvm(data("copies.svm"), data("test.svm"))));
-    save("libsvm-fractions", pair.data(new LibSvm(data("fractions.svm"))));
+    save("libsvm-fractions", pair.data(fractions));
     save("digits", pair.data(new Digits(40, 20, 1)).model("mlp(1)").corruption(new JpegNoise(1, 0.5)));
     save("showers", ring.data(new Few(new Showers(80, 20, 1), 40, 2)));
     save("subjects", pair.data(new Activities(4, 24, 1)).partition(new BySubject()));

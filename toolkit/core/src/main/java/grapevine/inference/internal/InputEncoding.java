@@ -11,6 +11,7 @@ import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
 import grapevine.data.internal.tables.TableEncoding;
+import grapevine.internal.stored.Persistent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ import tech.tablesaw.api.Table;
  * @param firstIndex the number of the first feature in LIBSVM files
  * @param scales applied last, one per feature; empty for none
  */
+@Persistent("model files")
 public record InputEncoding(Kind kind, List<Integer> shape, TableEncoding table, int firstIndex, List<Scaling> scales) {
     private static final int MAX_FEATURES = 1 << 24;
     private static final int MAX_RANK = 8;

@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import ai.djl.nn.Block;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
+import grapevine.internal.stored.Persistent;
 import grapevine.tasks.Models;
 import grapevine.tasks.Vae;
 import grapevine.tasks.internal.LanguageModel;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
  * @param architecture a name such as {@code mlp(64)}; null for the user's own block
  * @param base identifies the frozen language model that the weights adapt; null for other models
  */
+@Persistent("model files")
 public record ModelDescription(String architecture, InputEncoding input, OutputEncoding output, String base) {
     private static final int MAX_NAME = 1000; // characters
 

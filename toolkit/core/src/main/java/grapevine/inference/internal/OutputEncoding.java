@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.data.Dataset;
 import grapevine.data.internal.tables.Scaling;
+import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
  * @param classes the names of the classes; empty for the other kinds
  * @param targetScale how numeric targets were standardised
  */
+@Persistent("model files")
 public record OutputEncoding(Kind kind, int width, List<String> classes, Scaling targetScale) {
 
     /** A logit per class, a number per target, a logit per pixel of a mask or a reconstruction, or per next token. */

@@ -6,10 +6,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type that is not public but part of a file format. Keep its name, its package and its components, and those of
- * its nested records. See {@code docs/stored-files.md}.
+ * Marks a type that is not public API but part of a file format. Keep its name, its package and its components, and those of
+ * its nested types. {@code StoredTypesTest} finds those that lack the mark. See {@code docs/stored-files.md}.
  */
-@Retention(RetentionPolicy.SOURCE)
+@Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
 public @interface Persistent {
     /** The files that depend on it. */

@@ -1,5 +1,7 @@
 package grapevine.data.internal.tables;
 
+import grapevine.internal.stored.Persistent;
+
 /**
  * What became of a column.
  *
@@ -8,4 +10,5 @@ package grapevine.data.internal.tables;
  * @param features how many it gives
  * @param filled the number of missing cells that were filled
  */
+@Persistent("job files")
 public record ColumnSummary(String name, String use, int features, int filled) {}

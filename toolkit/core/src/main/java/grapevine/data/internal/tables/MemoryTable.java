@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables;
 
 import grapevine.core.Quoted;
+import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.function.IntFunction;
 import tech.tablesaw.api.Table;
 
 /** A copy of a tablesaw table. It prints as its name, so that no rows reach charts or saved files. */
+@Persistent("saved runs, pictures, sweep keys and job files")
 public final class MemoryTable {
     private final Table table;
 

@@ -2,6 +2,7 @@ package grapevine.data.internal.tables;
 
 import grapevine.core.Records;
 import grapevine.internal.stored.Added;
+import grapevine.internal.stored.Persistent;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
  * @param columns what became of each column of a table; empty for other data
  * @param pretrained if a pretrained model computed the features, a checksum of it and its inputs; otherwise null
  */
+@Persistent("job files")
 public record Metadata(
         List<String> clients,
         List<String> notes,

@@ -1,6 +1,9 @@
 package grapevine.data.internal.tables;
 
+import grapevine.internal.stored.Persistent;
+
 /** Standardisation of a number: minus the mean, divided by the standard deviation. */
+@Persistent("model files and job files")
 public record Scaling(double mean, double deviation) {
     /** Changes nothing. */
     public static final Scaling NONE = new Scaling(0, 1);

@@ -1,0 +1,166 @@
+package grapevine.studies;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.Gson;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import grapevine.checkpoint.RunState;
+import grapevine.internal.stored.Added;
+import grapevine.internal.stored.Persistent;
+import java.io.IOException;
+import java.io.Serializable;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The types whose names or components stored files hold. It is in this module, which sees those of all others. */
+@Tag("slow")
+class StoredTypesTest {
+    private static final Path STORED = Path.of("../core/src/test/resources/stored");
+    private static final JavaClasses SHIPPED = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("grapevine");
+
+    @Test
+    void aStoredTypeIsPublicApiOrMarkedPersistent() {
+        List<String> unmarked = stored().stream()
+                .filter(type -> !type.isInterface() && !isApi(type) && !isMarked(type))
+                .map(JavaClass::getName)
+                .sorted()
+                .toList();
+        assertEquals(List.of(), unmarked, "these types need @Persistent; see docs/stored-files.md");
+    }
+
+    @Test
+    void theSearchFindsEveryTypeThatAReleaseStored() throws IOException {
+        Set<String> found = stored().stream().map(JavaClass::getName).collect(Collectors.toSet());
+        assertEquals(
+                List.of(),
+                released().stream()
+                        .map(parts -> parts.get(0))
+                        .filter(name -> !found.contains(name))
+                        .toList());
+    }
+
+    @Test
+    void aReleasedRecordKeepsItsComponentsAndMarksNewOnes() throws IOException, ClassNotFoundException {
+        for (List<String> line : released()) {
+            List<String> parts = line.subList(1, line.size());
+            Class<?> type = Class.forName(line.get(0));
+            if (type.isEnum())
+                assertTrue(
+                        Stream.of(type.getEnumConstants())
+                                .map(c -> ((Enum<?>) c).name())
+                                .toList()
+                                .containsAll(parts),
+                        "" + line);
+            else
+                assertEquals(
+                        parts,
+                        Stream.of(type.getRecordComponents())
+                                .map(StoredTypesTest::text)
+                                .filter(part -> !part.startsWith("@Added") || parts.contains(part))
+                                .toList(),
+                        type + " needs @Added on new components; see docs/stored-files.md");
+        }
+    }
+
+    /** For each record or enum of each release: its name, and then its components or constants. */
+    private static List<List<String>> released() throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (Stream<Path> files = Files.find(STORED, 2, (file, any) -> file.endsWith("records.txt"))) {
+            for (Path file : files.toList()) lines.addAll(Files.readAllLines(file));
+        }
+        assertTrue(lines.size() > 100, "the lists of the releases are in " + STORED);
+        return lines.stream().map(line -> List.of(line.split("; ", -1))).toList();
+    }
+
+    private static String text(RecordComponent component) {
+        Added added = component.getAnnotation(Added.class);
+        return (added == null ? "" : "@Added(" + added.value() + ") ")
+                + component.getType().getSimpleName() + " " + component.getName();
+    }
+
+    /** The roots of all formats, what their fields hold, and the records and enums that implement those types. */
+    private static Set<JavaClass> stored() {
+        Set<JavaClass> found = new HashSet<>();
+        Deque<JavaClass> open = roots().collect(Collectors.toCollection(ArrayDeque::new));
+        while (!open.isEmpty()) {
+            JavaClass type = open.pop().getBaseComponentType();
+            boolean ours = SHIPPED.contain(type.getName()) || type.isEquivalentTo(Supplier.class); // of a model
+            if (!ours || !found.add(type)) continue;
+            if (type.isInterface())
+                type.getAllSubclasses().stream()
+                        .filter(kind -> (kind.isRecord() || kind.isEnum()) && isAvailable(kind))
+                        .forEach(open::add);
+            else if (type.isRecord())
+                type.getFields().stream()
+                        .filter(field -> !field.getModifiers().contains(JavaModifier.STATIC))
+                        .forEach(field -> open.addAll(field.getAllInvolvedRawTypes()));
+        }
+        return found;
+    }
+
+    /** The state of a run, records that are marked or serializable, and whatever a package that writes JSON reads back. */
+    private static Stream<JavaClass> roots() {
+        List<JavaCodeUnit> code =
+                SHIPPED.stream().flatMap(type -> type.getCodeUnits().stream()).toList();
+        Set<String> writers = code.stream()
+                .filter(unit -> callsGson(unit, "toJson"))
+                .map(unit -> unit.getOwner().getPackageName())
+                .collect(Collectors.toSet());
+        Stream<JavaClass> read = code.stream()
+                .filter(unit -> writers.contains(unit.getOwner().getPackageName()) && callsGson(unit, "fromJson"))
+                .flatMap(unit -> unit.getReferencedClassObjects().stream())
+                .map(literal -> literal.getValue());
+        Stream<JavaClass> records = SHIPPED.stream()
+                .filter(JavaClass::isRecord)
+                .filter(type -> type.isAnnotatedWith(Persistent.class)
+                        || type.isAssignableTo(Serializable.class)
+                        || type.isEquivalentTo(RunState.class));
+        return Stream.concat(read, records);
+    }
+
+    private static boolean callsGson(JavaCodeUnit unit, String method) {
+        return unit.getMethodCallsFromSelf().stream()
+                .anyMatch(call -> call.getTargetOwner().isEquivalentTo(Gson.class)
+                        && call.getName().startsWith(method));
+    }
+
+    /** Whether an experiment can be given one: a private type has to be returned by a method that is not private. */
+    private static boolean isAvailable(JavaClass type) {
+        return !type.getModifiers().contains(JavaModifier.PRIVATE)
+                || type.getConstructorCallsToSelf().stream()
+                        .map(call -> call.getOrigin())
+                        .anyMatch(maker -> !maker.getModifiers().contains(JavaModifier.PRIVATE)
+                                && type.isAssignableTo(maker.getRawReturnType().getName()));
+    }
+
+    private static boolean isApi(JavaClass type) {
+        return type.getModifiers().contains(JavaModifier.PUBLIC)
+                && !type.getName().contains(".internal.")
+                && type.getEnclosingClass().map(StoredTypesTest::isApi).orElse(true);
+    }
+
+    private static boolean isMarked(JavaClass type) {
+        return type.isAnnotatedWith(Persistent.class)
+                || type.getEnclosingClass().filter(StoredTypesTest::isMarked).isPresent();
+    }
+}
