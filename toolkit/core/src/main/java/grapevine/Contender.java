@@ -2,6 +2,7 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
+import grapevine.core.LocalWork;
 import grapevine.core.NotFinite;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
@@ -207,7 +208,16 @@ public final class Contender {
     String key(double value, long seed, boolean heldOut, String measured) {
         if (parts.trial != null) return parts.code + " " + List.of(value, seed, heldOut, measured);
         Setup setup = experiment(value, seed, heldOut).setup();
-        return Saved.name(setup, setup.learning().checksum() + length() + measured + (parts.measure != null));
+        // Release 07a7cf10 saved costs in which the short last batch of an epoch counted as a full one.
+        boolean recounted = measured.endsWith(" " + GRADIENTS)
+                && setup.training().trainWith().stream().anyMatch(LocalWork.class::isInstance);
+        return Saved.name(
+                setup,
+                setup.learning().checksum()
+                        + length()
+                        + measured
+                        + (parts.measure != null)
+                        + (recounted ? " as drawn" : ""));
     }
 
     /** Runs it once; the value is NaN if it diverges. */

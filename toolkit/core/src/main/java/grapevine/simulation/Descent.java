@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /**
  * Steps of gradient descent in a row, in the fastest way that the task offers, and in the memory of one step.
  *
- * @param batches the mini-batches of the k-th step
+ * @param batches the mini-batches of the k-th step; it is called once for each
  * @param plain whether the steps follow the task's own gradients, so that it may take them itself
  */
 record Descent(Task task, IntFunction<Batch> batches, double learningRate, boolean plain) {

@@ -127,15 +127,21 @@ abstract class LocalStep implements Local {
         local.requests().gradients((long) h + k, 1);
         if (nobodyLearns()) return scope.zeros(new Shape(clients.length, trained.width()), type);
         int[] rows = counts.working(computing, h + k);
-        Batch drawn = batch(k, rows);
-        count(drawn);
+        Batch drawn = counted(batch(k, rows));
         NDArray G = forRows(X, rows, Y -> directions(Y, rows, drawn, trained.some(rows)));
         if (search != null) search.computed(trained.unpack(G, Fusion.read(X).zerosLike()), steps);
         return fusion.adopt(G);
     }
 
-    private void count(Batch drawn) {
-        for (int[] samples : drawn.samples()) run.gradients += Math.max(1, samples.length);
+    /** Counts the gradients of mini-batches that are about to be used. */
+    private Batch counted(Batch drawn) {
+        for (int[] samples : drawn.samples()) count(samples.length);
+        return drawn;
+    }
+
+    /** Counts one client's step: a gradient for each of its examples, and at least one. */
+    private void count(long examples) {
+        run.gradients += Math.max(1, examples);
     }
 
     /** The packed gradients at the models Y of these rows, with the training options; in Y's manager. */
@@ -165,7 +171,7 @@ abstract class LocalStep implements Local {
         if (nobodyLearns()) return X.zerosLike();
         int[] rows = counts.working(computing, h + k);
         long[] seeds = batch(k, rows).seeds();
-        run.gradients += rows.length * inputs.size(1);
+        for (int row = 0; row < rows.length; row++) count(inputs.size(1));
         try (NDManager scratch = scope.newSubManager()) {
             NDArray given = Rows.selected(Fusion.read(inputs), rows, scratch);
             NDArray wanted = Rows.selected(Fusion.read(targets), rows, scratch);
@@ -181,7 +187,7 @@ abstract class LocalStep implements Local {
     }
 
     private NDArray gradients(NDArray X, int[] rows, Batch drawn) {
-        count(drawn);
+        counted(drawn);
         return directionsOfAll(X, rows, Y -> taskGradients(Y, drawn));
     }
 
@@ -251,10 +257,9 @@ abstract class LocalStep implements Local {
     /** The models Y of these rows after the steps on the mini-batches {@code from} (inclusive) to {@code to}. */
     private NDArray descend(
             NDArray Y, int[] rows, int from, int to, double learningRate, BiFunction<Integer, int[], Batch> drawing) {
-        run.gradients += (long) (to - from) * rows.length * plan.training().batch();
         Descent descent = new Descent(
                 plan.task(),
-                k -> drawing.apply(from + k, rows),
+                k -> counted(drawing.apply(from + k, rows)),
                 learningRate,
                 local.directions().plain());
         return owned(
