@@ -14,10 +14,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import tech.tablesaw.api.Table;
 
 /**
@@ -37,6 +39,7 @@ import tech.tablesaw.api.Table;
 public final class Reproduction {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,80}");
     private static final String SWEEP = ".runs.csv";
+    private static final int HASH = 12; // hexadecimal digits
 
     private final Path folder;
     private final Path cache; // runs in progress; null: they are not kept
@@ -52,7 +55,7 @@ public final class Reproduction {
         this(
                 Arguments.required("Reproduction", scale) == Scale.NOTEBOOK
                         ? Arguments.required("Reproduction", folder)
-                        : scale == Scale.QUICK ? temporary() : cache(folder).resolve("paper"),
+                        : scale == Scale.QUICK ? temporary() : atPaperScale(folder),
                 scale == Scale.QUICK ? null : cache(folder),
                 FigureFolder.chosen(name(folder)));
     }
@@ -73,8 +76,27 @@ public final class Reproduction {
         return last.toString();
     }
 
+    /** Papers whose folders have the same name share it, which is safe for runs: they are found by all their settings. */
     private static Path cache(Path folder) {
         return UserCache.folder("reproductions").resolve(name(folder));
+    }
+
+    /** The results of this very folder in the cache. Release 07a7cf10 kept them by its name alone. */
+    private static Path atPaperScale(Path folder) {
+        Path earlier = cache(folder).resolve("paper");
+        String hash = DigestUtils.sha256Hex(folder.toAbsolutePath().normalize().toString());
+        Path own = earlier.resolveSibling("paper-" + hash.substring(0, HASH));
+        if (Files.exists(own) || !Files.isDirectory(earlier)) return own;
+        try {
+            Files.move(earlier, own, StandardCopyOption.ATOMIC_MOVE);
+            System.err.println("The results in " + earlier + " now belong to " + folder + ", and are in " + own
+                    + ". Delete that folder if another paper computed them.");
+        } catch (IOException e) {
+            if (Files.exists(earlier)) // else another process has taken it
+            throw new UncheckedIOException(
+                        "Reproduction needs a cache that can be written, got " + earlier + ": " + e, e);
+        }
+        return own;
     }
 
     private static Path temporary() {

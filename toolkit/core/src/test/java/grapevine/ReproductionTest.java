@@ -1,5 +1,6 @@
 package grapevine;
 
+import static grapevine.fixtures.StoredFiles.notes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -63,6 +64,31 @@ class ReproductionTest {
     void deleteCache() throws IOException {
         FileUtils.deleteDirectory(
                 UserCache.folder("reproductions").resolve(name).toFile());
+    }
+
+    private double number(Path results, Scale scale, double computed) {
+        return new Reproduction(results, scale).numbers("table", () -> new double[][] {{computed}})[0][0];
+    }
+
+    @Test
+    void papersWhoseFoldersHaveTheSameNameKeepTheirOwnNumbers() {
+        Path other = root.resolve("other").resolve(name);
+        assertEquals(1, number(folder, Scale.PAPER, 1));
+        assertEquals(2, number(other, Scale.PAPER, 2));
+        assertEquals(1, number(other.resolve("../..").resolve(name), Scale.PAPER, 3));
+    }
+
+    @Test
+    void resultsThatWereCachedByNameAloneGoToTheFirstPaperAtThatScale() throws IOException {
+        Path earlier = Files.createDirectories(
+                UserCache.folder("reproductions").resolve(name).resolve("paper"));
+        Files.writeString(earlier.resolve("table.json"), "[[7]]");
+        Path other = root.resolve("other").resolve(name);
+        assertEquals(1, number(other, Scale.NOTEBOOK, 1));
+        String note = notes(() -> assertEquals(7, number(folder, Scale.PAPER, 2)));
+        assertTrue(note.contains("now belong to " + folder), note);
+        assertEquals(3, number(other, Scale.PAPER, 3));
+        assertEquals(7, number(folder, Scale.PAPER, 4));
     }
 
     @Test
