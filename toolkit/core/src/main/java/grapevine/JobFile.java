@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.core.Records.require;
 
 import grapevine.core.WholeFile;
+import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.jobs.EarlierJobs;
 import grapevine.internal.jobs.JobCommands;
 import grapevine.internal.stored.Persistent;
@@ -29,18 +30,23 @@ record JobFile(Path file) implements Cluster {
             while (take(jobs, answered)) jobs = ready.get();
             if (jobs.isEmpty()) return;
             List<ByteBuffer> waiting = jobs.stream().map(ByteBuffer::wrap).toList();
-            List<ByteBuffer> all = EarlierJobs.merged(file, waiting);
-            byte[] packed = Parcel.pack(all.stream().map(ByteBuffer::array).toArray());
-            WholeFile.write(file, beside -> Files.write(beside, packed));
-            Set<ByteBuffer> unanswered = Set.copyOf(waiting);
-            List<Integer> numbers = IntStream.range(0, all.size())
-                    .filter(n -> unanswered.contains(all.get(n)))
-                    .boxed()
-                    .toList();
-            System.out.println(JobCommands.instructions(file, all.size(), numbers));
+            FileLocks.update(file, () -> write(waiting));
         } catch (IOException e) {
             throw new UncheckedIOException("Cluster.file(path) needs a place that can be written, got " + file, e);
         }
+    }
+
+    /** Puts the jobs into the file, and prints how to do them. */
+    private void write(List<ByteBuffer> waiting) throws IOException {
+        List<ByteBuffer> all = EarlierJobs.merged(file, waiting);
+        byte[] packed = Parcel.pack(all.stream().map(ByteBuffer::array).toArray());
+        WholeFile.write(file, beside -> Files.write(beside, packed));
+        Set<ByteBuffer> unanswered = Set.copyOf(waiting);
+        List<Integer> numbers = IntStream.range(0, all.size())
+                .filter(n -> unanswered.contains(all.get(n)))
+                .boxed()
+                .toList();
+        System.out.println(JobCommands.instructions(file, all.size(), numbers));
     }
 
     /** Hands over the answers that are there, and returns whether there are any. */

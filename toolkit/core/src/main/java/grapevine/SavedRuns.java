@@ -6,6 +6,7 @@ import com.google.gson.JsonParseException;
 import grapevine.core.History;
 import grapevine.core.NotFinite;
 import grapevine.core.WholeFile;
+import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
 import java.io.IOException;
@@ -90,7 +91,10 @@ final class SavedRuns {
         this.file = file;
         if (file == null) return;
         try {
-            if (!Files.exists(file)) WholeFile.write(file, beside -> {});
+            if (!Files.exists(file))
+                FileLocks.update(file, () -> {
+                    if (!Files.exists(file)) WholeFile.write(file, beside -> {}); // unless another process was faster
+                });
         } catch (IOException e) {
             throw new UncheckedIOException("saveTo(path) needs a place that can be written, got " + file + ": " + e, e);
         }
@@ -172,16 +176,20 @@ final class SavedRuns {
     void write() {
         if (!changed) return;
         try {
-            if (Files.exists(file)) read().forEach(runs::putIfAbsent);
-            Line[] lines = runs.entrySet().stream()
-                    .map(run -> new Line(run.getKey(), run.getValue()))
-                    .toArray(Line[]::new);
-            WholeFile.write(file, beside -> Files.writeString(beside, GSON.toJson(lines)));
+            FileLocks.update(file, this::merge);
             changed = false;
         } catch (IOException | RuntimeException e) {
             System.err.println("saveTo(path) could not write " + file + ": " + e
                     + "; the results are here, and run() tries again");
         }
         written = System.nanoTime();
+    }
+
+    private void merge() throws IOException {
+        if (Files.exists(file)) read().forEach(runs::putIfAbsent);
+        Line[] lines = runs.entrySet().stream()
+                .map(run -> new Line(run.getKey(), run.getValue()))
+                .toArray(Line[]::new);
+        WholeFile.write(file, beside -> Files.writeString(beside, GSON.toJson(lines)));
     }
 }

@@ -7,14 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Lets one thread of one process at a time fill a cache. A lock ends with its process. */
+/** Lets one thread of one process at a time fill a cache or update a file. A lock ends with its process. */
 public final class FileLocks {
     /** The operating system's locks belong to the process, so threads need their own. */
     private static final Map<Path, Lock> THREADS = new ConcurrentHashMap<>();
+
+    private static final Set<Path> UNLOCKED = ConcurrentHashMap.newKeySet(); // files that were warned of
 
     private FileLocks() {}
 
@@ -47,6 +50,34 @@ public final class FileLocks {
             work.run();
         } finally {
             thread.unlock();
+        }
+    }
+
+    /**
+     * Does work that reads a file and then replaces it, under the lock {@code .NAME.lock} beside it. An interrupt from
+     * before does not prevent that. If the system gives no lock, the work is done without one, with a warning.
+     */
+    public static void update(Path file, Work work) throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            work.run(); // it refuses folders and devices, which get no lock beside them
+            return;
+        }
+        Path target = Files.exists(file) ? file.toRealPath() : file;
+        boolean interrupted = Thread.interrupted();
+        boolean[] locked = {false};
+        try {
+            hold(target.resolveSibling("." + target.getFileName() + ".lock"), "writes " + file, () -> {
+                locked[0] = true;
+                work.run();
+            });
+        } catch (IOException e) {
+            if (locked[0] || Thread.currentThread().isInterrupted()) throw e;
+            work.run();
+            if (UNLOCKED.add(target))
+                System.err.println(
+                        file + " was written without a lock (" + e + "); let only one process at a time use it");
+        } finally {
+            if (interrupted) Thread.currentThread().interrupt();
         }
     }
 }
