@@ -8,6 +8,7 @@ import grapevine.charts.Tables;
 import grapevine.core.History;
 import grapevine.core.NotFinite;
 import grapevine.internal.Arguments;
+import grapevine.internal.report.ThinnedHistory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -156,7 +157,7 @@ public final class Comparison implements AutoCloseable, Drawable {
                 if (Thread.currentThread().isInterrupted()) break;
             }
         } finally {
-            Map<String, History> newest = histories(Run::newest);
+            Map<String, History> newest = histories(run -> ThinnedHistory.after(before[0], run.newest()));
             if (!newest.isEmpty())
                 live.finish(
                         before[0],

@@ -29,6 +29,7 @@ import grapevine.internal.Arguments;
 import grapevine.internal.report.ChanceLevel;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
+import grapevine.internal.report.ThinnedHistory;
 import grapevine.machine.internal.gpu.Devices;
 import grapevine.metrics.ClassificationReport;
 import grapevine.metrics.DrawsPredictive;
@@ -146,13 +147,14 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     private Run shown(Live live, int end, Consumer<IntConsumer> running) {
+        int start = loop.round();
         try {
             running.accept(done -> live.update(done, note(loop.recorded()), () -> chart(loop.recorded(), end)));
         } catch (NotFinite diverged) {
             String where = "; Run.failed() is the run at round " + rounds();
             throw new Divergence(diverged.getMessage() + where, this, diverged);
         } finally {
-            History newest = newest();
+            History newest = ThinnedHistory.after(loop.round() - start, newest());
             if (!newest.rows().isEmpty()) live.finish(loop.round(), note(newest), () -> chart(newest, 0));
         }
         warning().ifPresent(System.err::println);

@@ -1,5 +1,6 @@
 package grapevine.core;
 
+import grapevine.core.internal.AppendOnlyList;
 import java.util.List;
 import java.util.Set;
 
@@ -18,7 +19,7 @@ public record History(List<Measurement> rows, Subject subject) {
 
     /** Keeps its own copy of the rows. */
     public History {
-        rows = List.copyOf(rows);
+        rows = AppendOnlyList.copyOf(rows);
     }
 
     /** The newest measurement. */

@@ -14,9 +14,9 @@ import grapevine.core.Measurement;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
 import grapevine.core.Task;
+import grapevine.core.internal.AppendOnlyList;
 import grapevine.machine.Parallel;
 import java.lang.ref.Cleaner;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     private final Cleaner.Cleanable cleanable;
     private final Execution<S> execution;
     private final Draws draws;
-    private final List<Measurement> history = new ArrayList<>();
+    private AppendOnlyList<Measurement> history = new AppendOnlyList<>();
     private Measurement latest;
     private boolean open = true;
     private double seconds;
@@ -186,8 +186,11 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     }
 
     private void measureWhenDue() {
-        boolean measured = !history.isEmpty() && history.get(history.size() - 1).round() == execution.round;
-        if (plan.observation().due(execution.round) && !measured) history.add(latest());
+        if (plan.observation().due(execution.round) && !measured()) history.add(latest());
+    }
+
+    private boolean measured() {
+        return history.last() != null && history.last().round() == execution.round;
     }
 
     /** The current measurement. */
@@ -246,14 +249,12 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
 
     /** The measurements that were due, without a new one. */
     public History recorded() {
-        return new History(history, plan.subject());
+        return new History(history.copy(), plan.subject());
     }
 
     /** All measurements that were due, and a current one. */
     public History history() {
-        List<Measurement> rows = new ArrayList<>(history);
-        if (rows.isEmpty() || rows.get(rows.size() - 1).round() != execution.round) rows.add(latest());
-        return new History(rows, plan.subject());
+        return measured() ? recorded() : new History(history.copyWith(latest()), plan.subject());
     }
 
     /** The models of each round that is kept as a draw, the oldest first, shape (draws, n, d). */
@@ -332,7 +333,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
                 execution.traffic.messages,
                 execution.traffic.bytes,
                 seconds,
-                history,
+                history.copy(),
                 execution.save(draws.all()));
     }
 
@@ -368,8 +369,8 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
             if (!whole) fresh.close();
         }
         seconds = saved.seconds();
-        history.clear();
-        history.addAll(saved.history());
+        history = new AppendOnlyList<>();
+        saved.history().forEach(history::add);
         latest = null;
     }
 
