@@ -51,7 +51,12 @@ public final class Comparison implements AutoCloseable, Drawable {
         for (int k = 0; k < experiments.length; k++) {
             String first = labels.get(k), label = first;
             for (int again = 2; runs.containsKey(label); again++) label = first + " (" + again + ")";
-            runs.put(label, Run.of(experiments[k]));
+            try {
+                runs.put(label, Run.of(experiments[k], true));
+            } catch (RuntimeException refused) {
+                runs.values().forEach(Run::close);
+                throw refused;
+            }
         }
         return new Comparison(Collections.unmodifiableMap(runs));
     }

@@ -235,7 +235,7 @@ public final class Contender {
     }
 
     private Outcome run(Experiment experiment, String metric, String unit) {
-        try (Run run = Run.of(experiment)) {
+        try (Run run = Run.of(experiment, true)) {
             long[] gradients = {0}; // a round that the budget takes back does not count
             if (parts.time > 0) run.until(parts.time, round -> gradients[0] = run.gradients());
             else run.run(parts.rounds, parts.bytes, round -> gradients[0] = run.gradients());

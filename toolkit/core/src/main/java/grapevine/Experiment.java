@@ -441,12 +441,12 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
      * last complete round.
      */
     public Run run(int rounds) {
-        return Run.of(this).run(rounds);
+        return Run.of(this, rounds > 0).run(rounds);
     }
 
     /** Runs until this virtual time, >= 0, and finishes the round in which it is reached. */
     public Run until(double time) {
-        return Run.of(this).until(time);
+        return Run.of(this, time > 0).until(time);
     }
 
     /** Resumes a saved run of this experiment, even if the experiment uses classes defined in a notebook. */

@@ -42,7 +42,7 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
         long begun = System.nanoTime();
         History history = null;
         String diverged = null;
-        try (Run run = Run.of(experiment)) {
+        try (Run run = Run.of(experiment, rounds > 0)) {
             run.run(rounds, budget, round -> afterRound.accept(round, run));
             if (run.rounds() < rounds
                     && (budget == UNLIMITED || Thread.currentThread().isInterrupted())) return null;

@@ -34,6 +34,7 @@ import grapevine.machine.internal.gpu.Devices;
 import grapevine.metrics.ClassificationReport;
 import grapevine.metrics.DrawsPredictive;
 import grapevine.metrics.Prediction;
+import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import grapevine.tasks.Autoencoder;
 import grapevine.tasks.Classification;
@@ -90,14 +91,18 @@ public final class Run implements AutoCloseable, Drawable {
     private boolean begunInFormat3;
     private boolean warned; // of the failed training that still lasts
 
-    /** @param initialModel null: the task's own start, which also serves a run that is about to be restored */
-    private Run(Experiment experiment, float[] initialModel) {
+    /**
+     * @param initialModel null: the task's own start, which also serves a run that is about to be restored
+     * @param rounds whether it is about to do rounds, for which it then needs the memory
+     */
+    private Run(Experiment experiment, float[] initialModel, boolean rounds) {
         this.experiment = experiment;
         int clients = experiment.setup().topology().clients();
         if (clients > MANY) System.out.printf(Locale.ROOT, "Preparing %,d clients%n", clients);
         this.data = experiment.setup().learning().checksum();
         this.chance = experiment.setup().learning().chance(experiment.setup().seed());
-        this.loop = Simulation.of(experiment.setup().plan(), initialModel);
+        Plan plan = experiment.setup().plan();
+        this.loop = rounds ? Simulation.forRounds(plan, initialModel) : Simulation.of(plan, initialModel);
         this.device =
                 Devices.name(Devices.of(Engine.getEngine(experiment.setup().runsOn())));
         this.describe = experiment.setup().learning() instanceof FromData from
@@ -113,9 +118,9 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     /** Creates a run without starting it. After an unexpected failure, {@link #failed()} returns no older run. */
-    static Run of(Experiment experiment) {
+    static Run of(Experiment experiment, boolean rounds) {
         try {
-            return new Run(experiment, experiment.setup().initialModel());
+            return new Run(experiment, experiment.setup().initialModel(), rounds);
         } catch (IllegalArgumentException refused) {
             throw refused;
         } catch (RuntimeException | Error lost) {
@@ -610,7 +615,7 @@ public final class Run implements AutoCloseable, Drawable {
         } catch (IOException e) {
             throw new UncheckedIOException("resume(path) needs a file that can be read, got " + saved + ": " + e, e);
         }
-        Run run = new Run(experiment(checkpoint, typed, saved), null);
+        Run run = new Run(experiment(checkpoint, typed, saved), null, false);
         try {
             run.loop.restore(checkpoint);
             run.begunInFormat3 = Format3Defaults.applyTo(checkpoint.experiment().getAsJsonObject());

@@ -237,7 +237,7 @@ class HouseTest {
 
     @Test
     void theMachineKnowsOnlyTheEngines() {
-        room("machine", "ai.djl..", "com.sun.jna..").check(HOUSE);
+        room("machine", "ai.djl..", "com.sun.jna..", "com.sun.management..").check(HOUSE);
     }
 
     @Test

@@ -38,7 +38,9 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
     static Optional<Cohort> of(Plan plan, int round, boolean[] taking, NDArray models) {
         int[] clients = IntStream.range(0, taking.length).filter(i -> taking[i]).toArray();
         if (clients.length == 1) clients = withAnother(clients[0]);
-        if (clients.length == 0 || clients.length >= taking.length || !allowed(plan, models)) return Optional.empty();
+        if (clients.length == 0
+                || clients.length >= taking.length
+                || !allowed(plan, models.getShape().get(1))) return Optional.empty();
         MixingMatrix W = plan.mixing().among(clients, taking, plan.streams(), round);
         if (plan.served() && !(Windows.equalRows(models) && reachesServer(plan, round, W))) return Optional.empty();
         return Optional.of(new Cohort(clients, W, taking, plan.served()));
@@ -50,11 +52,11 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
     }
 
     /** Messages that are remembered, or whose faults depend on the numbers of their clients, need all rows. */
-    private static boolean allowed(Plan plan, NDArray models) {
+    static boolean allowed(Plan plan, long columns) {
         Channel channel = plan.channel();
         boolean plain = channel.drop(0).reliable() && channel.delay() == 0 && !channel.remembers();
         return plain
-                && models.getShape().get(1) >= LEAST_COLUMNS
+                && columns >= LEAST_COLUMNS
                 && plan.algorithm().separable()
                 && !plan.training().gossipsOn()
                 && (!plan.served() || plan.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE));

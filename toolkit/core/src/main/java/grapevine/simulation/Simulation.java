@@ -40,15 +40,22 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     private final Cleaner.Cleanable cleanable;
     private final Execution<S> execution;
     private final Draws draws;
+    private final MemoryCheck memory;
     private AppendOnlyList<Measurement> history = new AppendOnlyList<>();
     private Measurement latest;
     private boolean open = true;
     private double seconds;
 
-    private Simulation(Plan plan, Algorithm<S> algorithm, float[] initialModel) {
+    private Simulation(Plan plan, Algorithm<S> algorithm, float[] initialModel, boolean rounds) {
         this.plan = plan;
         base = Engines.manager(plan.engine());
         cleanable = CLEANER.register(this, new Release(base, plan.ownsTask() ? plan.task() : null));
+        try {
+            memory = new MemoryCheck(plan, base, rounds);
+        } catch (RuntimeException refused) {
+            cleanable.clean();
+            throw refused;
+        }
         boolean together = plan.timing().clocks() == null;
         execution = together
                 ? new SynchronousRounds<>(plan, algorithm, base, initialModel)
@@ -58,6 +65,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         draws = new Draws(plan.observation().draws(), base);
         Snapshot start = execution.snapshot(List.of());
         plan.observation().metric().forEach(metric -> metric.check(start));
+        memory.allocated(execution.state, execution.state.models());
     }
 
     /** Frees the memory of a run when it is closed or garbage collected. */
@@ -76,12 +84,17 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
 
     /** The same with all clients at this model of d numbers; null: at the task's own start. */
     public static Simulation<?> of(Plan plan, float[] initialModel) {
-        return start(ProtocolRounds.started(plan), plan.algorithm(), initialModel);
+        return start(ProtocolRounds.started(plan), plan.algorithm(), initialModel, false);
+    }
+
+    /** The same, but it is refused now, before anything is allocated, if a round of it cannot fit into memory. */
+    public static Simulation<?> forRounds(Plan plan, float[] initialModel) {
+        return start(ProtocolRounds.started(plan), plan.algorithm(), initialModel, true);
     }
 
     private static <S extends Record & Algorithm.State> Simulation<S> start(
-            Plan plan, Algorithm<S> algorithm, float[] initialModel) {
-        return new Simulation<>(plan, algorithm, initialModel);
+            Plan plan, Algorithm<S> algorithm, float[] initialModel, boolean rounds) {
+        return new Simulation<>(plan, algorithm, initialModel, rounds);
     }
 
     /**
@@ -170,6 +183,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
 
     /** Does one round; if the thread is interrupted before its end, changes nothing and returns false. */
     private boolean step() {
+        memory.beforeRound();
         long start = System.nanoTime();
         boolean whole = false;
         try {
@@ -351,6 +365,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     /** Continues from a saved run; rejects one that does not fit, without changing anything. */
     public void restore(Checkpoint saved) {
         requireOpen();
+        memory.beforeRestoring();
         NDManager fresh = base.newSubManager();
         boolean whole = false;
         try (NDManager scope = base.newSubManager()) {
@@ -378,6 +393,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     @Override
     public void close() {
         open = false;
+        memory.close();
         cleanable.clean();
     }
 

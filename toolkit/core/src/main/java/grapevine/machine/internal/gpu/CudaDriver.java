@@ -25,6 +25,8 @@ public final class CudaDriver {
         int cuDeviceGet(int[] device, int index);
 
         int cuDeviceGetName(byte[] name, int length, int device);
+
+        int cuDeviceTotalMem_v2(long[] bytes, int device);
     }
 
     static Api load() {
@@ -71,6 +73,14 @@ public final class CudaDriver {
         check(driver.cuDeviceGet(device, index));
         check(driver.cuDeviceGetName(name, name.length, device[0]));
         return Native.toString(name, StandardCharsets.UTF_8);
+    }
+
+    /** The bytes of memory of a GPU that {@link #name} has found; infinity if the driver does not say. */
+    static double memory(Api driver, int index) {
+        int[] device = {0};
+        long[] bytes = {0};
+        boolean known = driver.cuDeviceGet(device, index) == 0 && driver.cuDeviceTotalMem_v2(bytes, device[0]) == 0;
+        return known ? (double) bytes[0] : Double.POSITIVE_INFINITY;
     }
 
     private static String tooFew(int count, String visible) {

@@ -93,6 +93,13 @@ public final class Devices {
         return shortName(device) + (TRIED.containsKey(device) ? " (" + TRIED.get(device) + ")" : "");
     }
 
+    /** The bytes of memory of a GPU; infinity if it is not known. */
+    public static double memory(Device gpu) {
+        return TRIED.containsKey(gpu)
+                ? CudaDriver.memory(CudaDriver.load(), gpu.getDeviceId())
+                : Double.POSITIVE_INFINITY;
+    }
+
     private static synchronized void requireGpu(Device gpu, Supplier<Engine> load) {
         if (TRIED.containsKey(gpu)) return;
         try {

@@ -50,6 +50,12 @@ class GpuSearchTest {
             return status;
         }
 
+        @Override
+        public int cuDeviceTotalMem_v2(long[] bytes, int device) {
+            bytes[0] = (1L + device) << 34;
+            return status;
+        }
+
         String name(int index) {
             return CudaDriver.name(() -> this, index);
         }
@@ -99,5 +105,11 @@ class GpuSearchTest {
         }
         assertTrue(
                 ClassLoaderUtils.getResource("jnilib/linux-x86_64/" + CudaTorch.FLAVOR + "/libdjl_torch.so") != null);
+    }
+
+    @Test
+    void theDriverTellsTheMemoryOfEachGpu() {
+        assertEquals(0x1p35, CudaDriver.memory(new Driver(0, 12_000, 2), 1));
+        assertEquals(Double.POSITIVE_INFINITY, CudaDriver.memory(new Driver(999, 12_000, 2), 1));
     }
 }
