@@ -12,6 +12,7 @@ import grapevine.data.TextSource;
 import grapevine.data.Texts;
 import grapevine.data.internal.io.Memory;
 import grapevine.internal.code.Text;
+import grapevine.internal.stored.Persistent;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.Tokenizer;
 import grapevine.pretrained.internal.language.LlamaConfig;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Texts as passages of a language model's tokens. */
+@Persistent("saved runs, pictures, sweep keys and job files")
 record TokenSource(TextSource texts, PretrainedModel model, int context) implements Source {
 
     /** The tokens of a source of texts, or of a selection of its examples. */

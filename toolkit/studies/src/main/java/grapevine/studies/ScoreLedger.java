@@ -9,6 +9,7 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Quoted;
 import grapevine.core.WholeFile;
+import grapevine.data.internal.io.FileLocks;
 import grapevine.data.internal.io.Reading;
 import grapevine.studies.internal.Progress;
 import grapevine.studies.internal.rag.HashChain;
@@ -163,17 +164,21 @@ public final class ScoreLedger {
      */
     public ScoreLedger save(Path file) {
         require(file != null, "save(file) needs a file, got null");
+        try {
+            FileLocks.update(file, () -> extend(file));
+            return this;
+        } catch (IOException e) {
+            throw new UncheckedIOException("save(file) needs to write " + file + ", got " + Reading.reason(e), e);
+        }
+    }
+
+    private void extend(Path file) throws IOException {
         List<String> saved = Files.isRegularFile(file) ? lines(file) : List.of();
         require(
                 saved.size() <= lines.size() && saved.equals(lines.subList(0, saved.size())),
                 "save(file) needs a new file or a beginning of this ledger, got other entries in " + file.getFileName()
                         + "; continue them with resume(ledger, seed), or choose another file");
-        try {
-            WholeFile.write(file, beside -> Files.write(beside, (String.join("\n", lines) + "\n").getBytes(UTF_8)));
-            return this;
-        } catch (IOException e) {
-            throw new UncheckedIOException("save(file) needs to write " + file + ", got " + Reading.reason(e), e);
-        }
+        WholeFile.write(file, beside -> Files.write(beside, (String.join("\n", lines) + "\n").getBytes(UTF_8)));
     }
 
     /** The key that verifies it, 64 hexadecimal digits. */

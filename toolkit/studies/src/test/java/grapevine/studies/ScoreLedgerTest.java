@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -160,5 +161,15 @@ class ScoreLedgerTest {
         refused("entry 0 needs the signature", () -> ScoreLedger.open(file, "f".repeat(64)));
         refused("call keyFile(file)", () -> DecentralizedRag.of(FACTS.documents(0))
                 .resume(file, 0));
+    }
+
+    @Test
+    void servicesThatStartTogetherShareTheKeyInTheirNewFile() {
+        for (int k = 0; k < 10; k++) {
+            Path key = folder.resolve(k + ".pem");
+            CompletableFuture<String> other =
+                    CompletableFuture.supplyAsync(() -> SigningKey.of(key).publicKey());
+            assertEquals(SigningKey.of(key).publicKey(), other.join());
+        }
     }
 }

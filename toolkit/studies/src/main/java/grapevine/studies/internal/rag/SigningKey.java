@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import grapevine.core.WholeFile;
+import grapevine.data.internal.io.FileLocks;
 import grapevine.data.internal.io.Reading;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +55,10 @@ public final class SigningKey {
     /** The pair in a PEM file. A missing file gets a new pair, which only its owner may read. */
     public static SigningKey of(Path file) {
         try {
-            if (!Files.exists(file)) random().write(file);
+            if (!Files.exists(file))
+                FileLocks.update(file, () -> {
+                    if (!Files.exists(file)) random().write(file); // unless another process was faster
+                });
             return read(file);
         } catch (IOException e) {
             throw new UncheckedIOException("keyFile(file) needs to use " + file + ", got " + Reading.reason(e), e);
