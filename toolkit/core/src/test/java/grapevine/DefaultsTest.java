@@ -1,6 +1,7 @@
 package grapevine;
 
 import static grapevine.fixtures.StandardError.warningsOf;
+import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -9,16 +10,20 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import grapevine.algorithms.CurriculumFedAvg;
+import grapevine.algorithms.DiLoCo;
+import grapevine.algorithms.FedGela;
 import grapevine.algorithms.FedSpeed;
 import grapevine.algorithms.GossipLangevin;
 import grapevine.algorithms.KlAdam;
 import grapevine.algorithms.LocalOnly;
 import grapevine.algorithms.ParallelSgd;
 import grapevine.core.Algorithm;
+import grapevine.core.Measurement;
 import grapevine.data.DataFolder;
 import grapevine.data.Digits;
 import grapevine.data.Mnist;
 import grapevine.graph.Topology;
+import grapevine.tasks.NormalisedMlp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,15 +74,18 @@ class DefaultsTest {
     private record Setting(String call, UnaryOperator<Experiment> apply) {}
 
     private static final Setting LOCAL_STEPS = new Setting("localSteps(20)", e -> e.localSteps(20));
-    private static final Map<Class<?>, Setting> DOCUMENTED = Map.of(
-            FedSpeed.class,
-            LOCAL_STEPS,
-            CurriculumFedAvg.class,
-            LOCAL_STEPS,
-            GossipLangevin.class,
-            new Setting("learningRate(0.1 / N)", e -> e.learningRate(0.1 / examples(e))),
-            ParallelSgd.class,
-            new Setting("complete graphs", e -> e.topology(Topology.complete(8))));
+    private static final Map<Class<?>, Setting> DOCUMENTED = Map.ofEntries(
+            entry(FedSpeed.class, LOCAL_STEPS),
+            entry(CurriculumFedAvg.class, LOCAL_STEPS),
+            entry(DiLoCo.class, LOCAL_STEPS),
+            entry(FedGela.class, new Setting("a hidden layer", DefaultsTest::withHiddenLayer)),
+            entry(GossipLangevin.class, new Setting("learningRate(0.1 / N)", e -> e.learningRate(0.1 / examples(e)))),
+            entry(ParallelSgd.class, new Setting("complete graphs", e -> e.topology(Topology.complete(8)))));
+
+    private static Experiment withHiddenLayer(Experiment experiment) {
+        boolean linear = "softmax".equals(((FromData) experiment.setup().learning()).modelName());
+        return linear ? experiment.model(new NormalisedMlp(10, 64, 32)) : experiment;
+    }
 
     private static double examples(Experiment experiment) {
         return ((FromData) experiment.setup().learning()).data().load().train().size();
@@ -201,5 +209,35 @@ class DefaultsTest {
             double without = accuracy(plain, 100), with = accuracy(asDocumented(plain), 100);
             assertTrue(with > without + LEAD, plain + ": " + without + ", then " + with);
         }
+    }
+
+    @Test
+    void fedGelaSaysThatItFailsWithoutAHiddenLayer() {
+        Experiment linear = skewed(new FedGela()).data(DIGITS).model("softmax");
+        assertEquals(
+                List.of("FedGela fixes the last layer, and this model has no other, so nothing is trained;"
+                        + " choose a model with a hidden layer"),
+                warningsOf(() -> accuracy(linear, 3)));
+        double accuracy = accuracy(asDocumented(linear), 100);
+        assertTrue(accuracy > 0.4, "accuracy " + accuracy);
+    }
+
+    @Test
+    void diLoCoOscillatesWithOneLocalStepAndNotWithMany() {
+        Experiment one = skewed(new DiLoCo()).data(DIGITS).evaluateEvery(20);
+        double few = largestFall(one, 200), many = largestFall(asDocumented(one).evaluateEvery(1), 10);
+        assertTrue(few > 0.05 && many < 0.02, few + ", then " + many);
+    }
+
+    /** How far the accuracy falls below its best value so far. */
+    private static double largestFall(Experiment experiment, int rounds) {
+        double best = 0, fall = 0;
+        try (Run run = experiment.run(rounds)) {
+            for (Measurement row : run.history().rows()) {
+                best = Math.max(best, row.mean("accuracy"));
+                fall = Math.max(fall, best - row.mean("accuracy"));
+            }
+        }
+        return fall;
     }
 }

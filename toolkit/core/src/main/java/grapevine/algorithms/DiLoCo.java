@@ -20,7 +20,8 @@ import java.util.Set;
  *
  * <p>It is {@link FedAvg} with another inner optimizer, made for language models and hundreds of local steps. Each
  * client keeps M, V and its number of steps k from round to round, and never sends them. b1 = 0.9, b2 = 0.95 and eps =
- * 1e-8.
+ * 1e-8. Set {@code localSteps(20)} or more: with one step, the server's momentum acts on that of (1), and the accuracy
+ * oscillates by ten points and more.
  *
  * <pre>{@code Experiment.federated(8, 8).localSteps(50).algorithm(new DiLoCo(0.001))}</pre>
  *

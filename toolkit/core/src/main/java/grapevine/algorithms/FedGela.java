@@ -24,6 +24,8 @@ import java.util.SplittableRandom;
  *   B   = mean_S B_i                                                               (4)
  * </pre>
  *
+ * <p>The model needs a hidden layer: {@code softmax} is only a last layer, so nothing of it would be trained.
+ *
  * <p>Use it if clients lack some of the classes, as with {@code ClassesPerClient}: local training then does not push
  * the missing classes away in the common model. The {@code personal} models end in psi_i M and are good at the client's
  * own classes, see {@link grapevine.metrics.PersonalAccuracy}. The layer before the last should have signed, normalised
@@ -97,6 +99,9 @@ public record FedGela(
         NDArray B = X.get(new NDIndex()
                 .addAllDim()
                 .addSliceDim(0, X.getShape().get(1) - all.getShape().get(1)));
+        if (local.t() == 0 && B.size() == 0)
+            System.err.println("FedGela fixes the last layer, and this model has no other, so nothing is trained;"
+                    + " choose a model with a hidden layer");
         B = local.iterate(B, local.steps(), (body, k) -> {
             NDArray G = local.gradients(joined(body, own), k);
             return body.sub(G.get(new NDIndex()
