@@ -13,6 +13,7 @@ import grapevine.data.Samples;
 import grapevine.data.Sine;
 import grapevine.internal.report.ChanceLevel;
 import grapevine.tasks.Quadratic;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -35,8 +36,25 @@ class FailedTrainingTest {
     void aRunThatPredictsTheMostFrequentClassSaysSoHoweverAccurateThatIs() {
         assertEquals(
                 List.of("The run is at chance level after 20 rounds: its accuracy is 0.800, and always predicting the"
-                        + " most frequent class gives 0.800. It may need more rounds or another learning rate."),
+                        + " most frequent class gives 0.800. It may need more rounds or another learning rate."
+                        + " If a class is rare, scores() tells more than accuracy."),
                 warnings(Experiment.complete(2).data(featureless()).model("softmax"), 20));
+    }
+
+    @Test
+    void aModelThatAvoidsAFifthOfTheErrorsOnARareClassIsNotAtChanceLevel() {
+        int[] labels = new int[800];
+        Arrays.fill(labels, 0, 16, 1);
+        Samples samples = new Samples(new float[800], labels);
+        ChanceLevel level = ChanceLevel.of(new Dataset("rare", List.of(1), List.of("no", "yes"), samples, samples));
+        assertTrue(level.covers(0.98));
+        assertFalse(level.covers(0.984));
+    }
+
+    @Test
+    void aRunAtChanceLevelWhoseLossHasRisenIsToldToLowerItsRate() {
+        String warning = warnings(DIGITS.model("mlp(8)").gossipSgd(50), 20).get(0);
+        assertTrue(warning.startsWith("The run is at chance") && warning.endsWith("a smaller learning rate."), warning);
     }
 
     @Test

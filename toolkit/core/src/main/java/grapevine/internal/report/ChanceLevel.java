@@ -14,6 +14,7 @@ import java.util.Arrays;
  */
 public record ChanceLevel(Goal goal, double value, double margin, String answer) {
     private static final double MAX_MARGIN = 0.02; // of accuracy, however few the test examples are
+    private static final double IMBALANCED = 0.75; // the share of the most frequent class
     private static final double RELATIVE_MARGIN = 0.005;
 
     /** For classes, masks or numeric targets. */
@@ -24,12 +25,13 @@ public record ChanceLevel(Goal goal, double value, double margin, String answer)
         return ofClasses(data.test());
     }
 
-    /** The margin is two standard errors of a binomial share. */
+    /** The margin is two standard errors of a binomial share, but at most a tenth of that answer's errors. */
     private static ChanceLevel ofClasses(Samples test) {
         int[] counts = new int[Arrays.stream(test.labels()).max().orElse(0) + 1];
         for (int label : test.labels()) counts[label]++;
         double share = Arrays.stream(counts).max().orElseThrow() / (double) test.size();
-        double margin = Math.min(MAX_MARGIN, 2 * Math.sqrt(share * (1 - share) / test.size()));
+        double margin =
+                Math.min(2 * Math.sqrt(share * (1 - share) / test.size()), Math.min(MAX_MARGIN, (1 - share) / 10));
         return new ChanceLevel(new Goal("accuracy", true), share, margin, "always predicting the most frequent class");
     }
 
@@ -56,6 +58,11 @@ public record ChanceLevel(Goal goal, double value, double margin, String answer)
         for (int k = 0; k < targets.length; k++) squares += Math.pow(targets[k] - means[k % width], 2);
         double rmse = Math.sqrt(squares / targets.length) * unit;
         return new ChanceLevel(new Goal("rmse", false), rmse, RELATIVE_MARGIN * rmse, "always predicting the mean");
+    }
+
+    /** Whether one class is so frequent that accuracy says little. */
+    public boolean imbalanced() {
+        return goal.metric().equals("accuracy") && value >= IMBALANCED;
     }
 
     /** Whether a score is no better than this level. False for NaN, and if even a constant answer is perfect. */

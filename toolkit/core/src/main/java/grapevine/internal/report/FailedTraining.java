@@ -27,6 +27,8 @@ public final class FailedTraining {
         if (chance == null || last.round() < FEWEST_ROUNDS) return Optional.empty();
         String metric = chance.goal().metric();
         if (!chance.covers(last.mean(metric))) return Optional.empty();
+        boolean risen = last.mean(LOSS) > 2 * first.mean(LOSS);
+        String advice = attacked || risen ? remedy : "It may need more rounds or another learning rate.";
         return Optional.of(String.format(
                 Locale.ROOT,
                 "The run is at chance level after %d rounds: its %s is %.3g, and %s gives %.3g. %s",
@@ -35,7 +37,7 @@ public final class FailedTraining {
                 last.mean(metric),
                 chance.answer(),
                 chance.value(),
-                attacked ? remedy : "It may need more rounds or another learning rate."));
+                advice + (chance.imbalanced() ? " If a class is rare, scores() tells more than accuracy." : "")));
     }
 
     /** Finite models can also have a loss that overflows. */
