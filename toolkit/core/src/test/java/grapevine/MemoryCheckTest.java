@@ -55,6 +55,16 @@ class MemoryCheckTest {
     }
 
     @Test
+    void aModelThatIsTooLargeByItselfIsRefusedBeforeItsLargeLayerIsMade() {
+        limit(1000);
+        // 785 * 1,000 weights in the first layer, and 1,000 * 40,000 in the second; 8 rows and two copies of one
+        refused(
+                "a run needs at least 1.6 GB of memory for 8 clients with 40,785,000 or more weights each, got 1.0 GB by"
+                        + " grapevine.memory; choose fewer clients or a smaller model",
+                () -> large(Experiment.ring(8)).model("mlp(1000, 40000)").run(1));
+    }
+
+    @Test
     void theEstimateCountsTheArraysOfTheAlgorithmAndOfTheOptimizer() {
         limit(30);
         assertNeeds("60", RING); // the models, their copy in the first step, and the new ones

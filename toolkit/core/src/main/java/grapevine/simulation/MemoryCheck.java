@@ -157,17 +157,17 @@ final class MemoryCheck {
         if (bytes + others <= limit.bytes()) return;
         String remedy = "; choose fewer clients or a smaller model";
         if (bytes <= limit.bytes())
-            remedy =
-                    ", of which other runs hold " + text(others) + remedy + ", or close() runs that you no longer need";
+            remedy = ", of which other runs hold " + MemoryLimit.text(others) + remedy
+                    + ", or close() runs that you no longer need";
         if (limit.strict())
-            throw new IllegalArgumentException("a run needs " + need(bytes) + ", got " + available() + remedy);
+            throw new IllegalArgumentException("a run needs " + need(bytes) + ", got " + limit + remedy);
         warn(bytes);
     }
 
     private void warn(double bytes) {
         if (!warned)
             System.err.println(
-                    "This run needs " + need(bytes) + ", and may need twice as much; there are " + available() + ".");
+                    "This run needs " + need(bytes) + ", and may need twice as much; there are " + limit + ".");
         warned = true;
     }
 
@@ -175,16 +175,8 @@ final class MemoryCheck {
         return String.format(
                 Locale.ROOT,
                 "at least %s of memory for %,d clients with %,d weights each",
-                text(bytes),
+                MemoryLimit.text(bytes),
                 plan.clients(),
                 weights);
-    }
-
-    private String available() {
-        return text(limit.bytes()) + " " + limit.source();
-    }
-
-    private static String text(double bytes) {
-        return bytes < 1e9 ? Math.round(bytes / 1e6) + " MB" : String.format(Locale.ROOT, "%,.1f GB", bytes / 1e9);
     }
 }

@@ -91,7 +91,8 @@ abstract sealed class BlockTask implements ModelTask
         this.data = data;
         this.shares = List.copyOf(shares);
         base = Engines.manager(engine);
-        try {
+        WeightLimit limit = new WeightLimit(block, shares.size());
+        try (limit) {
             network = new Network(base, block, input, new Shape(1).addAll(answer), needed, loss, seed);
             fresh = network.row(base).toFloatArray();
         } catch (RuntimeException refused) {

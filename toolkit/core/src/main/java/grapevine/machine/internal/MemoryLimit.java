@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,6 +43,17 @@ public record MemoryLimit(double bytes, String source, boolean strict) {
     /** Whether it belongs to the engine Java, which holds numbers of every type as doubles. */
     public static boolean isHeap(NDManager manager) {
         return manager.getEngine().getEngineName().equals("Java");
+    }
+
+    /** A number of bytes for a message. */
+    public static String text(double bytes) {
+        return bytes < 1e9 ? Math.round(bytes / 1e6) + " MB" : String.format(Locale.ROOT, "%,.1f GB", bytes / 1e9);
+    }
+
+    /** Such as "25.2 GB on this machine". */
+    @Override
+    public String toString() {
+        return text(bytes) + " " + source;
     }
 
     /** In a container, Java reports the container's memory and swap space. */

@@ -1,0 +1,57 @@
+package grapevine.tasks;
+
+import ai.djl.ndarray.NDManager;
+import ai.djl.nn.Block;
+import ai.djl.nn.Parameter;
+import ai.djl.training.initializer.Initializer;
+import grapevine.machine.internal.MemoryLimit;
+import java.util.IdentityHashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Stops the initialisation of a block at the first layer with which the clients' models cannot fit into memory. A block
+ * tells its size only when it is initialised, which is too late for one that is huge.
+ */
+final class WeightLimit implements AutoCloseable {
+    private static final long SMALL = 1 << 24; // weights; such a model is made, and its run is estimated more closely
+    private static final int COPIES = 2; // of the initial model, beside the clients' rows
+
+    private final Map<Parameter, Initializer> original = new IdentityHashMap<>();
+    private final int clients;
+    private long weights;
+
+    /** Watches the block's trained parameters until it is closed; the block may be null. */
+    WeightLimit(Block block, int clients) {
+        this.clients = clients;
+        if (block == null) return;
+        for (Parameter parameter : block.getParameters().values())
+            if (parameter.requiresGradient() && parameter.getInitializer() != null)
+                original.put(parameter, parameter.getInitializer());
+        original.forEach((parameter, initializer) -> parameter.setInitializer((manager, shape, type) -> {
+            add(shape.size(), manager);
+            return initializer.initialize(manager, shape, type);
+        }));
+    }
+
+    private void add(long more, NDManager manager) {
+        weights += more;
+        if (weights <= SMALL) return;
+        MemoryLimit limit = MemoryLimit.of(manager);
+        double bytes = (double) weights * Float.BYTES * (clients + COPIES);
+        if (limit.strict() && bytes > limit.bytes())
+            throw new IllegalArgumentException(String.format(
+                    Locale.ROOT,
+                    "a run needs at least %s of memory for %,d clients with %,d or more weights each, got %s;"
+                            + " choose fewer clients or a smaller model",
+                    MemoryLimit.text(bytes),
+                    clients,
+                    weights,
+                    limit));
+    }
+
+    @Override
+    public void close() {
+        original.forEach(Parameter::setInitializer);
+    }
+}
