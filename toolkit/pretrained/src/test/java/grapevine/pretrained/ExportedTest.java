@@ -177,14 +177,14 @@ class ExportedTest {
     @Test
     void aFinalSoftmaxIsPointedOut() {
         assertEquals(
-                "softmax.pt2: it ends in a softmax, and will learn slowly, since the loss needs logits; leave that layer out.",
+                "softmax.pt2: it ends in a softmax, but the losses for classes and masks need logits; leave that layer out.",
                 printed(() -> new Exported(file("softmax")).get()));
     }
 
     @Test
     void aFinalSigmoidIsPointedOutAlsoBeforeAReshape() {
         assertEquals(
-                "sigmoid-classes.pt2: it ends in a sigmoid, and will learn slowly, since the loss needs logits; leave that layer out.",
+                "sigmoid-classes.pt2: it ends in a sigmoid, but the losses for classes and masks need logits; leave that layer out.",
                 printed(() -> new Exported(file("sigmoid-classes")).get()));
         assertTrue(printed(() -> new Exported(file("softmax-mask")).get()).contains("it ends in a softmax"));
         assertEquals("", printed(() -> new Exported(file("gated-mask")).get()));

@@ -17,6 +17,7 @@ import grapevine.data.HeldOut;
 import grapevine.data.ImageFolder;
 import grapevine.data.Leaf;
 import grapevine.data.Source;
+import grapevine.inference.TrainedModel;
 import grapevine.pretrained.fixtures.Negatives;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -139,6 +140,23 @@ class PhotosTest {
                 .run(0)) {
             assertEquals(3 * 48 * 48, run.model().encode(photo)[0].length);
         }
+    }
+
+    @Test
+    void aFineTunedResNetIsLoadedOnlyAtTheSizeAtWhichItWasTrained() {
+        Path file = caches.folder().resolve("fine-tuned.safetensors");
+        try (Run run = Experiment.complete(2)
+                .data(photos)
+                .model(resNet().size(48))
+                .batch(2)
+                .run(0)) {
+            run.model().save(file);
+        }
+        TrainedModel.load(file, resNet().size(48)).save(file);
+        assertContains(
+                "it was trained at 48 x 48 pixels, and this model has 32; add size(48)",
+                refusal(() -> TrainedModel.load(file, resNet().size(32))));
+        assertContains("new PretrainedResNet(name).size(48)", refusal(() -> TrainedModel.load(file)));
     }
 
     @Test

@@ -5,10 +5,12 @@ import static grapevine.core.Records.require;
 import ai.djl.nn.Block;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import grapevine.tasks.Models;
 import grapevine.tasks.Vae;
 import grapevine.tasks.internal.LanguageModel;
+import grapevine.tasks.internal.ResizingBlock;
 import java.util.function.Supplier;
 
 /**
@@ -16,14 +18,16 @@ import java.util.function.Supplier;
  *
  * @param architecture a name such as {@code mlp(64)}; null for the user's own block
  * @param base identifies the frozen language model that the weights adapt; null for other models
+ * @param imageSize the side to which the model itself resizes images; null if it does not
  */
 @Persistent("model files")
-public record ModelDescription(String architecture, InputEncoding input, OutputEncoding output, String base) {
+public record ModelDescription(
+        String architecture, InputEncoding input, OutputEncoding output, String base, @Added Integer imageSize) {
     private static final int MAX_NAME = 1000; // characters
 
     /** Describes a model that has all its weights. */
     public ModelDescription(String architecture, InputEncoding input, OutputEncoding output) {
-        this(architecture, input, output, null);
+        this(architecture, input, output, null, null);
     }
 
     public ModelDescription {
@@ -45,8 +49,10 @@ public record ModelDescription(String architecture, InputEncoding input, OutputE
             Block block = own != null ? own.get() : Models.named(architecture, data);
             if (block instanceof LanguageModel language)
                 return new ModelDescription(
-                        null, input.get(), OutputEncoding.tokens(language.vocabulary()), language.base());
-            return new ModelDescription(architecture, input.get(), OutputEncoding.of(data, block instanceof Vae));
+                        null, input.get(), OutputEncoding.tokens(language.vocabulary()), language.base(), null);
+            Integer size = block instanceof ResizingBlock resizing ? resizing.imageSize() : null;
+            return new ModelDescription(
+                    architecture, input.get(), OutputEncoding.of(data, block instanceof Vae), null, size);
         };
     }
 
@@ -55,6 +61,10 @@ public record ModelDescription(String architecture, InputEncoding input, OutputE
         require(
                 base == null,
                 "it holds the adapters of a language model; call TrainedModel.load(path, new Lora(name))");
+        require(
+                imageSize == null,
+                "it holds a fine-tuned network; call TrainedModel.load(path, new PretrainedResNet(name).size("
+                        + imageSize + "))");
         require(
                 architecture != null,
                 "it was trained with a model of your own; call TrainedModel.load(path, model) with the argument of model(...)");

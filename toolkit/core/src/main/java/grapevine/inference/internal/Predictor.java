@@ -6,6 +6,7 @@ import ai.djl.nn.Block;
 import grapevine.core.Engines;
 import grapevine.inference.internal.safetensors.Tensor;
 import grapevine.tasks.internal.LanguageModel;
+import grapevine.tasks.internal.ResizingBlock;
 import grapevine.tasks.internal.WholeModel;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,9 +41,15 @@ public record Predictor(
     public static Predictor of(ModelFile file, Supplier<? extends Block> block) {
         ModelDescription saved = file.description();
         require(saved != null, "it has weights but no encoding; call experiment.startFrom(path).run(0).model()");
+        Integer size = saved.imageSize();
+        if (block != null && size != null && block.get() instanceof ResizingBlock given)
+            require(
+                    given.imageSize() == size,
+                    "it was trained at " + size + " x " + size + " pixels, and this model has " + given.imageSize()
+                            + "; add size(" + size + ")");
         if (block != null)
             return checked(
-                    new ModelDescription(null, saved.input(), saved.output(), saved.base()),
+                    new ModelDescription(null, saved.input(), saved.output(), saved.base(), size),
                     block,
                     file.weights(),
                     Engines.standard());

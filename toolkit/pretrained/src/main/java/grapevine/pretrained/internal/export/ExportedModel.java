@@ -132,7 +132,7 @@ public final class ExportedModel {
         return activation()
                 .filter(FinalActivation::givesProbabilities)
                 .map(last -> "it ends in " + last
-                        + ", and will learn slowly, since the loss needs logits; leave that layer out");
+                        + ", but the losses for classes and masks need logits; leave that layer out");
     }
 
     /** The side of its examples, if they are square images. */

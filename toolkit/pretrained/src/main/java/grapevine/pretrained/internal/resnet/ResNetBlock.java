@@ -23,11 +23,12 @@ import grapevine.pretrained.internal.files.ResNetTensors;
 import grapevine.pretrained.internal.resnet.ResNetLayers.Convolution;
 import grapevine.pretrained.internal.resnet.ResNetLayers.Residual;
 import grapevine.tasks.internal.OutputLayer;
+import grapevine.tasks.internal.ResizingBlock;
 import java.util.List;
 import java.util.function.Supplier;
 
 /** A ResNet that starts at pretrained weights, with a new classifier. Its parameters have torchvision's names. */
-public final class ResNetBlock extends AbstractBlock {
+public final class ResNetBlock extends AbstractBlock implements ResizingBlock {
     private static final float EPSILON = 1e-5f, MOMENTUM = 0.9f;
     private static final int TESTED_AT_ONCE = 32; // images
     private static final List<Parameter.Type> NORM_TYPES =
@@ -53,6 +54,11 @@ public final class ResNetBlock extends AbstractBlock {
         add(layers.stem(), frozen > 0);
         for (Residual block : layers.blocks())
             block.convolutions().forEach(layer -> add(layer, block.stage() <= frozen));
+    }
+
+    @Override
+    public int imageSize() {
+        return size;
     }
 
     private void add(Convolution layer, boolean frozen) {
