@@ -1,0 +1,54 @@
+package grapevine.data;
+
+import grapevine.core.Records;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.stream.IntStream;
+import org.apache.commons.codec.digest.DigestUtils;
+
+/**
+ * Another source's examples in a random-looking order that depends only on their contents. Copies of a data set that
+ * store the same examples in different orders then give the same splits, batches and results.
+ *
+ * <pre>{@code
+ *   Experiment.ring(10).data(new Standardised(new CanonicalOrder(new Cifar10())))
+ * }</pre>
+ *
+ * <p>Training and test examples are each sorted by their SHA-256. Apply it before other sources that select or change
+ * examples, since those depend on the order.
+ *
+ * @param source the examples
+ */
+public record CanonicalOrder(Source source) implements Derived {
+
+    public CanonicalOrder {
+        Records.require(source != null, "CanonicalOrder(source) needs a source, got null");
+    }
+
+    @Override
+    public Dataset change(Dataset all) {
+        return all.with(sorted(all.train()), sorted(all.test()));
+    }
+
+    private static Samples sorted(Samples examples) {
+        byte[][] hashes = new byte[examples.size()][];
+        Arrays.setAll(hashes, k -> hash(examples.at(k)));
+        return examples.at(IntStream.range(0, hashes.length)
+                .boxed()
+                .sorted(Comparator.comparing(k -> hashes[k], Arrays::compareUnsigned))
+                .mapToInt(k -> k)
+                .toArray());
+    }
+
+    /** Stored results depend on these bytes, which are big-endian. */
+    private static byte[] hash(Samples one) {
+        int numbers = one.width() + one.targetWidth() + 1 + one.subjects().length;
+        ByteBuffer bytes = ByteBuffer.allocate(Float.BYTES * numbers + one.maskWidth());
+        for (float feature : one.features()) bytes.putFloat(feature);
+        for (float target : one.targets()) bytes.putFloat(target);
+        bytes.putInt(one.labels()[0]);
+        for (int subject : one.subjects()) bytes.putInt(subject);
+        return DigestUtils.sha256(bytes.put(one.masks()).array());
+    }
+}
