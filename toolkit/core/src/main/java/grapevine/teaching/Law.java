@@ -49,7 +49,7 @@ public enum Law {
     OPTIMUM("the clients find the minimum of a quadratic", Promise.AGREEMENT, Law::findsTheOptimum),
     /** A client learns nothing about others except through messages, however many exchanges a round has. */
     ONE_LINK("news travels one link per exchange", null, trial -> new Locality(trial).broken()),
-    /** The learning rate follows the schedule. */
+    /** The learning rate changes the run, and follows the schedule. */
     SCHEDULE("half the schedule is half the learning rate", null, Law::followsTheSchedule),
     /** No client is special: with other numbers for the clients, the result is the same. */
     CLIENTS_ALIKE("all clients are treated alike", null, Law::treatsClientsAlike);
@@ -199,10 +199,14 @@ public enum Law {
         Trial slower = new Trial((Algorithm<?>) Records.with(settings, name, half), trial.network());
         Bowls task = new Bowls(trial.start(1), random(2), 1);
         double[][] scheduled = Trial.run(trial.plan(task, new Scaled(0.5, new ConstantRate())), 12);
-        return Arrays.deepEquals(Trial.run(slower.plan(task), 12), scheduled)
-                ? null
-                : "With half the learning rate, runs differ from those with a schedule that halves it."
-                        + " Step by round.scheduled(" + name + ").";
+        String remedy = " Step by round.scheduled(" + name + ").";
+        if (!Arrays.deepEquals(Trial.run(slower.plan(task), 12), scheduled))
+            return "With half the learning rate, runs differ from those with a schedule that halves it." + remedy;
+        boolean ignored = ((Number) rate).doubleValue() != 0
+                && IntStream.of(12, 300) // an algorithm may descend only in some rounds
+                        .allMatch(t ->
+                                Arrays.deepEquals(Trial.run(slower.plan(task), t), Trial.run(trial.plan(task), t)));
+        return ignored ? "With half the learning rate, runs stay the same, so the rate is not used." + remedy : null;
     }
 
     private record Scaled(double scale, Schedule schedule) implements Schedule {

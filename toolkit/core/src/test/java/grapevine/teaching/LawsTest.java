@@ -13,6 +13,7 @@ import grapevine.core.Round;
 import grapevine.graph.MixingMatrix;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -127,6 +128,20 @@ class LawsTest {
         @Override
         public NDArray next(NDArray X, Round round) {
             return round.mix(X.sub(round.gradients(X).mul(learningRate)));
+        }
+    }
+
+    record IgnoresRateAndSchedule(double learningRate) implements Homework {
+        @Override
+        public NDArray next(NDArray X, Round round) {
+            return round.mix(X.sub(round.gradients(X).mul(0.1)));
+        }
+    }
+
+    record DescendsRarely(double learningRate) implements Homework {
+        @Override
+        public NDArray next(NDArray X, Round round) {
+            return round.mix(round.local().t() % 20 == 19 ? descent(X, round) : X);
         }
     }
 
@@ -264,6 +279,12 @@ class LawsTest {
     }
 
     @Test
+    void aRateThatActsLateOrIsZeroFollowsTheSchedule() {
+        assertEquals(Optional.empty(), Law.SCHEDULE.brokenBy(new DescendsRarely(0.1)));
+        assertEquals(Optional.empty(), Law.SCHEDULE.brokenBy(new Right(0)));
+    }
+
+    @Test
     void noiseIsNotTakenForUnequalTreatment() {
         assertEquals(false, Law.CLIENTS_ALIKE.appliesTo(new AddsNoise(0.1)));
     }
@@ -293,6 +314,7 @@ class LawsTest {
                 Arguments.of(new ChangesTheOldState(0.1), Law.STEPS),
                 Arguments.of(new RollsItsOwnDice(0.1), Law.REPEATS),
                 Arguments.of(new IgnoresTheSchedule(0.1), Law.SCHEDULE),
+                Arguments.of(new IgnoresRateAndSchedule(0.1), Law.SCHEDULE),
                 Arguments.of(new LetsTheFirstClientLead(0.1), Law.CLIENTS_ALIKE));
     }
 
