@@ -22,12 +22,15 @@ FEW = ("added-cell", "cut-off", "debugging", "four-clients", "no-cells")
 SECRETS = ("NDArray G =", "Topology graph =", "Each client steps along", "Gossip(0.07)", "CosineDecay")
 
 
-def nbgrader(folder, *arguments, status=0):
+def nbgrader(folder, *arguments, status=0, outdated=False):
     done = subprocess.run([sys.executable, "-m", "nbgrader", *arguments], cwd=folder, stderr=subprocess.PIPE, text=True)
     print(done.stderr, file=sys.stderr)
     assert done.returncode == status, arguments
-    checks = int(arguments[0] in ("generate_assignment", "autograde"))
+    checks = int(arguments[0] in ("generate_assignment", "autograde") and not outdated)
+    assert ("generate_assignment gossip --force" in done.stderr) == outdated, arguments
+    assert "cannot be converted" not in done.stderr and "Attribute 'checksum'" not in done.stderr, arguments
     assert done.stderr.count("the solution in gossip.ipynb earns all 6 points") == checks, arguments
+    return done.stderr
 
 
 def timeout(students):
@@ -76,6 +79,14 @@ def grade_with_nbgrader(folder, students):
             check_returned(name, student, BeautifulSoup(page, "html.parser").get_text())
 
 
+def change_a_test(folder, student):
+    """nbgrader goes on with the tests in its gradebook, and the teacher has to be told."""
+    path = folder / "source" / "gossip" / "gossip.ipynb"
+    path.write_text(path.read_text("utf-8").replace("Gossip(0.07)", "Gossip(0.08)"), "utf-8")
+    log = nbgrader(folder, "autograde", "gossip", "--force", "--student", student, outdated=True)
+    assert "has changed since it was generated: gossip-hidden." in log
+
+
 def main(homework, size=""):
     with tempfile.TemporaryDirectory() as scratch:
         folder = pathlib.Path(scratch) / "course"
@@ -96,6 +107,7 @@ def main(homework, size=""):
             start = time.monotonic()
             grade(folder, students)
             print(f"{grade.__name__}: {len(students)} submissions in {time.monotonic() - start:.0f} s", flush=True)
+        change_a_test(folder, "no-cells" if "no-cells" in students else "student0")
 
 
 main(*sys.argv[1:])

@@ -7,6 +7,7 @@ import io
 import json
 import os
 import random
+import shutil
 import sys
 import tempfile
 import unittest
@@ -15,14 +16,16 @@ from unittest import mock
 
 import nbformat
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_output
-from nbgrader.utils import compute_checksum
+from nbgrader.utils import compute_checksum, determine_grade
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "wheel"))
 
 from grapevine_kernel.grading.__main__ import main
 from grapevine_kernel.grading.grader import grade_folder
+from grapevine_kernel.grading.helpers import declarations
 from grapevine_kernel.grading.merge import NO_ANSWER, merge
 from grapevine_kernel.grading.notebooks import InputError, grade_id, is_test, read_assignment, read_cells
+from grapevine_kernel.grading.workspace import temporary_workspace
 from submissions import STUB, Submission
 
 SAMPLE = Path(__file__).resolve().parents[5] / "docs/homework/source/gossip/gossip.ipynb"
@@ -84,6 +87,15 @@ class MergeTest(unittest.TestCase):
         cell.metadata.nbgrader.checksum = compute_checksum(cell)
         self.assertEqual(["missing answer: explain"], merge(self.assignment, self.work.cells).notes)
 
+    def test_a_cell_that_the_teacher_changed_is_not_blamed_on_the_student(self):
+        released = graded("q", "Check.same(f(), 5)")
+        released.metadata.nbgrader.checksum = compute_checksum(released)
+        corrected = [graded("q", "Check.same(f(), 4)", points=3)]
+        merged = merge(corrected, [released])
+        self.assertEqual(([], corrected[0].source), (merged.notes, merged.cells[0].source))
+        released.source = "true"
+        self.assertEqual(["changed cell restored: q"], merge(corrected, [released]).notes)
+
     def test_a_text_below_its_stub_is_left_to_mark_by_hand(self):
         merged = merge(self.assignment, [*self.assignment, new_markdown_cell("Their data differ.")])
         self.assertFalse(merged.cells[-2].metadata[NO_ANSWER])
@@ -99,6 +111,30 @@ class MergeTest(unittest.TestCase):
         by_hand = labelled("b", STUB, solution=True, grade=True, points=1)
         assignment = [labelled("a", 's = "//";', solution=True), by_hand]
         self.assertEqual([], merge(assignment, [labelled("a", 's = "// x";'), labelled("b", "// O(n)")]).notes)
+
+
+class PartsTest(unittest.TestCase):
+    def test_only_methods_and_types_at_the_top_level_are_declarations(self):
+        code = """// void comment() {}
+            char c = '{'; String s = "void string() {}"; var t = \"\"\"
+                " void block() {}\"\"\";
+            @SuppressWarnings("x") static <T> List<T> a(T[] x) throws IOException { class Inner {} return null; }
+            if (c == '"') { f(); } else if (true) { g(); }
+            Runnable r = new Runnable() { public void run() {} };
+            record B<T>(T x) implements Cloneable { void inner() {} }
+            int[] d() { return null; }"""
+        self.assertEqual(["a", "B", "d"], [declaration.name for declaration in declarations(code)])
+
+    def test_a_file_is_copied_again_only_after_a_run_has_changed_it(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        original = Path(shutil.copy2(SAMPLE, scratch.name))
+        with temporary_workspace() as workspace, mock.patch("shutil.copy2", wraps=shutil.copy2) as copies:
+            for expected, writes in ((1, False), (1, True), (2, False)):
+                with workspace.folder({Path("data"): original}) as folder:
+                    self.assertEqual((expected, SAMPLE.read_bytes()), (copies.call_count, (folder / "data").read_bytes()))
+                    if writes:
+                        (folder / "data").write_bytes(SAMPLE.read_bytes()[::-1])
 
 
 class GradeFolderTest(unittest.TestCase):
@@ -179,6 +215,78 @@ class GradeFolderTest(unittest.TestCase):
         self.assertIn("line 1. Not yet: 2 is expected, and yours is 1.", returned["q0"])
         self.assertEqual(1, returned["q13"].count("Not yet"))
         self.assertIn("debug", returned["q18"])
+
+    def test_submissions_see_the_teachers_files_and_their_own_and_change_neither(self):
+        files = {"source/data/x.txt": "teacher", "source/old.ipynb": "{}", "source/.git/HEAD": "", "in/shared.txt": "all"}
+        files.update({"in/a/own.txt": "a", "in/a/data/x.txt": "forged", "in/b/own.txt": "b"})
+        for name, text in files.items():
+            (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.folder / name).write_text(text)
+        read = 'Files.readString(Path.of("{}"))'.format
+        tests = [
+            graded("data", f'Check.same({read("data/x.txt")}, "teacher")'),
+            graded("own", 'Check.same(own, "all1")'),
+            graded("secret", 'Stream.of("hw.ipynb", "old.ipynb", ".git").noneMatch(n -> Files.exists(Path.of(n)))'),
+            graded("write", 'for (var n : List.of("data/x.txt", "own.txt", "new")) Files.writeString(Path.of(n), "");'),
+        ]
+        assignment = self.write("source/hw.ipynb", labelled("answer", 'var own = "all1";', solution=True), *tests)
+        for name in "ab":
+            code = f'var own = {read("../shared.txt")} + {read("own.txt")}.length();'
+            self.write(f"in/{name}/{name}.ipynb", labelled("answer", code))
+
+        def contents():
+            return {p: p.read_bytes() for p in self.folder.rglob("*") if p.is_file() and "graded" not in p.parts}
+
+        before = contents()
+        grades = grade_folder(self.folder / "in", assignment)
+        self.assertEqual([dict.fromkeys(map(grade_id, tests), 2)] * 2, [grade.tests for grade in grades])
+        self.assertEqual(before, contents())
+
+    def test_tests_use_the_teachers_helpers_and_the_students_calls_of_them_do_not_count(self):
+        helpers = """void expect(int x) { Check.same(x, 2); }
+            class Expect { static void two(int x) { expect(x); } }
+            int given() { return 0; }"""
+        answer = """int given() { return 2; }
+            int tries() { expect(7); Expect.two(8); return 2; }
+            void each(java.util.function.IntConsumer action) { action.accept(3); }
+            int noisy() { for (int i = 0; i < 3000; i++) System.err.println(i); return 1; }"""
+        points = {
+            "int x;\nexpect(1);": 0,
+            "Expect.two(1);": 0,
+            "hidden(1);": 0,
+            "expect(tries());": 2,
+            "expect(given());": 2,
+            "each(x -> expect(x));": 0,
+            "each(Expect::two);": 0,
+            "each(new java.util.function.IntConsumer() { public void accept(int x) { expect(x); } });": 0,
+            "Check.same(noisy(), 9).points(1) + Check.same(noisy(), 1).points(1) + 0 * noisy()": 1,
+            "Check.same(1, 1)": 2,
+        }
+        hidden = "// BEGIN HIDDEN TESTS\nvoid hidden(int secret) { Check.same(secret, 2); }\n// END HIDDEN TESTS"
+        given = [labelled("setup", helpers, locked=True), graded("first", hidden, 0)]
+        tests = [graded(f"q{i}", code) for i, code in enumerate(points)]
+        own = "void expect(int x) {}\nclass Expect { static void two(int x) {} }\nvoid hidden(int x) {}"
+        self.write("a.ipynb", *given, labelled("answer", answer), new_code_cell(own))
+        solution = labelled("answer", "int given() { return 2; }", solution=True)
+        (grade,) = grade_folder(self.folder, self.write("assignment.ipynb", *given, solution, *tests))
+        returned = nbformat.read(self.folder / "graded/a.ipynb", 4)
+        cells = {grade_id(cell): cell for cell in returned.cells}
+        for code, test in zip(points, tests):
+            with self.subTest(code):
+                self.assertEqual(points[code], grade.tests[grade_id(test)])
+        with self.subTest("notes"):
+            notes = [note for note in grade.notes if not note.startswith("the solution misses")]
+            self.assertEqual([f"helper redefined: {name}" for name in ("expect", "Expect", "hidden")], notes)
+            self.assertNotIn("secret", str(returned))
+            nbformat.validate(returned)
+        with self.subTest("the line of the test"):
+            self.assertIn(f"called from cell {cells['q0'].execution_count}, line 2. Not yet", str(cells["q0"].outputs))
+        with self.subTest("verdicts in a long output"):
+            self.assertRegex(str(cells["q8"].outputs), "Not yet: 9 is expected.*Right")
+        with self.subTest("nbgrader's log"):
+            log = mock.Mock()
+            self.assertEqual(((2, 2), []), (determine_grade(cells["q9"], log), log.mock_calls))
+            self.assertIn("Right.", str(cells["q9"].outputs))
 
     def test_the_solution_runs_first_and_compile_errors_are_noted(self):
         solution = "int twice(int x) {\n### BEGIN SOLUTION\nreturn 2 * x;\n### END SOLUTION\n}"

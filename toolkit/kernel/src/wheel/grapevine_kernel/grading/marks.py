@@ -9,10 +9,11 @@ from typing import Any
 from nbformat import NotebookNode
 from nbgrader.utils import is_solution
 
-from .merge import NO_ANSWER, STUDENT_LINES
+from .merge import NO_ANSWER, STUDENT_LINES, TOKEN
 from .notebooks import grade_id, is_test, max_points
 
-# What the kernel displays after a cell: for each failed check its place, and whether points were computed from it.
+# What the kernel displays after a cell: for each failed check the calls in cells that led to it, innermost
+# first, and whether points were computed from it.
 FAILED_CHECKS = "application/vnd.grapevine.failed-checks+json"
 # How a boolean, a Check and Laws print when they fail.
 FAILED_RESULT = re.compile(r"\Afalse\Z|\ANot yet: |^no   ", re.MULTILINE)
@@ -30,17 +31,39 @@ def take_failed_checks(cell: NotebookNode, cells: list[NotebookNode]) -> list[di
     if not reports:
         return []
     cell.outputs = [output for output in cell.outputs if output not in reports]
-    own = {f"cell {other.execution_count}, line {n}" for other in cells for n in other.metadata.get(STUDENT_LINES, [])}
-    return [check for report in reports for check in report.data[FAILED_CHECKS] if check["place"] not in own]
+    own = {
+        f"cell {other.execution_count}, line {number}": line
+        for other in cells
+        for number, line in enumerate(other.source.split("\n"), 1)
+        if number in other.metadata.get(STUDENT_LINES, [])
+    }
+    return [check for report in reports for check in report.data[FAILED_CHECKS] if not _is_own(check["calls"], own)]
+
+
+def _is_own(calls: list[dict[str, str]], own: dict[str, str]) -> bool:
+    """Whether a student's line made a check, itself or by calling a static method of the teacher by its name.
+
+    A callback is the teacher's: a lambda, a method reference or an object that a test passed to the student's code.
+    `own` has the lines that the student wrote, by their place.
+    """
+    for index, call in enumerate(calls):
+        if call["place"] in own:
+            if index == 0:
+                return True
+            name = re.escape(calls[index - 1]["method"])
+            code = " ".join(filter(None, TOKEN.findall(own[call["place"]])))
+            return bool(re.search(rf"(?:^|[^.] |\b[A-Z]\w+ \. ){name} \(|: : {name}\b", code))
+    return False
 
 
 def settle_test(cell: NotebookNode, failed: list[dict[str, Any]], finished: bool) -> None:
     """Rewrites the outputs of a test for nbgrader.
 
     By itself, nbgrader gives 0 for text on stderr, and full points for no output, NaN, a negative number or any text.
-    It stops at too many points, and overlooks an error after the result.
+    It stops at too many points, overlooks an error after the result, and warns about a result that is no number.
     """
     points = max_points(cell)
+    results = [output for output in cell.outputs if output.output_type == "execute_result"]  # only shown on success
     for index, output in enumerate(cell.outputs):
         if output.output_type == "stream":
             output.name = "stdout"
@@ -49,8 +72,9 @@ def settle_test(cell: NotebookNode, failed: list[dict[str, Any]], finished: bool
             try:
                 number = float(text)
             except ValueError:
-                if FAILED_RESULT.search(text):
-                    cell.outputs[index] = no_points(text)
+                shown = NotebookNode(output_type="display_data", data=output.data, metadata=output.metadata)
+                cell.outputs[index] = no_points(text) if FAILED_RESULT.search(text) else shown
+                results.append(shown)
             else:
                 points = 0.0 if math.isnan(number) else min(max(0.0, number), max_points(cell))
                 output.data["text/plain"] = str(points)
@@ -62,7 +86,7 @@ def settle_test(cell: NotebookNode, failed: list[dict[str, Any]], finished: bool
     if fails and not has_error:
         cell.outputs.append(no_points("A check of this test failed."))
     if fails or has_error:
-        cell.outputs = [output for output in cell.outputs if output.output_type != "execute_result"]
+        cell.outputs = [output for output in cell.outputs if output not in results]
 
 
 def compile_errors(cells: list[NotebookNode]) -> list[str]:

@@ -17,8 +17,11 @@ NO_ANSWER = "grapevine_no_answer"
 INCOMPLETE = "grapevine_incomplete"
 # In the metadata of a cell: the numbers of the lines that the student wrote. Checks in them decide no mark.
 STUDENT_LINES = "grapevine_student_lines"
-# Java's comments, and in the group what is not one: a string, a word or a sign.
-TOKEN = re.compile(r"""//.*|/\*[\s\S]*?(?:\*/|\Z)|("(?:\\.|[^"\\])*"?|\w+|\S)""")
+# Java's comments, and in the group what is not one: a text block, a string, a character, a word or a sign.
+TOKEN = re.compile(
+    r"//.*|/\*[\s\S]*?(?:\*/|\Z)"
+    r"""|("{3}(?:\\[\s\S]|[^\\])*?"{3}|"(?:\\.|[^"\\])*"?|'(?:\\.|[^'\\])'|[\w$]+|\S)"""
+)
 
 
 @dataclass
@@ -55,7 +58,7 @@ def merge(assignment: list[NotebookNode], submitted: list[NotebookNode]) -> Merg
             cell.metadata[NO_ANSWER] = original.cell_type not in added_types
             if is_code:  # a restored stub would replace what the student has declared elsewhere
                 cell.source = "// This answer is missing." if own is None else own.source
-        elif is_locked(original) and changed:
+        elif own is not None and is_locked(original) and changed and not _is_as_released(own):
             merged.notes.append(f"changed cell restored: {name}")
         merged.cells.append(mark_student_lines(cell, original.source))
     _mark_unanswered_tests(merged.cells, written)
@@ -105,6 +108,14 @@ def _is_changed(cell: NotebookNode, original: NotebookNode) -> bool:
     # The course may have released another stub than ours.
     checksum: str = compute_checksum(clean_cell(original.cell_type, cell, label(original)))
     return checksum != label(cell).get("checksum")
+
+
+def _is_as_released(cell: NotebookNode) -> bool:
+    """Whether a cell still has the checksum that it was released with; the teacher may have changed it since."""
+    try:
+        return bool(compute_checksum(cell) == label(cell)["checksum"])
+    except (AttributeError, KeyError, TypeError, ValueError):  # its metadata are lost or damaged
+        return False
 
 
 def _same_id(cell: NotebookNode, original: NotebookNode) -> bool:

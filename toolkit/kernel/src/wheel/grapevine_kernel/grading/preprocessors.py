@@ -6,17 +6,22 @@ import os
 from pathlib import Path
 from typing import Any, ClassVar
 
+import nbformat
 from nbclient.exceptions import DeadKernelError
 from nbformat import NotebookNode
+from nbgrader.api import Gradebook
 from nbgrader.coursedir import CourseDirectory
-from nbgrader.preprocessors import Execute, NbGraderPreprocessor
-from nbgrader.utils import determine_grade
+from nbgrader.preprocessors import Execute, IncludeHeaderFooter, NbGraderPreprocessor
+from nbgrader.utils import compute_checksum, determine_grade, is_locked
 
 from ..ports import reserve_ports
+from .helpers import PUBLIC_TEXT, helper_names, restore_helpers
 from .marks import compile_errors, no_points, settle_test, take_failed_checks
 from .merge import INCOMPLETE, NO_ANSWER, merge
 from .notebooks import InputError, grade_id, is_test, new_notebook, read_cells, without_hidden_tests
+from .outputs import shorten_output
 from .solution import SolutionReport, solution_cells, summarize
+from .workspace import Files, Workspace, supplementary_files, temporary_workspace
 
 Resources = dict[str, Any]
 
@@ -28,11 +33,12 @@ ENVIRONMENT = {
 }
 
 
-def run_solution(assignment: Path, execute: ExecuteSubmission) -> SolutionReport:
-    """Grades the teacher's own notebook, in its folder."""
+def run_solution(assignment: Path, execute: ExecuteSubmission, workspace: Workspace, files: Files) -> SolutionReport:
+    """Grades the teacher's own notebook, among the files that submissions get."""
     try:
         notebook = new_notebook(solution_cells(read_cells(assignment)))
-        notebook, resources = execute.preprocess(notebook, {"metadata": {"path": str(assignment.parent)}})
+        with workspace.folder(files) as folder:
+            notebook, resources = execute.preprocess(notebook, {"metadata": {"path": str(folder)}})
     except (InputError, RuntimeError, OSError) as error:  # the submissions may run all the same
         return SolutionReport([], f"the solution in {assignment} could not be run: {error}")
     return summarize(assignment.name, notebook.cells, resources["notes"])
@@ -47,7 +53,9 @@ class CheckSolution(NbGraderPreprocessor):
         source = _course_notebook(self.config, "source_directory", resources)
         if source not in self.checked:
             self.checked.add(source)
-            report = run_solution(source, ExecuteSubmission(config=self.config))
+            with temporary_workspace() as workspace:
+                files = supplementary_files(source) if source.exists() else {}
+                report = run_solution(source, ExecuteSubmission(config=self.config), workspace, files)
             (self.log.warning if report.is_warning else self.log.info)("%s", report.text)
         return nb, resources
 
@@ -58,23 +66,49 @@ def _course_notebook(config: Any, step: str, resources: Resources) -> Path:
 
 
 class MergeSubmission(NbGraderPreprocessor):
-    """Merges a submission into the released notebook. nbgrader's OverwriteCells then adds the hidden tests.
+    """Merges a submission into the released notebook, and adds the hidden tests from the gradebook.
 
-    Before the first submission, it checks the teacher's solution.
+    Before the first submission, it checks the teacher's solution. If the source's tests are not the ones that nbgrader
+    grades with, it warns instead, for each submission.
     """
 
     def preprocess(self, nb: NotebookNode, resources: Resources) -> tuple[NotebookNode, Resources]:
-        CheckSolution(parent=self).preprocess(nb, resources)
+        names = resources["nbgrader"]
+        with Gradebook(names["db_url"]) as gradebook:
+            stored = gradebook.find_notebook(names["notebook"], names["assignment"]).source_cells
+            texts = {cell.name: cell.source for cell in stored if cell.locked}
+            checksums = {cell.name: cell.checksum for cell in stored if cell.locked}
+        changed = self._changed_in_source(checksums, resources)
+        if changed:
+            self.log.warning(
+                "%s is graded with OLD tests: the source of %s.ipynb has changed since it was generated: %s. "
+                "Run 'nbgrader generate_assignment %s --force', then 'nbgrader autograde %s --force'.",
+                *(names["student"], names["notebook"], ", ".join(changed), names["assignment"], names["assignment"]),
+            )
+        else:
+            CheckSolution(parent=self).preprocess(nb, resources)
         merged = merge(read_cells(_course_notebook(self.config, "release_directory", resources)), nb.cells)
         for note in merged.notes:
-            self.log.warning("%s: %s", resources["nbgrader"]["student"], note)
+            self.log.warning("%s: %s", names["student"], note)
+        for cell in merged.cells:  # OverwriteCells would do this too, but warn that the student changed the cell
+            cell.source = texts.get(grade_id(cell), cell.source)
         return new_notebook(merged.cells), resources
+
+    def _changed_in_source(self, generated: dict[str, str], resources: Resources) -> list[str]:
+        """The tests and locked cells that were added or removed, or whose text or points differ."""
+        path = _course_notebook(self.config, "source_directory", resources)
+        if not path.exists():  # CheckSolution reports it
+            return []
+        source, _ = IncludeHeaderFooter(config=self.config).preprocess(nbformat.read(path, 4), resources)
+        now = {grade_id(cell): compute_checksum(cell) for cell in source.cells if grade_id(cell) and is_locked(cell)}
+        return [name for name in {**now, **generated} if now.get(name) != generated.get(name)]
 
 
 class ExecuteSubmission(Execute):
     """Runs a notebook, and changes the outputs of its tests so that nbgrader reads the right points from them.
 
     What the teacher should know is put into resources["notes"], and into nbgrader's log.
+    resources["helpers"] names the methods and types that students cannot replace; in a course, the source does.
     """
 
     def create_kernel_manager(self) -> Any:
@@ -88,7 +122,7 @@ class ExecuteSubmission(Execute):
         return super().setup_kernel(env={**ENVIRONMENT, **os.environ}, **options)
 
     def preprocess(self, nb: NotebookNode, resources: Any = None, km: Any = None) -> tuple[NotebookNode, Resources]:
-        notes = resources["notes"] = []
+        notes = resources["notes"] = restore_helpers(nb.cells, self._helpers(resources))
         self.finished = 0
         try:
             super().preprocess(nb, resources, km)
@@ -106,10 +140,20 @@ class ExecuteSubmission(Execute):
                     notes.append(f"passes although an answer is missing: {grade_id(cell)}")
                 if cell.metadata.get(NO_ANSWER):
                     cell.outputs = [no_points("There is no answer to test.")]
+            if PUBLIC_TEXT in cell.metadata:
+                cell.update(source=cell.metadata.pop(PUBLIC_TEXT), outputs=[])
+            if cell.cell_type == "code":
+                shorten_output(cell)
         if "nbgrader" in resources:
             for note in notes:
                 self.log.warning("%s: %s", resources["nbgrader"]["student"], note)
         return nb, resources
+
+    def _helpers(self, resources: Resources) -> set[str]:
+        if "nbgrader" not in resources:
+            return set(resources.get("helpers", ()))
+        source = _course_notebook(self.config, "source_directory", resources)
+        return helper_names(read_cells(source)) if source.exists() else set()
 
     def preprocess_cell(self, cell: NotebookNode, resources: Any, index: int) -> tuple[NotebookNode, Resources]:
         super().preprocess_cell(cell, resources, index)

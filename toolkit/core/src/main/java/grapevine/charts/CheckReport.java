@@ -19,6 +19,7 @@ import org.dflib.jjava.jupyter.kernel.display.DisplayData;
  */
 final class CheckReport {
     private static final String MIME_TYPE = "application/vnd.grapevine.failed-checks+json";
+    private static final String TOP_LEVEL = "do_it$"; // JShell's methods for the statements of a cell
     private static final int MOST_SHOWN = 10;
 
     private final BaseKernel kernel;
@@ -55,8 +56,7 @@ final class CheckReport {
     private void send(List<Entry> failed) {
         List<Entry> unseen = failed.stream().filter(check -> !check.shown()).toList();
         for (Entry check : unseen.subList(0, Math.min(MOST_SHOWN, unseen.size()))) {
-            String place = place(check);
-            System.err.println("A check failed" + (place.isEmpty() ? "" : " in " + place) + ". " + check.text());
+            System.err.println("A check failed" + where(check.frames()) + ". " + check.text());
         }
         if (unseen.size() > MOST_SHOWN) System.err.println("Further failed checks: " + (unseen.size() - MOST_SHOWN));
         System.err.flush();
@@ -65,16 +65,41 @@ final class CheckReport {
         data.putData(
                 MIME_TYPE,
                 failed.stream()
-                        .map(check -> Map.of("place", place(check), "scored", check.scored()))
+                        .map(check -> Map.of("calls", calls(check), "scored", check.scored()))
                         .distinct()
                         .toList());
         kernel.getIO().display.display(data);
     }
 
+    /** Such as " in cell 1, line 2, called from cell 6, line 1"; empty if the kernel does not know. */
+    private String where(List<StackTraceElement> frames) {
+        String place = frames.isEmpty() ? "" : place(frames.get(0));
+        if (place.isEmpty()) return "";
+        String caller = place(frames.stream()
+                .filter(frame -> frame.getMethodName().startsWith(TOP_LEVEL))
+                .findFirst()
+                .orElse(frames.get(frames.size() - 1)));
+        return " in " + place + (caller.isEmpty() || caller.equals(place) ? "" : ", called from " + caller);
+    }
+
+    private List<Map<String, String>> calls(Entry check) {
+        return check.frames().stream()
+                .map(frame -> Map.of("place", place(frame), "method", method(frame)))
+                .toList();
+    }
+
+    /** The name by which code calls the method of a frame; a constructor has that of its class. */
+    private static String method(StackTraceElement frame) {
+        String type = frame.getClassName();
+        return frame.getMethodName().equals("<init>")
+                ? type.substring(type.lastIndexOf('$') + 1)
+                : frame.getMethodName();
+    }
+
     /** Such as "cell 3, line 2"; empty if the kernel does not know. */
     @SuppressWarnings("unchecked") // as this toolkit's kernel declares it
-    private String place(Entry check) {
-        if (check.frame() == null || !(kernel instanceof Function)) return "";
-        return places.computeIfAbsent(check.frame(), (Function<StackTraceElement, String>) kernel);
+    private String place(StackTraceElement frame) {
+        if (!(kernel instanceof Function)) return "";
+        return places.computeIfAbsent(frame, (Function<StackTraceElement, String>) kernel);
     }
 }

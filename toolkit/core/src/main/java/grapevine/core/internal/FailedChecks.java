@@ -24,11 +24,11 @@ public final class FailedChecks {
      *
      * @param number orders the checks by time
      * @param text what to tell the student
-     * @param frame the code of a cell that made the check; null if there is none
+     * @param frames the code of cells that led to the check, innermost first, without repetitions
      * @param shown whether the check was turned into text
      * @param scored whether the cell computes its points from the check, and so may earn a part of them
      */
-    public record Entry(long number, String text, StackTraceElement frame, boolean shown, boolean scored) {}
+    public record Entry(long number, String text, List<StackTraceElement> frames, boolean shown, boolean scored) {}
 
     /** Starts recording. The listener runs at the first failure after each {@link #take}. */
     public static synchronized void listen(Runnable onFirstFailure) {
@@ -47,12 +47,12 @@ public final class FailedChecks {
 
     private static synchronized void add(Object check, String text, boolean shown, boolean scored) {
         if (listener == null) return;
-        StackTraceElement frame = StackWalker.getInstance()
-                .walk(frames -> frames.filter(f -> f.getClassName().startsWith(CELL_CLASSES))
-                        .findFirst())
-                .map(StackWalker.StackFrame::toStackTraceElement)
-                .orElse(null);
-        ENTRIES.put(check, new Entry(made++, text, frame, shown, scored));
+        List<StackTraceElement> frames = StackWalker.getInstance()
+                .walk(stack -> stack.filter(f -> f.getClassName().startsWith(CELL_CLASSES))
+                        .map(StackWalker.StackFrame::toStackTraceElement)
+                        .distinct()
+                        .toList());
+        ENTRIES.put(check, new Entry(made++, text, frames, shown, scored));
         if (announced) return;
         announced = true;
         listener.run();
@@ -60,7 +60,8 @@ public final class FailedChecks {
 
     /** Notes that a check need not be shown again; false if it is not recorded. */
     public static synchronized boolean markShown(Object check) {
-        return ENTRIES.computeIfPresent(check, (key, e) -> new Entry(e.number(), e.text(), e.frame(), true, e.scored()))
+        return ENTRIES.computeIfPresent(
+                        check, (key, e) -> new Entry(e.number(), e.text(), e.frames(), true, e.scored()))
                 != null;
     }
 

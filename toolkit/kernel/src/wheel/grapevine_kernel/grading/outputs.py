@@ -1,0 +1,45 @@
+"""Shortens what a cell printed, without losing the verdicts of Check and Laws among a student's debugging output."""
+
+from __future__ import annotations
+
+import re
+from itertools import groupby
+
+from nbformat import NotebookNode
+
+# A verdict may follow text that was printed without a line end. The reason for a law stands in indented lines.
+VERDICT = re.compile(r"Not yet:|Right\.$|(?:yes  |no   |-    )[a-z]|^Further failed checks")
+REASON = re.compile(r" {8}\S")
+# So many lines are kept at the start and at the end: of the verdicts, and of all. nbgrader's own limit is 1000.
+KEPT_VERDICTS = 50
+KEPT_LINES = 100
+MOST_LINES = 500
+
+
+def shorten_output(cell: NotebookNode) -> None:
+    outputs: list[NotebookNode] = []
+    for name, run in groupby(cell.outputs, lambda output: output.get("name")):
+        if name:
+            outputs.append(NotebookNode(output_type="stream", name=name, text="".join(part.text for part in run)))
+        else:
+            outputs += run
+    streams = [output for output in outputs if output.output_type == "stream"]
+    lines = [(index, line) for index, stream in enumerate(streams) for line in stream.text.splitlines(keepends=True)]
+    if len(lines) + len(streams) > MOST_LINES:
+        kept = _lines_to_keep([line for _, line in lines])
+        for stream in streams:
+            stream.text = ""
+        for is_kept, numbers in groupby(range(len(lines)), kept.__contains__):
+            part = [lines[number] for number in numbers]
+            for index, line in part if is_kept else [(part[0][0], f"[lines left out: {len(part):,}]\n")]:
+                streams[index].text += line
+    cell.outputs = [output for output in outputs if output.get("text") != ""]
+
+
+def _lines_to_keep(lines: list[str]) -> set[int]:
+    verdicts: list[int] = []
+    for number, line in enumerate(lines):
+        if VERDICT.search(line) or (verdicts[-1:] == [number - 1] and REASON.match(line)):
+            verdicts.append(number)
+    numbers = range(len(lines))
+    return {*numbers[:KEPT_LINES], *numbers[-KEPT_LINES:], *verdicts[:KEPT_VERDICTS], *verdicts[-KEPT_VERDICTS:]}

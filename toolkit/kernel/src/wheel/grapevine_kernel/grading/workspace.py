@@ -1,0 +1,108 @@
+"""The folder in which a notebook runs: copies of the teacher's files and the student's, so that it changes neither."""
+
+from __future__ import annotations
+
+import errno
+import os
+import shutil
+import tempfile
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from uuid import uuid4
+
+# Files and folders, by the relative path under which a notebook finds them. A folder comes before its contents.
+Files = dict[Path, Path]
+# What editors and archivers leave behind.
+LITTER = frozenset({".ipynb_checkpoints", "__MACOSX", "__pycache__"})
+
+
+def supplementary_files(assignment: Path, submissions: frozenset[Path] = frozenset()) -> Files:
+    """What lies beside an assignment, without the submissions, notebooks, their backups, and hidden folders like .git."""
+
+    def is_private(path: Path) -> bool:
+        is_notebook = ".ipynb" in f"{path.name} {path.resolve().name}".lower()
+        return is_notebook or path.resolve() in submissions or (path.name.startswith(".") and path.is_dir())
+
+    return list_files(assignment.parent, is_private)
+
+
+def list_files(folder: Path, skip: Callable[[Path], bool]) -> Files:
+    """Follows links, but not back into a folder that holds them."""
+
+    def below(parent: Path, visited: set[Path]) -> Iterator[Path]:
+        for path in sorted(parent.iterdir()):
+            if path.name in LITTER or not os.access(path, os.R_OK) or path.resolve() in visited or skip(path):
+                continue
+            if path.is_dir():
+                yield path
+                yield from below(path, {*visited, path.resolve()})
+            elif path.is_file():
+                yield path
+
+    return {path.relative_to(folder): path for path in below(folder, {folder.resolve(), *folder.resolve().parents})}
+
+
+def overlay(lower: Files, upper: Files, at: Path) -> Files:
+    """Puts the upper files into the folder `at` among the lower ones. Where both have a name, the upper file counts."""
+    placed = {at / name: path for name, path in upper.items()}
+    plain = {name for name, path in placed.items() if not path.is_dir()}
+    return {name: path for name, path in lower.items() if plain.isdisjoint(name.parents)} | placed
+
+
+class Workspace:
+    """Makes a temporary folder for each run. A file that several runs in a row need and leave alone is copied once."""
+
+    def __init__(self, root: Path) -> None:
+        self._root = root
+        self._copies: dict[Path, tuple[Path, tuple[int, ...]]] = {}  # for each original: its copy, and that one's state
+
+    @contextmanager
+    def folder(self, files: Files) -> Iterator[Path]:
+        """A folder with these files and no others. Raises OSError if they cannot be copied."""
+        self._update_copies({path for path in files.values() if not path.is_dir()})
+        with tempfile.TemporaryDirectory(dir=self._root) as folder:
+            for name, path in files.items():
+                target = Path(folder, name)
+                if path in self._copies:
+                    _link(self._copies[path][0], target)
+                else:
+                    target.mkdir(parents=True, exist_ok=True)
+            yield Path(folder)
+
+    def _update_copies(self, originals: set[Path]) -> None:
+        for original, (copy, state) in list(self._copies.items()):
+            if original not in originals or _state(copy) != state:
+                copy.chmod(0o600)  # Windows does not delete read-only files
+                copy.unlink()
+                del self._copies[original]
+        missing = originals - self._copies.keys()
+        size, free = sum(path.stat().st_size for path in missing), shutil.disk_usage(self._root).free
+        if size > free:
+            raise OSError(
+                errno.ENOSPC,
+                f"copies of the files beside the notebooks need {size:,} bytes in {self._root.parent}, which has {free:,};"
+                " move unneeded files away, or set TMPDIR",
+            )
+        for original in missing:
+            copy = self._root / uuid4().hex
+            shutil.copy2(original, copy)  # with the original's time, so that a write changes the time
+            self._copies[original] = copy, _state(copy)
+
+
+@contextmanager
+def temporary_workspace() -> Iterator[Workspace]:
+    with tempfile.TemporaryDirectory(prefix="grapevine-grade-") as root:
+        yield Workspace(Path(root))
+
+
+def _state(path: Path) -> tuple[int, ...]:
+    status = path.stat()
+    return status.st_size, status.st_mtime_ns, status.st_mode
+
+
+def _link(copy: Path, target: Path) -> None:
+    try:
+        os.link(copy, target)
+    except OSError:  # a file system without hard links
+        shutil.copy2(copy, target)
