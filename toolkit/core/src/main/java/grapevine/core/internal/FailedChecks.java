@@ -3,7 +3,6 @@ package grapevine.core.internal;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The checks that have failed in the running cell. A check is a value and throws nothing, so one that is not a cell's
@@ -12,7 +11,7 @@ import java.util.Map;
 public final class FailedChecks {
     private static final String CELL_CLASSES = "REPL."; // JShell's package
 
-    private static final Map<Object, Entry> ENTRIES = new IdentityHashMap<>();
+    private static final IdentityHashMap<Object, Entry> ENTRIES = new IdentityHashMap<>();
     private static Runnable listener;
     private static boolean announced;
     private static long made;
