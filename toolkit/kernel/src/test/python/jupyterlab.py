@@ -4,6 +4,7 @@ jupyterlab.py BROWSER NOTEBOOKS PICTURES [TEST ...]     a program, the notebooks
 """
 import os
 import pathlib
+import re
 import secrets
 import shutil
 import socket
@@ -160,6 +161,8 @@ class JupyterLab(unittest.TestCase):
         self.assertEqual(1, len(set(self.page.evaluate(rows))), "a cell of a table was wrapped")
         self.page.evaluate("window.jupyterapp.shell.currentWidget.context.save()")
         self.assertLess((self.folder / "quickstart.ipynb").stat().st_size, 1_500_000)
+        scores = re.findall(r"round 100/100 · accuracy ([\d.]+)", self.page.inner_text(".jp-Notebook"))
+        self.assertGreater(float(scores[-1]), 0.7, "the first line with LeNet has to learn at its default rate")
         self.picture("quickstart")
 
     def test_the_first_chart_comes_soon(self):

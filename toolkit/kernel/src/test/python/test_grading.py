@@ -242,6 +242,18 @@ class GradeFolderTest(unittest.TestCase):
         self.assertEqual([dict.fromkeys(map(grade_id, tests), 2)] * 2, [grade.tests for grade in grades])
         self.assertEqual(before, contents())
 
+    def test_without_files_beside_the_assignment_notebooks_run_in_their_own_folders(self):
+        for name in ("source", "in"):
+            (self.folder / name).mkdir()
+        (self.folder / "common.txt").write_text("both")
+        test = graded("data", 'Check.same(Files.readString(Path.of("../common.txt")), word)')
+        assignment = self.write("source/hw.ipynb", labelled("answer", 'var word = "both";', solution=True), test)
+        self.write("in/a.ipynb", labelled("answer", 'var word = "bo" + "th";'))
+        reports = []
+        grades = grade_folder(self.folder / "in", assignment, on_solution=reports.append)
+        self.assertEqual([{"data": 2}], [grade.tests for grade in grades])
+        self.assertEqual([False], [report.is_warning for report in reports])
+
     def test_tests_use_the_teachers_helpers_and_the_students_calls_of_them_do_not_count(self):
         helpers = """void expect(int x) { Check.same(x, 2); }
             class Expect { static void two(int x) { expect(x); } }

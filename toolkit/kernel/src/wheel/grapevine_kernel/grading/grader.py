@@ -39,8 +39,8 @@ def grade_folder(
 ) -> list[Grade]:
     """Runs each notebook in a kernel of its own, and writes it and points.csv into folder/graded.
 
-    The assignment's own solution runs first. Each notebook runs among copies of its own files and the assignment's.
-    Without an assignment, the tests are those in the submissions, and each runs in its own folder.
+    The assignment's own solution runs first. If files lie beside it, each notebook runs among copies of these and its
+    own; otherwise in its own folder. Without an assignment, the tests are those in the submissions.
     The timeout is in seconds for one cell, 0 for none.
     Raises InputError before anything is written if an argument cannot be used.
     """
@@ -67,7 +67,7 @@ def grade_folder(
             of = _test_points(cells) if cells else None
             try:
                 root: AbstractContextManager[Path] = nullcontext(folder)
-                if assignment:
+                if assignment and given:
                     own = _own_files(folder, path, assignment, apart)
                     root = workspace.folder(overlay(own, given, at=Path(name).parent))
                 grade = _grade(folder, name, cells, helpers, root, timeout)

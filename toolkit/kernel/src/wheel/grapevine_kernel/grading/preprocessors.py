@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Any, ClassVar
 
@@ -37,7 +38,7 @@ def run_solution(assignment: Path, execute: ExecuteSubmission, workspace: Worksp
     """Grades the teacher's own notebook, among the files that submissions get."""
     try:
         notebook = new_notebook(solution_cells(read_cells(assignment)))
-        with workspace.folder(files) as folder:
+        with workspace.folder(files) if files else nullcontext(assignment.parent) as folder:
             notebook, resources = execute.preprocess(notebook, {"metadata": {"path": str(folder)}})
     except (InputError, RuntimeError, OSError) as error:  # the submissions may run all the same
         return SolutionReport([], f"the solution in {assignment} could not be run: {error}")
