@@ -9,7 +9,6 @@ import grapevine.core.Records;
 import grapevine.core.Subject;
 import grapevine.internal.TuningGrid;
 import grapevine.internal.report.Checklist;
-import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.report.Goal;
 import grapevine.internal.report.LatexTable;
@@ -205,10 +204,11 @@ final class Cell implements LatexTable.Entry {
      */
     Optional<String> warning() {
         if (warned || runs.isEmpty() || finished.size() == reused) return Optional.empty();
-        Setup setup = experiment.setup();
         Map<Long, String> found = new LinkedHashMap<>();
-        runs.forEach((seed, history) -> FailedTraining.warning(
-                        history, setup.learning().chance(seed), setup.attackers() != null)
+        runs.forEach((seed, history) -> experiment
+                .setup()
+                .failedTraining(seed)
+                .warning(history)
                 .ifPresent(warning -> found.put(seed, warning)));
         warned = !found.isEmpty();
         String others = found.size() > 1 ? " (and " + (found.size() - 1) + " more)" : "";

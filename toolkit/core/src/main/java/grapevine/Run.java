@@ -26,7 +26,6 @@ import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
 import grapevine.internal.Arguments;
-import grapevine.internal.report.ChanceLevel;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.report.ThinnedHistory;
@@ -87,7 +86,7 @@ public final class Run implements AutoCloseable, Drawable {
     private final String data;
     private final String device;
     private final Supplier<ModelDescription> describe; // null for a task
-    private final ChanceLevel chance; // null for a task
+    private final FailedTraining failedTraining;
     private boolean begunInFormat3;
     private boolean warned; // of the failed training that still lasts
 
@@ -100,7 +99,8 @@ public final class Run implements AutoCloseable, Drawable {
         int clients = experiment.setup().topology().clients();
         if (clients > MANY) System.out.printf(Locale.ROOT, "Preparing %,d clients%n", clients);
         this.data = experiment.setup().learning().checksum();
-        this.chance = experiment.setup().learning().chance(experiment.setup().seed());
+        this.failedTraining =
+                experiment.setup().failedTraining(experiment.setup().seed());
         Plan plan = experiment.setup().plan();
         this.loop = rounds ? Simulation.forRounds(plan, initialModel) : Simulation.of(plan, initialModel);
         this.device =
@@ -169,8 +169,7 @@ public final class Run implements AutoCloseable, Drawable {
     /** A sentence if the loss has exploded or the models are at chance level; only once while that lasts. */
     synchronized Optional<String> warning() {
         if (Thread.currentThread().isInterrupted()) return Optional.empty();
-        Optional<String> warning =
-                FailedTraining.warning(newest(), chance, experiment.setup().attackers() != null);
+        Optional<String> warning = failedTraining.warning(newest());
         boolean known = warned;
         warned = warning.isPresent();
         return known ? Optional.empty() : warning;

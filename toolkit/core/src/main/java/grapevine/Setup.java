@@ -28,6 +28,7 @@ import grapevine.graph.Topology;
 import grapevine.graph.Weights;
 import grapevine.internal.Arguments;
 import grapevine.internal.code.Text;
+import grapevine.internal.report.FailedTraining;
 import grapevine.internal.stored.Persistent;
 import grapevine.metrics.ClientScores;
 import grapevine.metrics.ConsensusDistance;
@@ -404,6 +405,13 @@ record Setup(
                 Double.POSITIVE_INFINITY,
                 training.differentStarts(),
                 training.trainWith());
+    }
+
+    /** Tells when the run with a seed has failed; it loads the data. */
+    FailedTraining failedTraining(long ofSeed) {
+        String messages = channel.delay() > 0 ? "The delay" : channel.reliable() ? null : "The channel's faults";
+        return new FailedTraining(
+                learning.chance(ofSeed), training.localSteps(), attack != null ? "The attackers" : messages);
     }
 
     /** The algorithm for charts, by which it keeps its colour; it loads no data. */

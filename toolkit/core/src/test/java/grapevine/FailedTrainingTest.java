@@ -74,7 +74,8 @@ class FailedTrainingTest {
     @Test
     void aRunThatLearnsOrHasHardlyBegunSaysNothing() {
         assertEquals(List.of(), warnings(DIGITS, 30));
-        assertEquals(List.of(), warnings(DIGITS.gossipSgd(1e-9), 9));
+        assertEquals(List.of(), warnings(DIGITS.gossipSgd(1e-9), 19));
+        assertEquals(1, warnings(DIGITS.gossipSgd(1e-9).localSteps(20), 1).size(), "local steps count");
         assertEquals(List.of(), warnings(Experiment.ring(4).consensusOnly(), 30));
     }
 
@@ -87,7 +88,7 @@ class FailedTrainingTest {
 
     @Test
     void aRegressionThatPredictsNoBetterThanTheMeanSaysSo() {
-        String warning = warnings(Experiment.ring(4).data(new Sine()).gossipSgd(1e-9), 10)
+        String warning = warnings(Experiment.ring(4).data(new Sine()).gossipSgd(1e-9), 20)
                 .get(0);
         assertTrue(warning.contains("its rmse is") && warning.contains("always predicting the mean"), warning);
     }
@@ -97,6 +98,12 @@ class FailedTrainingTest {
         String warning =
                 warnings(DIGITS.gossipSgd(1e6).attack(1, new SignFlip()), 3).get(0);
         assertTrue(warning.endsWith("The attackers may be the cause."), warning);
+    }
+
+    @Test
+    void aRunThatExplodesUnderDelayNamesTheDelayAndNotTheRate() {
+        String warning = warnings(DIGITS.channel(c -> c.delay(1)), 100).get(0);
+        assertTrue(warning.startsWith("The loss has") && warning.endsWith("The delay may be the cause."), warning);
     }
 
     @Test

@@ -5,34 +5,33 @@ import grapevine.core.Measurement;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Recognises a run whose numbers are finite, but whose loss has exploded or whose models are at chance level. */
-public final class FailedTraining {
+/**
+ * Recognises a run whose numbers are finite, but whose loss has exploded or whose models are at chance level.
+ *
+ * @param chance null for a task without data
+ * @param localSteps the steps of a round
+ * @param suspect a likelier cause than the learning rate, such as "The attackers"; null: none
+ */
+public record FailedTraining(ChanceLevel chance, int localSteps, String suspect) {
     private static final String LOSS = "loss";
     private static final double EXPLODED = 100; // times the initial loss, or times 1 if that is smaller
-    private static final int FEWEST_ROUNDS = 10; // before them, chance level is no surprise
+    private static final int FEWEST_STEPS = 20; // before them, chance level is no surprise
 
-    private FailedTraining() {}
-
-    /**
-     * What to tell the user about the end of a run; empty if nothing is amiss.
-     *
-     * @param chance null for a task without data
-     * @param attacked whether some clients are Byzantine
-     */
-    public static Optional<String> warning(History history, ChanceLevel chance, boolean attacked) {
+    /** What to tell the user about the end of a run; empty if nothing is amiss. */
+    public Optional<String> warning(History history) {
         if (history.rows().isEmpty()) return Optional.empty();
         Measurement first = history.rows().get(0), last = history.last();
-        String remedy = attacked ? "The attackers may be the cause." : "Try a smaller learning rate.";
+        String remedy = suspect != null ? suspect + " may be the cause." : "Try a smaller learning rate.";
         if (exploded(first, last)) return Optional.of(explosion(first, last) + " " + remedy);
-        if (chance == null || last.round() < FEWEST_ROUNDS) return Optional.empty();
+        if (chance == null || (long) last.round() * localSteps < FEWEST_STEPS) return Optional.empty();
         String metric = chance.goal().metric();
         if (!chance.covers(last.mean(metric))) return Optional.empty();
         boolean risen = last.mean(LOSS) > 2 * first.mean(LOSS);
-        String advice = attacked || risen ? remedy : "It may need more rounds or another learning rate.";
+        String advice = suspect != null || risen ? remedy : "It may need more rounds or another learning rate.";
         return Optional.of(String.format(
                 Locale.ROOT,
-                "The run is at chance level after %d rounds: its %s is %.3g, and %s gives %.3g. %s",
-                last.round(),
+                "The run is at chance level after %s: its %s is %.3g, and %s gives %.3g. %s",
+                rounds(last),
                 metric,
                 last.mean(metric),
                 chance.answer(),
@@ -51,10 +50,13 @@ public final class FailedTraining {
     private static String explosion(Measurement first, Measurement last) {
         return String.format(
                 Locale.ROOT,
-                "The loss has exploded: it was %.3g at the start, and is %.3g after %d %s.",
+                "The loss has exploded: it was %.3g at the start, and is %.3g after %s.",
                 first.mean(LOSS),
                 last.mean(LOSS),
-                last.round(),
-                last.round() == 1 ? "round" : "rounds");
+                rounds(last));
+    }
+
+    private static String rounds(Measurement last) {
+        return last.round() + (last.round() == 1 ? " round" : " rounds");
     }
 }
