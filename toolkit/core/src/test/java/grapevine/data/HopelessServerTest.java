@@ -49,7 +49,8 @@ class HopelessServerTest {
     void aServerWithoutTheFileIsAskedFourTimes() throws Exception {
         for (String status : List.of("401 No", "403 No", "404 None", "204 Empty", "304 Same", "500 Oh", "429 Slow"))
             says(
-                    "HTTP status " + status.substring(0, 3),
+                    "HTTP status " + status.substring(0, 3)
+                            + (status.matches("(500|429) .*") ? "; try again later" : ""),
                     4,
                     RawServer.text("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n"));
     }
