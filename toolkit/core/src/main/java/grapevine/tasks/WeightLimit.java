@@ -7,7 +7,6 @@ import ai.djl.training.initializer.Initializer;
 import grapevine.machine.internal.MemoryLimit;
 import java.util.IdentityHashMap;
 import java.util.Locale;
-import java.util.Map;
 
 /**
  * Stops the initialisation of a block at the first layer with which the clients' models cannot fit into memory. A block
@@ -17,7 +16,7 @@ final class WeightLimit implements AutoCloseable {
     private static final long SMALL = 1 << 24; // weights; such a model is made, and its run is estimated more closely
     private static final int COPIES = 2; // of the initial model, beside the clients' rows
 
-    private final Map<Parameter, Initializer> original = new IdentityHashMap<>();
+    private final IdentityHashMap<Parameter, Initializer> original = new IdentityHashMap<>();
     private final int clients;
     private long weights;
 
