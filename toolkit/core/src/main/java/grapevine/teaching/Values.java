@@ -41,7 +41,7 @@ final class Values {
         if (exact(a).compareTo(exact(b)) == 0) return true;
         if (!isBinary(a) && !isBinary(b)) return false;
         if (isCount(a) || isCount(b)) return false;
-        return a instanceof Float || b instanceof Float
+        return (a instanceof Float || b instanceof Float)
                 ? Float.compare(a.floatValue(), b.floatValue()) == 0 && Float.isFinite(a.floatValue())
                 : Double.compare(a.doubleValue(), b.doubleValue()) == 0;
     }
