@@ -7,7 +7,7 @@ import grapevine.core.NotFinite;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.Subject;
-import grapevine.internal.TuningGrid;
+import grapevine.internal.RateSearch;
 import grapevine.internal.report.Checklist;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.report.Goal;
@@ -55,6 +55,7 @@ final class Cell implements LatexTable.Entry {
     double seconds; // taken by all its runs, including measurements
     private String outcome = "";
     private boolean warned;
+    private boolean earlierRule; // of RateSearch, if its picture or a run for tuning was stored under that rule
 
     /**
      * A run whose turn has come.
@@ -71,13 +72,14 @@ final class Cell implements LatexTable.Entry {
     Cell(Sweep sweep, String setting, String algorithm, int rounds) {
         this.sweep = sweep;
         this.experiment = sweep.experiment(setting, algorithm);
-        this.name = setting.isEmpty() ? algorithm : setting + ", " + algorithm;
+        this.name = SweepParts.cellName(setting, algorithm);
         this.rounds = rounds;
         List<Long> seeds = Arrays.stream(sweep.parts.seeds()).boxed().toList();
         this.runs = new TreeMap<>(Comparator.comparing(seeds::indexOf));
         this.given =
                 sweep.parts.rates().length == 1 ? sweep.parts.rates()[0] : sweep.tunedElsewhere(setting, algorithm);
         this.budget = sweep.parts.budgets().getOrDefault(setting, Job.UNLIMITED);
+        this.earlierRule = sweep.parts.tunedByEarlierRule().contains(name);
         for (double rate : sweep.parts.rates()) experiment.learningRate(rate);
         fill(job -> null);
     }
@@ -150,11 +152,10 @@ final class Cell implements LatexTable.Entry {
     /** The runs that need no others first: those of the grid, then one beyond its end, then one for each seed. */
     List<Ready> ready() {
         List<Ready> ready = new ArrayList<>();
-        for (double rate : grid()) if (!tuning.containsKey(rate)) ready.add(tune(rate));
-        double beyond = ready.isEmpty() ? beyond() : Double.NaN;
-        if (!Double.isNaN(beyond)) ready.add(tune(beyond));
+        boolean none = !grid().isEmpty() && Double.isNaN(rate());
+        boolean broken = none && outcome.equals(FAILED); // a lower rate cures divergence, but no error
+        for (double rate : search().next()) if (!broken || grid().contains(rate)) ready.add(tune(rate));
         if (!ready.isEmpty()) return ready;
-        boolean none = grid().length > 0 && Double.isNaN(rate());
         if (none && outcome.isEmpty()) outcome = DIVERGED;
         for (long seed : sweep.parts.seeds())
             if (none) failures.put(seed, "all learning rates of the grid diverged or failed");
@@ -171,13 +172,18 @@ final class Cell implements LatexTable.Entry {
     }
 
     /** The learning rates to choose from; none if there is nothing to choose. */
-    private double[] grid() {
-        return sweep.parts.rates().length > 1 ? sweep.parts.rates() : new double[0];
+    private List<Double> grid() {
+        double[] rates = sweep.parts.rates();
+        return rates.length > 1 ? Arrays.stream(rates).boxed().toList() : List.of();
     }
 
-    /** The next learning rate beyond the end of those tried, while the best one lies there; else NaN. */
-    private double beyond() {
-        return TuningGrid.beyond(tuning.keySet(), rate(), grid().length);
+    private RateSearch search() {
+        return new RateSearch(grid(), tuning, earlierRule);
+    }
+
+    /** Whether only the earlier rule of {@link RateSearch} is sure to repeat its search: some rates scored the same. */
+    boolean needsEarlierRule() {
+        return earlierRule && Set.copyOf(tuning.values()).size() < tuning.size();
     }
 
     private Ready tune(double rate) {
@@ -222,6 +228,8 @@ final class Cell implements LatexTable.Entry {
             SavedRuns.Whole whole = published(run.job()).orElseGet(() -> source.apply(run.job()));
             if (whole == null) return false;
             if (whole.failed() == null) finished.put(run.job().name(), new Finished(run.job(), whole));
+            if (whole.failed() == null && tuning.size() < grid().size())
+                earlierRule |= RateSearch.earlierRuleIn(whole.revision());
             seconds += whole.seconds();
             run.measured().accept(whole.orThrow());
         } catch (RuntimeException | Error failure) {
@@ -305,18 +313,12 @@ final class Cell implements LatexTable.Entry {
     }
 
     int size() {
-        return Math.max(grid().length, tuning.size()) + sweep.parts.seeds().length;
+        return Math.max(grid().size(), tuning.size()) + sweep.parts.seeds().length;
     }
 
     /** The chosen learning rate; NaN if the algorithm keeps its own, or if none was chosen yet. */
     double rate() {
-        if (grid().length == 0) return given;
-        if (tuning.size() < grid().length) return Double.NaN;
-        return tuning.entrySet().stream()
-                .filter(tried -> tried.getValue() > Double.NEGATIVE_INFINITY)
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
-                .orElse(Double.NaN);
+        return grid().isEmpty() ? given : search().best();
     }
 
     /** The chosen rate, marked if it lies at an end of the grid. */

@@ -31,7 +31,8 @@ import tech.tablesaw.api.Table;
  * }</pre>
  *
  * <ol>
- *   <li>Each contender is tuned on a grid of the same size, on held-out examples, with a seed that is not reported.
+ *   <li>Each contender is tuned on a grid of the same size, on held-out examples, with a seed that is not reported,
+ *       by the same search as in a {@link Sweep}.
  *   <li>The system may spend at most 5 % more than each of the others, in the unit of {@link #budget}.
  *   <li>All run with the same five seeds. The claim holds if the 95 % intervals of the paired differences show that the
  *       system is better than the rival, the control and the floor; see {@link Judgement#verdict}.

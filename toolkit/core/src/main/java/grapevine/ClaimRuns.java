@@ -7,7 +7,7 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
-import grapevine.internal.TuningGrid;
+import grapevine.internal.RateSearch;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -51,7 +51,7 @@ final class ClaimRuns {
     /**
      * The result of tuning.
      *
-     * @param chosen NaN if there is no hyperparameter
+     * @param chosen NaN if there is no hyperparameter; the lowest value if all diverged, so that the seeds show it
      * @param tried the held-out outcome of each value
      */
     private record Tuning(double chosen, SortedMap<Double, Outcome> tried) {}
@@ -150,27 +150,17 @@ final class ClaimRuns {
         SortedMap<Double, Outcome> tried = new TreeMap<>();
         if (grid.size() < 2 || !claim.tuned())
             return new Tuning(grid.isEmpty() ? Double.NaN : grid.get(grid.size() / 2), tried);
-        for (double value : grid) tried.put(value, run(contender, value, Claim.TUNING_SEED, true));
-        for (double next = beyond(tried, grid); !Double.isNaN(next); next = beyond(tried, grid))
-            tried.put(next, run(contender, next, Claim.TUNING_SEED, true));
-        return new Tuning(best(tried), tried);
-    }
-
-    private double beyond(SortedMap<Double, Outcome> tried, List<Double> grid) {
-        return TuningGrid.beyond(tried.keySet(), best(tried), grid.size());
-    }
-
-    /** Of several equally good values the middle one; the lowest if all diverged. */
-    private double best(SortedMap<Double, Outcome> tried) {
-        double top = tried.values().stream().mapToDouble(this::score).max().orElseThrow();
-        List<Double> best = tried.keySet().stream()
-                .filter(value -> score(tried.get(value)) == top)
-                .toList();
-        return top == Double.NEGATIVE_INFINITY ? best.get(0) : best.get(best.size() / 2);
+        Map<Double, Double> scores = new LinkedHashMap<>();
+        RateSearch search = new RateSearch(grid, scores);
+        for (List<Double> next = search.next(); !next.isEmpty(); next = search.next())
+            for (double value : next) {
+                tried.put(value, run(contender, value, Claim.TUNING_SEED, true));
+                scores.put(value, score(tried.get(value)));
+            }
+        return new Tuning(Double.isNaN(search.best()) ? tried.firstKey() : search.best(), tried);
     }
 
     private double score(Outcome outcome) {
-        if (!Double.isFinite(outcome.value())) return Double.NEGATIVE_INFINITY;
         return claim.goal().highest() ? outcome.value() : -outcome.value();
     }
 

@@ -59,14 +59,18 @@ public final class Results implements Drawable {
     /** Repeats the sweep shown in a PNG, PDF or SVG, including the tuning of learning rates; see {@link Run#from}. */
     public static Results from(Path picture) {
         Origin origin = Origin.from(Results.class, picture);
-        Results again = Sweep.from(origin.sweep(), Origin.experiments(origin.runs()))
+        Results again = Sweep.from(origin.sweep(), Origin.experiments(origin.runs()), origin.revision())
                 .run(origin.runs().get(0).rounds());
         origin.compare(again.all().stream().map(Cell::part).toList());
         return again;
     }
 
     private Supplier<String> origin() {
-        return Origin.text(Results.class, all().stream().map(Cell::part).toList(), sweep.shared());
+        List<String> earlier = all().stream()
+                .filter(Cell::needsEarlierRule)
+                .map(Cell::toString)
+                .toList();
+        return Origin.text(Results.class, all().stream().map(Cell::part).toList(), sweep.shared(earlier));
     }
 
     /** Continues the sweep after an interrupt or a failure. */

@@ -8,6 +8,7 @@ import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Source;
 import grapevine.internal.Arguments;
+import grapevine.internal.RateSearch;
 import grapevine.internal.code.Text;
 import grapevine.internal.report.Goal;
 import java.nio.file.Path;
@@ -37,7 +38,8 @@ import java.util.stream.IntStream;
  * <p>For the same setting and seed, all algorithms see the same data, batches and initial models. Learning rates are
  * tuned for each cell separately, with a seed that is not reported and the full number of rounds, by the score on a
  * held-out fifth of the training examples, never on the test examples. If the best rate lies at an end of the grid, the
- * next one beyond it is tried, up to four times; {@link Results#rates} marks those still at an end.
+ * next one beyond it is tried, up to four times; {@link Results#rates} marks those still at an end. Of equally good
+ * rates the middle one is taken, or the higher of two. One that diverges is never taken; if all do, lower ones are tried.
  */
 public final class Sweep {
     private static final List<String> TAKEN = List.of("setting", "source"); // columns of the tables
@@ -55,6 +57,7 @@ public final class Sweep {
      * @param cluster the machines that do the runs; null: this one
      * @param budgets the bytes that the runs of some settings may send
      * @param published the runs that are taken from a file, and not computed
+     * @param tunedByEarlierRule the cells that a picture shows as tuned by the earlier rule of {@link RateSearch}
      */
     record Parts(
             Experiment base,
@@ -69,7 +72,8 @@ public final class Sweep {
             Path file,
             Cluster cluster,
             Map<String, Long> budgets,
-            PublishedRuns published) {}
+            PublishedRuns published,
+            List<String> tunedByEarlierRule) {}
 
     private Sweep(Parts parts) {
         this.parts = parts;
@@ -91,7 +95,8 @@ public final class Sweep {
                 null,
                 null,
                 Map.of(),
-                new PublishedRuns(List.of())));
+                new PublishedRuns(List.of()),
+                List.of()));
     }
 
     private Sweep with(String part, Object value) {
@@ -326,11 +331,13 @@ public final class Sweep {
      * Rebuilds the sweep.
      *
      * @param cells the experiments, row by row
+     * @param revision that of the picture
      */
-    static Sweep from(SweepParts saved, List<Experiment> cells) {
+    static Sweep from(SweepParts saved, List<Experiment> cells, int revision) {
         List<String> settings = saved.settings(), algorithms = saved.algorithms();
         Goal goal = saved.goal();
         Sweep sweep = Sweep.of(cells.get(0)).seeds(saved.seeds()).tunedOn(saved.tuningSeed());
+        sweep = sweep.with("tunedByEarlierRule", saved.tunedByEarlierRule(revision));
         if (saved.rates().length > 0) sweep = sweep.rates(saved.rates());
         if (goal != null) sweep = goal.highest() ? sweep.highest(goal.metric()) : sweep.lowest(goal.metric());
         Map<Experiment, Integer> rows = new IdentityHashMap<>(); // rows are identified by their first cell
@@ -350,10 +357,18 @@ public final class Sweep {
         return sweep;
     }
 
-    SweepParts shared() {
+    /** The sweep for a picture, in which these cells were tuned by the earlier rule. */
+    SweepParts shared(List<String> earlier) {
         Map<String, Long> budgets = parts.budgets.isEmpty() ? null : parts.budgets;
         return new SweepParts(
-                settings(), algorithms(), parts.rates, parts.seeds, parts.tuningSeed, parts.goal, budgets);
+                settings(),
+                algorithms(),
+                parts.rates,
+                parts.seeds,
+                parts.tuningSeed,
+                parts.goal,
+                budgets,
+                earlier.isEmpty() ? null : earlier);
     }
 
     /** The learning rate that another sweep chose for a cell; NaN if there is none. */
@@ -376,6 +391,6 @@ public final class Sweep {
     /** The experiment, its settings, algorithms and seeds. */
     @Override
     public String toString() {
-        return shared().describe(parts.base.toString());
+        return shared(List.of()).describe(parts.base.toString());
     }
 }

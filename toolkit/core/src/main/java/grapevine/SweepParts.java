@@ -1,5 +1,6 @@
 package grapevine;
 
+import grapevine.internal.RateSearch;
 import grapevine.internal.report.Goal;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
@@ -16,7 +17,20 @@ record SweepParts(
         long[] seeds,
         long tuningSeed,
         Goal goal,
-        @Added Map<String, Long> budgets) {
+        @Added Map<String, Long> budgets,
+        @Added List<String> tunedByEarlierRule) {
+
+    /** The names of the cells that were tuned by the earlier rule of {@link RateSearch}, in a picture of this revision. */
+    List<String> tunedByEarlierRule(int revision) {
+        if (!RateSearch.earlierRuleIn(revision)) return tunedByEarlierRule == null ? List.of() : tunedByEarlierRule;
+        return settings.stream()
+                .flatMap(setting -> algorithms.stream().map(algorithm -> cellName(setting, algorithm)))
+                .toList();
+    }
+
+    static String cellName(String setting, String algorithm) {
+        return setting.isEmpty() ? algorithm : setting + ", " + algorithm;
+    }
 
     String describe(String base) {
         String rows = settings.equals(List.of("")) ? "" : String.join("; ", settings) + " and ";

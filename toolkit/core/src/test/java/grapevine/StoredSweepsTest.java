@@ -78,6 +78,35 @@ class StoredSweepsTest {
         assertEquals(-1, Files.mismatch(saved, file(FORMAT_4, "sweep.json")));
     }
 
+    /** All three rates are too small to change the accuracy. The release took the first, and then tried 1e-7. */
+    private static Sweep tied() {
+        return Sweep.of(Experiment.ring(3).data(new Showers(60, 20, 0)).model("softmax"))
+                .algorithm("sgd", e -> e.gossipSgd())
+                .rates(1e-6, 1e-5, 1e-4)
+                .seeds(1);
+    }
+
+    @Test
+    void aSweepThatAReleaseTunedKeepsItsRateAndRunsDespiteATie() throws IOException {
+        assertEquals(1e-5, tied().run(1).rate("", "sgd"));
+        Path saved = copy(THIRD_RELEASE, "tied.json"), again = folder.resolve("again.csv");
+        assertEquals(1e-6, tied().saveTo(saved).run(1).publish(again).rate("", "sgd"));
+        assertEquals(-1, Files.mismatch(saved, file(THIRD_RELEASE, "tied.json")));
+        for (Path published : List.of(file(THIRD_RELEASE, "tied.csv"), again)) {
+            Results reused = tied().reuse(published).run(1);
+            assertEquals(1e-6, reused.rate("", "sgd"));
+            assertEquals(List.of(0, 5), List.of(reused.computed(), reused.size()));
+        }
+    }
+
+    @Test
+    void aPictureOfSuchASweepIsRepeatedWithItsRate() {
+        Results repeated = Results.from(file(THIRD_RELEASE, "tied.svg"));
+        assertEquals(1e-6, repeated.rate("", "sgd"));
+        repeated.chart().save(folder.resolve("again.svg"));
+        assertEquals(1e-6, Results.from(folder.resolve("again.svg")).rate("", "sgd"));
+    }
+
     @Test
     void resultsFromBeforeACorrectionAreUsedWithANote() throws IOException {
         Sweep sweep = once(RING.topology(Topology.complete(6)).consensus(new GeometricMedian()));

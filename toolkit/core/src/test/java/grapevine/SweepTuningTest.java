@@ -172,10 +172,10 @@ class SweepTuningTest {
         Dataset data = new Dataset("misled", digits.shape(), digits.classes(), digits.train(), misleading);
         Results results = Sweep.of(Experiment.ring(3).data(data).model("softmax"))
                 .algorithm("SGD", Experiment::gossipSgd)
-                .rates(1e-6, 0.3)
+                .rates(1e-6, 0.1, 0.3)
                 .seeds(0)
                 .run(30);
-        assertEquals(0.3, results.rate("", "SGD"));
+        assertEquals(0.9, results.rate("", "SGD")); // beyond the grid, and as good as 0.3
         assertTrue(results.mean("", "SGD", "accuracy") < 0.1, "reported on the test examples all the same");
     }
 }
