@@ -34,6 +34,7 @@ public record KvasirSeg(int side) implements Source {
             "research and education only; cite Jha et al. 2020",
             "SHA-256:03b30e21d584e04facf49397a2576738fd626815771afbbf788f74a7153478f7",
             200,
+            true, // its server is reported to omit an intermediate certificate
             "https://datasets.simula.no/downloads/kvasir-seg.zip");
 
     /** 64 x 64 pixels. */

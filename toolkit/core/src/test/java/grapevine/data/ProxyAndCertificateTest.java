@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import grapevine.data.internal.io.Download;
 import grapevine.data.internal.io.EnvironmentProxies;
+import grapevine.data.internal.io.IntermediateCertificates;
 import grapevine.data.internal.io.ProxyPassword;
 import grapevine.data.internal.io.Remote;
 import grapevine.fixtures.LoopbackProxy;
@@ -35,7 +37,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.ServiceLoader;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
@@ -47,17 +51,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Downloads from a server on loopback that omits its intermediate certificate, directly and through a proxy. */
+/** Downloads from servers on loopback, directly and through a proxy. One omits its intermediate certificate. */
 @Tag("slow")
 class ProxyAndCertificateTest {
     private static final String PASSWORD = "password";
+    private static final String FETCHES = "com.sun.security.enableAIAcaIssuers";
+    private static final String LOCATIONS = "com.sun.security.allowedAIALocations";
     private static final byte[] CONTENT = {1, 2, 3};
+    private static final AtomicInteger FETCHED = new AtomicInteger(); // intermediate certificates
 
     @TempDir
     static Path keys;
 
     private static HttpServer authority;
-    private static HttpsServer server;
+    private static HttpsServer server, incomplete;
 
     @TempDir
     Path folder;
@@ -78,24 +85,33 @@ class ProxyAndCertificateTest {
                 "aia=caIssuers:uri:" + issuer());
         KeyStore all = KeyStore.getInstance(keys.resolve("all.p12").toFile(), PASSWORD.toCharArray());
         byte[] intermediate = all.getCertificate("intermediate").getEncoded();
-        authority.createContext("/", exchange -> send(exchange, intermediate));
+        authority.createContext("/", exchange -> {
+            FETCHED.incrementAndGet();
+            send(exchange, intermediate);
+        });
         authority.start();
 
-        KeyStore roots = empty(), own = empty();
+        KeyStore roots = empty();
         roots.setCertificateEntry("root", all.getCertificate("root"));
         try (OutputStream out = Files.newOutputStream(keys.resolve("roots.p12"))) {
             roots.store(out, PASSWORD.toCharArray());
         }
-        Certificate[] alone = {all.getCertificate("server")};
-        own.setKeyEntry("server", all.getKey("server", PASSWORD.toCharArray()), PASSWORD.toCharArray(), alone);
+        server = serve(all, all.getCertificate("server"), all.getCertificate("intermediate"));
+        incomplete = serve(all, all.getCertificate("server"));
+    }
+
+    private static HttpsServer serve(KeyStore all, Certificate... chain) throws Exception {
+        KeyStore own = empty();
+        own.setKeyEntry("server", all.getKey("server", PASSWORD.toCharArray()), PASSWORD.toCharArray(), chain);
         KeyManagerFactory identity = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         identity.init(own, PASSWORD.toCharArray());
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(identity.getKeyManagers(), null, null);
-        server = HttpsServer.create(loopback, 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        server.createContext("/", exchange -> send(exchange, CONTENT));
-        server.start();
+        HttpsServer made = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        made.setHttpsConfigurator(new HttpsConfigurator(tls));
+        made.createContext("/", exchange -> send(exchange, CONTENT));
+        made.start();
+        return made;
     }
 
     private static KeyStore empty() throws Exception {
@@ -137,6 +153,10 @@ class ProxyAndCertificateTest {
         return "https://" + host + ":" + server.getAddress().getPort() + "/data.bin";
     }
 
+    private static String incompleteAddress() {
+        return "https://localhost:" + incomplete.getAddress().getPort() + "/data.bin";
+    }
+
     private static Remote remote(String address) {
         return new Remote("Test data", "none", RawServer.sum(CONTENT), 1, address);
     }
@@ -148,6 +168,7 @@ class ProxyAndCertificateTest {
 
     @AfterEach
     void forget() {
+        FETCHED.set(0);
         for (String name :
                 List.of("javax.net.ssl.trustStore", "javax.net.ssl.trustStorePassword", "grapevine.datasets"))
             System.clearProperty(name);
@@ -156,6 +177,7 @@ class ProxyAndCertificateTest {
     @AfterAll
     static void stop() {
         server.stop(0);
+        incomplete.stop(0);
         authority.stop(0);
     }
 
@@ -171,21 +193,42 @@ class ProxyAndCertificateTest {
     }
 
     @Test
-    void aMissingIntermediateCertificateIsFetched() throws IOException {
-        trustTheRoot();
-        assertArrayEquals(CONTENT, download("localhost", Map.of()));
+    void aChainToAnUnknownRootIsRefusedAndTheErrorSaysWhichFileToPutWhere() {
+        assertRefusedWithRemedy(address("localhost"));
     }
 
     @Test
-    void aChainToAnUnknownRootIsRefusedAndTheErrorSaysWhichFileToPutWhere() {
+    void soIsAnIncompleteChainOfAnOrdinaryServerAndNothingIsFetchedForIt() {
+        trustTheRoot();
+        assertRefusedWithRemedy(incompleteAddress());
+        assertEquals(0, FETCHED.get());
+        assertNull(System.getProperty(FETCHES));
+    }
+
+    private void assertRefusedWithRemedy(String address) {
         System.setProperty("grapevine.datasets", folder.toString());
-        String error = assertThrows(
-                        UncheckedIOException.class,
-                        () -> DataFolder.fetch("sub/data.bin", remote(address("localhost"))))
+        String error = assertThrows(UncheckedIOException.class, () -> DataFolder.fetch("sub/data.bin", remote(address)))
                 .getMessage();
         assertTrue(error.startsWith("Test data needs " + folder.resolve("sub/data.bin")), error);
         assertTrue(error.contains("a certificate that Java does not trust"), error);
-        assertTrue(error.contains("; fetch " + address("localhost") + " into that place"), error);
+        assertTrue(error.contains("; fetch " + address + " into that place"), error);
+    }
+
+    private static Properties allowed(Map<String, String> own, String configured) {
+        Properties system = new Properties();
+        system.putAll(own);
+        IntermediateCertificates.allow(system, configured);
+        return system;
+    }
+
+    @Test
+    void theUsersOwnSettingsForIntermediateCertificatesStay() {
+        assertEquals(Map.of(FETCHES, "true", LOCATIONS, "any"), allowed(Map.of(), null));
+        assertEquals(Map.of(FETCHES, "true", LOCATIONS, "any"), allowed(Map.of(), ""));
+        assertEquals(Map.of(FETCHES, "true"), allowed(Map.of(), issuer()));
+        assertEquals(Map.of(FETCHES, "true", LOCATIONS, ""), allowed(Map.of(LOCATIONS, ""), ""));
+        for (String own : List.of("false", "true"))
+            assertEquals(Map.of(FETCHES, own), allowed(Map.of(FETCHES, own), ""));
     }
 
     @Test
@@ -195,13 +238,13 @@ class ProxyAndCertificateTest {
         assertTrue(error.contains("a certificate that Java does not trust"), error);
     }
 
-    /** Downloads an address to a file. */
+    /** Downloads a file from a server that is known to omit a certificate, which changes settings of the process. */
     public static void main(String[] args) throws IOException {
-        new Download(remote(args[0])).to(Path.of(args[1]));
+        new Download(new Remote("Test data", "none", RawServer.sum(CONTENT), 1, true, args[0])).to(Path.of(args[1]));
     }
 
     @Test
-    void aProcessUsesTheProxyAndPasswordInItsEnvironment() throws Exception {
+    void aProcessUsesTheProxyInItsEnvironmentAndFetchesACertificateThatIsKnownToBeMissing() throws Exception {
         try (LoopbackProxy proxy = new LoopbackProxy("me:p@ss")) {
             ProcessBuilder java = new ProcessBuilder(
                     tool("java"),
@@ -211,14 +254,14 @@ class ProxyAndCertificateTest {
                     "-cp",
                     System.getProperty("java.class.path"),
                     getClass().getName(),
-                    address("localhost"),
+                    incompleteAddress(),
                     folder.resolve("data.bin").toString());
             String named = "http://me:p%40ss@" + proxy.address();
             java.environment().putAll(Map.of("https_proxy", named, "http_proxy", named, "no_proxy", ""));
             succeeds(java);
             assertArrayEquals(CONTENT, Files.readAllBytes(folder.resolve("data.bin")));
-            assertEquals(
-                    List.of("CONNECT localhost:" + server.getAddress().getPort(), "GET " + issuer()), proxy.requests);
+            assertEquals(List.of("CONNECT localhost:" + incomplete.getAddress().getPort()), proxy.requests);
+            assertEquals(1, FETCHED.get());
         }
     }
 

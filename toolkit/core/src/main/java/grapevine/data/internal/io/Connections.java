@@ -7,10 +7,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /**
  * How downloads reach a server: through the user's proxy, and with its certificate checked. Redirects are followed here,
@@ -106,8 +110,21 @@ public final class Connections {
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(Duration.ofSeconds(20))
                 .proxy(proxies)
-                .sslContext(ChainCompletion.context(proxies));
+                .sslContext(tls());
         return (login ? client.authenticator(new ProxyPassword(proxies)) : client).build();
+    }
+
+    /** TLS with the trust store that {@code javax.net.ssl.trustStore} names now; Java's default context reads it once. */
+    private static SSLContext tls() throws IOException {
+        try {
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init((KeyStore) null);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IOException("a trust store that Java cannot read: " + e.getMessage(), e);
+        }
     }
 
     private Optional<URI> proxy(URI address) throws IOException {

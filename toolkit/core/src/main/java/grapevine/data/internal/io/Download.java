@@ -76,6 +76,7 @@ public final class Download {
     /** Tries all addresses, each a few times. */
     public void to(Path target) throws IOException {
         Path part = target.resolveSibling(target.getFileName() + ".part");
+        if (remote.incompleteChain()) IntermediateCertificates.allow();
         List<String> failures = new ArrayList<>();
         for (String address : remote.addresses())
             try {

@@ -11,9 +11,16 @@ import org.apache.commons.codec.digest.DigestUtils;
  * @param terms its licence, in a few words
  * @param checksum {@code MD5:...} or {@code SHA-256:...}; empty if none is published
  * @param megabytes its largest allowed size
+ * @param incompleteChain whether its server omits an intermediate certificate; see {@link IntermediateCertificates}
  * @param addresses where the file is; the next one is tried if one fails
  */
-public record Remote(String name, String terms, String checksum, int megabytes, String... addresses) {
+public record Remote(
+        String name, String terms, String checksum, int megabytes, boolean incompleteChain, String... addresses) {
+
+    /** A file on servers that send their whole chain of certificates. */
+    public Remote(String name, String terms, String checksum, int megabytes, String... addresses) {
+        this(name, terms, checksum, megabytes, false, addresses);
+    }
 
     /** The file name at the end of the address. */
     public String file() {
