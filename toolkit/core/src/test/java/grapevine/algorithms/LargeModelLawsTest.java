@@ -169,7 +169,7 @@ class LargeModelLawsTest {
                 apart += Math.abs(expected[i][k] - made[i][k]);
                 size += Math.abs(expected[i][k]);
             }
-            assertTrue(apart <= 1e-3 * size, "client " + i + " is off by " + apart / size);
+            assertTrue(apart <= 1e-4 * size, "client " + i + " is off by " + apart / size);
         }
     }
 
@@ -219,8 +219,16 @@ class LargeModelLawsTest {
         assertLikeWhole(complete.attack(1, new SignFlip()).consensus(new CoordinateMedian()), new GossipSgd());
     }
 
+    /**
+     * FedZO divides a difference of losses by its distance, which magnifies their rounding. With its defaults, a run is
+     * 2e-4 from one in float64, fused or not. With a larger distance and smaller steps, it is 2e-7.
+     */
+    static Stream<Algorithm<?>> wellConditioned() {
+        return onRing().map(algorithm -> algorithm instanceof FedZo ? new FedZo(0.01, 0.1, 20) : algorithm);
+    }
+
     @ParameterizedTest
-    @MethodSource("onRing")
+    @MethodSource("wellConditioned")
     void fusedAlgebraGivesTheModelsOfTheEnginesOperators(Algorithm<?> algorithm) {
         Experiment ring = sized(Experiment.ring(6), "mlp(11)").localSteps(2).algorithm(algorithm);
         assertSameRun(ring, ring, () -> System.setProperty(RawMemory.DEVICE_NEUTRAL, "true"));
