@@ -12,7 +12,7 @@ import ai.djl.nn.core.Embedding;
 import ai.djl.nn.core.Linear;
 import ai.djl.nn.norm.LayerNorm;
 import grapevine.pretrained.internal.files.Architecture;
-import grapevine.pretrained.internal.files.Config;
+import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFiles;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ final class Bert {
                 distilled || files.architecture() == Architecture.BERT,
                 "features of texts need a BERT or DistilBERT, such as sentence-transformers/all-MiniLM-L6-v2, got "
                         + files.name());
-        Config config = files.config();
+        Json config = files.config();
         config.require("position_embedding_type", "absolute");
         if (config.flag("is_decoder", false)) throw config.refused("an encoder", "is_decoder");
         String activation = config.text(named("hidden_act", "activation"), "gelu");

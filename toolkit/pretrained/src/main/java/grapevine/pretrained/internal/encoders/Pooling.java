@@ -3,7 +3,7 @@ package grapevine.pretrained.internal.encoders;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
-import grapevine.pretrained.internal.files.Config;
+import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.util.List;
@@ -34,9 +34,9 @@ record Pooling(List<Mode> modes, boolean normalised) {
     }
 
     static Pooling of(ModelFiles files) {
-        Config modules = files.json(ModelFolder.MODULES);
+        Json modules = files.json(ModelFolder.MODULES);
         if (modules.keys().isEmpty()) return new Pooling(List.of(Mode.MEAN), false);
-        List<Config> entries = modules.objects("entries");
+        List<Json> entries = modules.objects("entries");
         List<String> types = entries.stream()
                 .map(module -> module.text("type", ""))
                 .map(type -> type.substring(type.lastIndexOf('.') + 1))
@@ -49,7 +49,7 @@ record Pooling(List<Mode> modes, boolean normalised) {
         return new Pooling(modes(files.json(FOLDER + "/config.json")), normalised);
     }
 
-    private static List<Mode> modes(Config config) {
+    private static List<Mode> modes(Json config) {
         String needs = "pooling by cls, max, mean or mean_sqrt_len_tokens", word = config.text("pooling_mode", "");
         for (String key : config.keys())
             if (key.startsWith(FLAG)

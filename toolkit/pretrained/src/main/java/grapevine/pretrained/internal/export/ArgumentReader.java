@@ -3,6 +3,7 @@ package grapevine.pretrained.internal.export;
 import static grapevine.core.Records.require;
 
 import grapevine.pretrained.internal.export.Operator.Argument;
+import grapevine.pretrained.internal.files.Json;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -77,10 +78,10 @@ final class ArgumentReader {
             case "int[] as_ints" ->
                 list(json).stream().map(part -> Size.of(part.integer())).toList();
             case "int[] as_sym_ints" -> list(json).stream().map(scope::size).toList();
-            case "float as_float", "float as_int", "Scalar as_float" -> json.number();
+            case "float as_float", "float as_int", "Scalar as_float" -> json.anyNumber();
             case "float[] as_floats", "float[] as_ints" ->
-                list(json).stream().map(Json::number).toList();
-            case "bool as_bool", "Scalar as_bool" -> json.bool();
+                list(json).stream().map(Json::anyNumber).toList();
+            case "bool as_bool", "Scalar as_bool" -> json.flag();
             case "str as_string" -> argument.name().equals("equation") ? Equation.of(json.text()) : word(json);
             case "ScalarType as_scalar_type" -> ElementType.of(json);
             case "MemoryFormat as_memory_format" -> memoryFormat(json);

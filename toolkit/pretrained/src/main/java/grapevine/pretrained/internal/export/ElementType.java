@@ -1,5 +1,6 @@
 package grapevine.pretrained.internal.export;
 
+import grapevine.pretrained.internal.files.Json;
 import java.util.Arrays;
 import java.util.Locale;
 

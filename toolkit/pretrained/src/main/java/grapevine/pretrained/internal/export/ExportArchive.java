@@ -1,8 +1,8 @@
 package grapevine.pretrained.internal.export;
 
 import static grapevine.core.Records.require;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import grapevine.pretrained.internal.files.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ final class ExportArchive implements AutoCloseable {
     }
 
     Json json(String name) {
-        return Json.parse(name, new String(bytes(name, MAX_JSON_BYTES), UTF_8));
+        return Json.parse("it is damaged: it", name, bytes(name, MAX_JSON_BYTES));
     }
 
     /** The content of an entry of at most {@code limit} bytes. */

@@ -6,6 +6,7 @@ import ai.djl.nn.Parameter;
 import com.sun.management.OperatingSystemMXBean;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.pretrained.internal.export.StoredTensor.Role;
+import grapevine.pretrained.internal.files.Json;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package grapevine.pretrained.internal.export;
 
 import static grapevine.core.Records.require;
 
+import grapevine.pretrained.internal.files.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -166,7 +167,7 @@ final class GraphReader {
     /** Adds the calls within {@code with torch.no_grad()}, on tensors that are detached from their gradients. */
     private void inline(Json node, Scope outer) {
         List<Json> arguments = arguments(node);
-        require(arguments.size() >= 2 && !arguments.get(0).bool(), "it calls torch.enable_grad()");
+        require(arguments.size() >= 2 && !arguments.get(0).flag(), "it calls torch.enable_grad()");
         Json graph = arguments.get(1).get("graph");
         Scope inner = outer.inner(graph);
         List<Json> inputs = graph.get("inputs").list(),

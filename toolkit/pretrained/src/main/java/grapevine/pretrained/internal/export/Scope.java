@@ -2,6 +2,7 @@ package grapevine.pretrained.internal.export;
 
 import static grapevine.core.Records.require;
 
+import grapevine.pretrained.internal.files.Json;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import grapevine.pretrained.internal.export.StoredTensor.Role;
+import grapevine.pretrained.internal.files.Json;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
@@ -58,7 +59,7 @@ final class TensorReader {
                 "it is damaged: " + shown + " is no valid name, or names two tensors");
         boolean weight = !weights.get(name).isNull();
         Json config = (weight ? weights : constants).get(name);
-        require(!config.get("use_pickle").bool(), "its " + shown + " is pickled, and pickles are never opened");
+        require(!config.get("use_pickle").flag(), "its " + shown + " is pickled, and pickles are never opened");
         Json meta = config.get("tensor_meta");
         List<Long> sizes = integers(meta.get("sizes")), strides = integers(meta.get("strides"));
         long offset = meta.get("storage_offset").get("as_int").integer();
@@ -84,7 +85,7 @@ final class TensorReader {
     }
 
     private static Role role(String kind, Json meta) {
-        if (kind.equals("parameter")) return meta.get("requires_grad").bool() ? Role.TRAINABLE : Role.FROZEN;
+        if (kind.equals("parameter")) return meta.get("requires_grad").flag() ? Role.TRAINABLE : Role.FROZEN;
         return kind.equals("buffer") ? Role.BUFFER : Role.CONSTANT;
     }
 

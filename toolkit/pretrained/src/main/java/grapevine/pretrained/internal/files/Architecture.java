@@ -16,7 +16,7 @@ public enum Architecture {
     /** Other timm models whose names begin alike, such as resnet50d and resnet50_gn, have other layers. */
     private static final String TIMM_NAMES = "resnet(18|26|34|50|101|152|200)|wide_resnet(50|101)_2";
 
-    static Architecture of(String model, Config config) {
+    static Architecture of(String model, Json config) {
         String timm = config.text("architecture", ""), type = config.text("model_type", "");
         if (timm.matches(TIMM_NAMES)) return TIMM_RESNET;
         return switch (type) {

@@ -105,12 +105,12 @@ public final class ModelFiles implements AutoCloseable {
     }
 
     /** The file config.json. */
-    public Config config() {
+    public Json config() {
         return json(ModelFolder.CONFIG);
     }
 
     /** One of {@link ModelFolder#OPTIONAL}, such as generation_config.json; empty if the model has none. */
-    public Config json(String file) {
+    public Json json(String file) {
         return folder.json(file);
     }
 

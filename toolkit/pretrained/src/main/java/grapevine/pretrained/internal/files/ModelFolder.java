@@ -42,8 +42,8 @@ public record ModelFolder(String name, Path path) {
     }
 
     /** A JSON file of the model; empty if there is none. */
-    public Config json(String file) {
-        return Config.read(name, path, file, MAX_JSON_BYTES);
+    public Json json(String file) {
+        return Json.read(name, path, file, MAX_JSON_BYTES);
     }
 
     /** The architecture in config.json; refuses those that Grapevine does not build. */
@@ -74,7 +74,7 @@ public record ModelFolder(String name, Path path) {
         if (!has(INDEX))
             throw new IllegalArgumentException(name + " needs the file " + TENSORS + ", got none; pickled weights are"
                     + " not read, so load the model in Python and call save_pretrained(folder)");
-        Config map = json(INDEX).object("weight_map");
+        Json map = json(INDEX).object("weight_map");
         TreeSet<String> shards = new TreeSet<>();
         for (String tensor : map.keys()) shards.add(map.text(tensor, ""));
         if (shards.isEmpty() || shards.size() > MAX_SHARDS)

@@ -29,7 +29,7 @@ public final class ResNetTensors {
             + "\\.(?<kind>convolution|normalization)\\.(?<tensor>\\w+)");
 
     private final ModelFiles files;
-    private final Config config;
+    private final Json config;
     private final boolean timm;
     private final Map<String, String> stored = new LinkedHashMap<>();
 
@@ -136,12 +136,12 @@ public final class ResNetTensors {
         return deviation;
     }
 
-    private Config preprocessing() {
+    private Json preprocessing() {
         return timm ? config.object("pretrained_cfg") : files.json("preprocessor_config.json");
     }
 
     private List<Double> colours(String key, List<Double> usual, double neutral) {
-        Config steps = preprocessing();
+        Json steps = preprocessing();
         if (!steps.flag("do_rescale", true) || Math.abs(255 * steps.number("rescale_factor", 1 / 255.0) - 1) > 1e-6)
             throw steps.refused("pixels that are scaled to [0, 1]", "another rescale_factor");
         if (!steps.flag("do_normalize", true)) return List.of(neutral, neutral, neutral);

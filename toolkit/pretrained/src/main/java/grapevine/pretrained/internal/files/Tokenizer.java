@@ -35,7 +35,7 @@ public final class Tokenizer implements AutoCloseable {
         this.maxTokens = maxTokens;
         requireLibrary(System.getProperty("os.name"), System.getProperty("os.arch"));
         Path libraries = Engines.cache(); // this also turns off DJL's downloads and telemetry
-        Config file = TokenizerFile.read(folder);
+        Json file = TokenizerFile.read(folder);
         if (legacy) cutsLeft = false;
         else {
             TokenizerSettings settings = new TokenizerSettings(folder, file);

@@ -18,9 +18,9 @@ final class TokenizerFile {
 
     private TokenizerFile() {}
 
-    static Config read(ModelFolder folder) {
+    static Json read(ModelFolder folder) {
         folder.require(ModelFolder.TOKENIZER);
-        Config file = Config.read(folder.name(), folder.path(), ModelFolder.TOKENIZER, MAX_BYTES);
+        Json file = Json.read(folder.name(), folder.path(), ModelFolder.TOKENIZER, MAX_BYTES);
         requirePlain(file, file.json(), 0);
         return file;
     }
@@ -28,7 +28,7 @@ final class TokenizerFile {
     /** Whether the model's settings give other tokens than this file alone. */
     static boolean isAdjusted(ModelFolder folder) {
         try {
-            Config file = read(folder);
+            Json file = read(folder);
             TokenizerSettings settings = new TokenizerSettings(folder, file);
             return settings.apply() || settings.cutsLeft();
         } catch (IllegalArgumentException refused) {
@@ -37,27 +37,27 @@ final class TokenizerFile {
     }
 
     /** The file as well-formed JSON, without its settings for padding and truncation. */
-    static String checked(Config file) {
+    static String checked(Json file) {
         file.json().remove("padding");
         file.json().remove("truncation");
-        Config model = file.object("model");
+        Json model = file.object("model");
         if (model.has("merges")) {
             String prefix = model.text("continuing_subword_prefix", "");
             if (!prefix.isEmpty()) throw model.refused("no prefix for merged tokens", prefix);
             if (model.number("dropout", 0) != 0) throw model.refused("no dropout", model.number("dropout", 0));
         }
         file.object("normalizer").steps("normalizers").forEach(TokenizerFile::checkNormalizer);
-        List<Config> marking = file.object("post_processor").steps("processors").stream()
+        List<Json> marking = file.object("post_processor").steps("processors").stream()
                 .filter(step -> !step.text("type", "").equals("ByteLevel"))
                 .toList();
         if (marking.size() > 1) throw file.refused("one step that adds special tokens", marking.size());
         marking.forEach(TokenizerFile::checkTemplate);
-        for (Config step : file.object("decoder").steps("decoders"))
+        for (Json step : file.object("decoder").steps("decoders"))
             if (step.number("stop", 0) != 0) throw step.refused("a decoder that keeps the end of a text", "a stop");
         return file.json().toString();
     }
 
-    private static void requirePlain(Config file, JsonElement value, int depth) {
+    private static void requirePlain(Json file, JsonElement value, int depth) {
         if (depth > MAX_DEPTH) throw file.refused("at most " + MAX_DEPTH + " levels", "more");
         if (value instanceof JsonPrimitive number && number.isNumber() && !Double.isFinite(number.getAsDouble()))
             throw file.refused("finite numbers", number);
@@ -67,13 +67,13 @@ final class TokenizerFile {
         for (JsonElement part : parts) requirePlain(file, part, depth + 1);
     }
 
-    private static void checkNormalizer(Config step) {
+    private static void checkNormalizer(Json step) {
         String type = step.text("type", "");
         if (type.equals("Precompiled") && !CharacterMap.isIntact(step.text("precompiled_charsmap", "")))
             throw step.refused("an intact precompiled_charsmap", "a damaged one");
         if (type.equals("Prepend") && step.text("prepend", "").isEmpty())
             throw step.refused("a text to prepend", "none");
-        Config pattern = step.object("pattern");
+        Json pattern = step.object("pattern");
         if (type.equals("Replace")
                 && pattern.text("String", "").isEmpty()
                 && !REPLACED.contains(pattern.text("Regex", "")))
@@ -81,10 +81,10 @@ final class TokenizerFile {
     }
 
     /** The template for one text must name that text once, and otherwise tokens that it defines. */
-    private static void checkTemplate(Config step) {
+    private static void checkTemplate(Json step) {
         if (!step.has("single")) return;
         int texts = 0;
-        for (Config piece : step.objects("single")) {
+        for (Json piece : step.objects("single")) {
             boolean text = piece.has("Sequence");
             String id = piece.object(text ? "Sequence" : "SpecialToken").text("id", "");
             if (text ? !id.equals("A") : !step.object("special_tokens").has(id))

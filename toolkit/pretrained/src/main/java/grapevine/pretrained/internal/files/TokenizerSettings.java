@@ -22,12 +22,12 @@ final class TokenizerSettings {
     private static final List<String> FLAGS = List.of("single_word", "lstrip", "rstrip", "normalized", "special");
     private static final String PREFIX = "add_prefix_space";
 
-    private final Config settings, file;
+    private final Json settings, file;
     private final boolean generic;
     private boolean changed;
 
     /** For a model and its tokenizer.json, which {@link #apply} changes. */
-    TokenizerSettings(ModelFolder folder, Config file) {
+    TokenizerSettings(ModelFolder folder, Json file) {
         this.file = file;
         settings = folder.json(ModelFolder.TOKENIZER_CONFIG);
         if (settings.has("entries")) throw settings.refused("a JSON object", "a list");
@@ -50,7 +50,7 @@ final class TokenizerSettings {
     /** Changes the tokenizer, and says whether there was anything to change. */
     boolean apply() {
         if (settings.flag("split_special_tokens", false)) throw settings.refused("false as split_special_tokens", true);
-        Config model = file.object("model");
+        Json model = file.object("model");
         if (!generic
                 && model.text("type", model.has("max_input_chars_per_word") ? "WordPiece" : "")
                         .equals("WordPiece")) {
@@ -69,7 +69,7 @@ final class TokenizerSettings {
         boolean lower = settings.flag("do_lower_case", true);
         normalizer.addProperty("lowercase", lower);
         normalizer.addProperty("strip_accents", settings.flag("strip_accents", lower));
-        Config before = file.object("normalizer");
+        Json before = file.object("normalizer");
         if (!before.has("strip_accents") && before.has("lowercase")) // which it then follows
         before.json().addProperty("strip_accents", before.flag("lowercase", true));
         set(file.json(), "normalizer", normalizer);
@@ -77,7 +77,7 @@ final class TokenizerSettings {
 
     /** BERT's marks have to be those of tokenizer.json. */
     private void requireMarks() {
-        Config processor = file.object("post_processor");
+        Json processor = file.object("post_processor");
         List<String> marks = processor.objects("single").stream()
                 .filter(piece -> piece.has("SpecialToken"))
                 .map(piece -> piece.object("SpecialToken").text("id", ""))
@@ -99,7 +99,7 @@ final class TokenizerSettings {
 
     /** Whether a text begins with a space. It can be changed if splitting into bytes is the only step. */
     private void prefix(boolean wanted) {
-        List<Config> steps = file.object("pre_tokenizer").steps("pretokenizers");
+        List<Json> steps = file.object("pre_tokenizer").steps("pretokenizers");
         if (steps.size() == 1 && steps.get(0).text("type", "").equals("ByteLevel")) {
             set(steps.get(0).json(), PREFIX, new JsonPrimitive(wanted));
             return;
@@ -109,7 +109,7 @@ final class TokenizerSettings {
         if (adds != wanted) throw settings.refused(adds + " as " + PREFIX + ", like tokenizer.json,", wanted);
     }
 
-    private static boolean addsSpace(Config step) {
+    private static boolean addsSpace(Json step) {
         return switch (step.text("type", "")) {
             case "Prepend" -> true;
             case "ByteLevel", "Metaspace" ->
@@ -120,13 +120,13 @@ final class TokenizerSettings {
 
     /** Tokens that are never split. */
     private void addTokens() {
-        Config numbered = settings.object("added_tokens_decoder");
+        Json numbered = settings.object("added_tokens_decoder");
         for (String id : numbered.keys())
             if (!id.matches("\\d{1,9}")) throw settings.refused("numbers in added_tokens_decoder", id);
         numbered.keys().stream()
                 .sorted((one, other) -> Integer.parseInt(one) - Integer.parseInt(other))
                 .forEach(id -> {
-                    Config stated = numbered.object(id);
+                    Json stated = numbered.object(id);
                     JsonObject token = added(content(stated.json()));
                     for (String flag : FLAGS)
                         if (stated.has(flag)) set(token, flag, new JsonPrimitive(stated.flag(flag, false)));
@@ -143,7 +143,7 @@ final class TokenizerSettings {
 
     /** The entry of a token, which is added as a special one if there is none. The library finds its number. */
     private JsonObject added(String content) {
-        for (Config token : file.objects("added_tokens"))
+        for (Json token : file.objects("added_tokens"))
             if (token.text("content", "").equals(content)) return token.json();
         JsonObject token = new JsonObject();
         token.addProperty("id", 0);

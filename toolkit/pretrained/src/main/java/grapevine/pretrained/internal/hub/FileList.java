@@ -3,7 +3,7 @@ package grapevine.pretrained.internal.hub;
 import grapevine.data.internal.io.Connections;
 import grapevine.data.internal.io.Download;
 import grapevine.data.internal.io.Remote;
-import grapevine.pretrained.internal.files.Config;
+import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ record FileList(Set<String> files) {
         try {
             new Download(new Remote(name, "", "", MEGABYTES, address), settings.headTimeout(), connections, false)
                     .to(scratch.resolve(FILE));
-            Config model = new ModelFolder(name, scratch).json(FILE);
+            Json model = new ModelFolder(name, scratch).json(FILE);
             Set<String> files = model.objects("siblings").stream()
                     .map(file -> file.text("rfilename", ""))
                     .collect(Collectors.toSet());

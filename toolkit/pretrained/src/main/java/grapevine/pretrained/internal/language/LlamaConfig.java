@@ -1,7 +1,6 @@
 package grapevine.pretrained.internal.language;
 
-import com.google.gson.JsonArray;
-import grapevine.pretrained.internal.files.Config;
+import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.util.Comparator;
@@ -37,7 +36,7 @@ public record LlamaConfig(
 
     /** Reads the sizes, and rejects options that would need other layers. */
     public static LlamaConfig of(ModelFiles files) {
-        Config config = files.config();
+        Json config = files.config();
         config.require("hidden_act", "silu");
         for (String option : List.of("attention_bias", "mlp_bias", "rope_interleaved"))
             if (config.flag(option, false)) throw config.refused("false as " + option, true);
@@ -66,7 +65,7 @@ public record LlamaConfig(
     }
 
     /** As in transformers, generation_config.json overrules config.json. A token that both name comes first. */
-    private static List<Double> ends(Config config, Config generation) {
+    private static List<Double> ends(Json config, Json generation) {
         List<Double> own = ends(config);
         if (generation.has("entries")) throw generation.refused("a JSON object", "a list");
         if (!generation.has(END)) return own;
@@ -75,14 +74,12 @@ public record LlamaConfig(
                 .toList();
     }
 
-    private static List<Double> ends(Config config) {
-        return config.json().get(END) instanceof JsonArray
-                ? config.numbers(END, List.of())
-                : List.of(config.number(END, -1));
+    private static List<Double> ends(Json config) {
+        return config.get(END).isList() ? config.numbers(END, List.of()) : List.of(config.number(END, -1));
     }
 
-    private static List<Double> frequencies(Config config, int headWidth) {
-        Config rope = config.object(config.has("rope_parameters") ? "rope_parameters" : "rope_scaling");
+    private static List<Double> frequencies(Json config, int headWidth) {
+        Json rope = config.object(config.has("rope_parameters") ? "rope_parameters" : "rope_scaling");
         double base = rope.number("rope_theta", config.number("rope_theta", 10_000));
         List<Double> frequencies = IntStream.range(0, headWidth / 2)
                 .mapToObj(k -> scaled(Math.pow(base, -2.0 * k / headWidth), rope))
@@ -93,7 +90,7 @@ public record LlamaConfig(
     }
 
     /** Llama 3 slows down the frequencies that turn less than a few times within its original context. */
-    private static double scaled(double frequency, Config rope) {
+    private static double scaled(double frequency, Json rope) {
         String kind = rope.text("rope_type", rope.text("type", "default"));
         double slow = frequency / rope.number("factor", 1);
         return switch (kind) {

@@ -6,7 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import grapevine.core.Quoted;
-import grapevine.pretrained.internal.files.Config;
+import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -78,7 +78,7 @@ final class PeftConfig {
 
     /** Refuses a file whose adapters would compute something else here. Settings that are unknown have to be off. */
     static void check(Path file, Adapters adapters, Consumer<String> warn) {
-        Config config = new ModelFolder("it", file.toAbsolutePath().getParent())
+        Json config = new ModelFolder("it", file.toAbsolutePath().getParent())
                 .json(file.getFileName().toString());
         if (!config.has("peft_type")) throw config.refused("LORA as peft_type", "none");
         config.require("peft_type", "LORA");
@@ -98,7 +98,7 @@ final class PeftConfig {
             warn.accept("it was trained over " + Quoted.of(base) + ", and is now used over " + adapters.model());
     }
 
-    private static void requireScale(Config config, Adapters adapters) {
+    private static void requireScale(Json config, Adapters adapters) {
         int rank = config.size("r", DEFAULT_RANK);
         double stated = config.number("lora_alpha", DEFAULT_ALPHA);
         if (stated <= 0) throw config.refused("a positive lora_alpha", stated);
