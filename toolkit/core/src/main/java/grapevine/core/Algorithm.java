@@ -15,8 +15,14 @@ import java.util.Set;
  *
  * <p>With {@code asynchronous()}, a step is one exchange between two clients, and the state has only their two rows.
  *
- * <p>With {@code localSteps(H)}, {@link #step} is called H times per round. All but the last call are local:
- * {@link Round#mix} then returns its argument (W = I).
+ * <p>There are two ways to take the H local steps of an experiment with {@code localSteps(H)}:
+ *
+ * <ol>
+ *   <li>By default, {@link #step} is one step, and is called H times per round. All but the last call are local:
+ *       {@link Round#mix} then returns its argument (W = I). Choose this if every step follows the same equations.
+ *   <li>An algorithm that {@linkplain #stepsItself steps itself} is called once per round, and loops with {@link
+ *       Local#iterate}. Choose this if something happens once per round, or the steps need the round's first model.
+ * </ol>
  *
  * @param <S> the state carried from round to round
  */
@@ -71,9 +77,8 @@ public interface Algorithm<S extends Record & Algorithm.State> {
     }
 
     /**
-     * Whether one call of {@link #step} does all local steps of a round, {@link Local#steps} of them, on the
-     * mini-batches {@code gradients(X, 0), gradients(X, 1), ...}. By default, each call does one step, and
-     * {@code localSteps(H)} makes H calls.
+     * Whether one call of {@link #step} does all {@link Local#steps} local steps of a round, with {@link Local#iterate}.
+     * By default, each call does one step, and {@code localSteps(H)} makes H calls.
      */
     default boolean stepsItself() {
         return false;
@@ -99,8 +104,8 @@ public interface Algorithm<S extends Record & Algorithm.State> {
     }
 
     /**
-     * The state after several local steps, if there is a faster way to the same numbers than to call {@link #step} for
-     * each, such as {@link Local#descend(NDArray, double, int)}. By default empty.
+     * The state after several local calls of {@link #step}, if there is a faster way to the same numbers; by default
+     * empty. This is only a shortcut: to take local steps, let {@link #step} be repeated, or see {@link #stepsItself}.
      */
     default Optional<S> localSteps(S state, Round round, int steps) {
         return Optional.empty();

@@ -9,7 +9,10 @@ import java.util.function.BinaryOperator;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
-/** What a client can do on its own in a round, without its neighbours. */
+/**
+ * What a client can do on its own in a round, without its neighbours. For local steps, either write one step and let
+ * the experiment repeat it, or loop with {@link #iterate}; {@link Algorithm} says when to choose which.
+ */
 public interface Local {
 
     /** The number of rounds done before this one, t = 0, 1, 2, ... */
@@ -40,8 +43,8 @@ public interface Local {
     NDArray descend(NDArray X, double learningRate);
 
     /**
-     * X after several such steps, on the mini-batches k = 0, 1, ... of {@link #gradients(NDArray, int)}. With dense
-     * layers, each client does them all while its model is in the processor's cache.
+     * A faster form of {@link #iterate} for steps of plain SGD, on the mini-batches k = 0, 1, ... With dense layers,
+     * each client does them all while its model is in the processor's cache.
      */
     default NDArray descend(NDArray X, double learningRate, int steps) {
         NDArray Y = X;
@@ -60,8 +63,16 @@ public interface Local {
     }
 
     /**
-     * Y = step(Y, k) for k = 0, ..., steps - 1, from Y = X. For large models this takes the memory of one step: what a
-     * step computes may be freed when it ends, and its result when the next one ends.
+     * The local loop of an algorithm that {@linkplain Algorithm#stepsItself steps itself}: Y = step(Y, k) for k = 0,
+     * ..., steps - 1, from Y = X.
+     *
+     * <pre>{@code
+     *   local.iterate(X, local.steps(), (Y, k) -> Y.sub(local.gradients(Y, k).mul(eta)))
+     * }</pre>
+     *
+     * <p>Unlike a {@code for} loop, it stops each row after its {@linkplain #clientSteps client's last step}. For large
+     * models it takes the memory of one step: what a step computes may be freed when it ends, and its result when the
+     * next one ends.
      */
     default NDArray iterate(NDArray X, int steps, BiFunction<NDArray, Integer, NDArray> step) {
         NDArray Y = X;
@@ -69,7 +80,7 @@ public interface Local {
         return Y;
     }
 
-    /** {@link Round#gradients} on the k-th mini-batch after that of this step, k >= 0. */
+    /** {@link Round#gradients} on the k-th mini-batch after that of this step, k >= 0, as in {@link #iterate}. */
     NDArray gradients(NDArray X, int k);
 
     /**
@@ -161,7 +172,7 @@ public interface Local {
 
     /**
      * Applies the same algebra to each client's rows. It is no faster than the algebra written without it, since the
-     * element-wise operations of a whole step are fused.
+     * element-wise operations of a whole step are fused. For a loop of local steps, use {@link #iterate}.
      *
      * <p>The algebra may change its arguments in place if they were created in this step and are used nowhere else,
      * such as gradients. Returning a changed argument saves a copy.
