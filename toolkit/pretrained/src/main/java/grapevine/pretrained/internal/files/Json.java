@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A part of an untrusted JSON file, such as config.json or the graph of an exported model. A value that is missing or of
@@ -21,6 +23,8 @@ import java.util.Set;
  * missing.
  */
 public final class Json {
+    private static final Pattern PLACE = Pattern.compile(" at (line \\d+) column "); // in Gson's messages
+
     private final String model, file, key;
     private final JsonElement value;
 
@@ -41,7 +45,10 @@ public final class Json {
             JsonElement all = JsonParser.parseString(new String(bytes, StandardCharsets.UTF_8));
             return new Json(model, file, "the content", all);
         } catch (JsonParseException e) {
-            throw new IllegalArgumentException(model + " needs JSON in " + file + ", got a cut or damaged file", e);
+            Matcher place = PLACE.matcher(String.valueOf(e.getMessage()));
+            String near = place.find() ? ", near " + place.group(1) : "";
+            throw new IllegalArgumentException(
+                    model + " needs JSON in " + file + ", got a cut or damaged file" + near, e);
         }
     }
 
@@ -54,7 +61,7 @@ public final class Json {
             if (Files.size(path) > maxBytes) throw made.refused("at most " + maxBytes + " bytes", Files.size(path));
             Json all = parse(model, file, Files.readAllBytes(path));
             if (all.value.isJsonObject()) return all;
-            if (!all.isList()) throw made.refused("a JSON object", "something else");
+            if (!all.isList()) throw made.refused("a JSON object", all.isNull() ? "none" : "something else");
             made.json().add("entries", all.value);
             return made;
         } catch (IOException e) {

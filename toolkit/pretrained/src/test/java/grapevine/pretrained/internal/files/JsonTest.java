@@ -49,7 +49,8 @@ class JsonTest {
     @Test
     void aCutOrVeryDeepFileIsRefused() {
         for (String text : List.of("{'a': [1", "{} {}", "[".repeat(100_000)))
-            assertNeeds("JSON", "a cut or damaged file", () -> json(text));
+            assertNeeds("JSON", "a cut or damaged file, near line 1", () -> json(text));
+        assertNeeds("JSON", "a cut or damaged file, near line 3", () -> json("{\n'a': 1,\n}"));
     }
 
     @Test
