@@ -1,6 +1,7 @@
 package grapevine.claims;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Judgement;
 import grapevine.Judgement.Role;
@@ -13,12 +14,17 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The published systems and their rivals give the recorded numbers. {@code ./lab claims} records them anew. */
 @Tag("slow")
 class ClaimsTest {
-    private static final double CLOSE = 0.02; // of 1, or of a larger number
-    private static final double FACTOR = 1.5;
+    /**
+     * Of 1, of a larger number, or of any that is compared by ratios. Other instruction sets move the numbers by less
+     * than 1e-6; this also lets one of 200 test examples change its class.
+     */
+    private static final double CLOSE = 0.006;
 
     /** With {@code grapevine.record}, judges the claims that {@code GRAPEVINE_CLAIMS} names, or all. */
     @BeforeAll
@@ -50,12 +56,29 @@ class ClaimsTest {
                         claim.id(), () -> assertClose(Judgement.from(claim.recorded()), claim.small())));
     }
 
+    /** Twice the tolerance, so that no number passes both as the system's and as another's. */
+    @ParameterizedTest
+    @MethodSource("grapevine.claims.Claims#all")
+    void noOtherContenderWouldPassAsTheSystem(PublishedClaim claim) {
+        Judgement recorded = Judgement.from(claim.recorded());
+        double system = recorded.values(Role.SYSTEM)[0];
+        for (Role role : List.of(Role.CONTROL, Role.FLOOR, Role.RIVAL)) {
+            double other = recorded.values(role)[0];
+            assertTrue(
+                    Math.abs(other - system) > tolerance(recorded, system) + tolerance(recorded, other),
+                    claim + " needs a small setting in which its " + role + " differs from the system, got " + other
+                            + " and " + system);
+        }
+    }
+
     private static void assertClose(Judgement recorded, Judgement now) {
         for (Role role : Role.values()) {
-            double before = recorded.values(role)[0], after = now.values(role)[0];
-            String message = role + ": " + after + " instead of " + before + " from " + now.code(role);
-            if (recorded.ratios()) assertEquals(Math.log(before), Math.log(after), Math.log(FACTOR), message);
-            else assertEquals(before, after, CLOSE * (Math.abs(before) > 1 ? Math.abs(before) : 1), message);
+            double before = recorded.values(role)[0];
+            assertEquals(before, now.values(role)[0], tolerance(recorded, before), role + " from " + now.code(role));
         }
+    }
+
+    private static double tolerance(Judgement recorded, double value) {
+        return CLOSE * (recorded.ratios() ? value : Math.max(1, Math.abs(value)));
     }
 }

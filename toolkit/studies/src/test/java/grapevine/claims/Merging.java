@@ -196,7 +196,7 @@ final class Merging {
     private static Claim varianceCorrected(Scale scale) {
         boolean small = scale == Scale.QUICK;
         int n = small ? 6 : 16;
-        int rounds = small ? 6 : 30;
+        int rounds = small ? 4 : 30;
         Experiment common = Experiment.on(Topology.randomRegular(n, n / 2, 0))
                 .data(mnist(scale, 10_000, 2_000))
                 .model(small ? "mlp(16)" : "mlp(32, 32)")

@@ -253,7 +253,7 @@ final class Recommendation {
             return new Outcome(
                     ranker.of(log.first(learned), strangers, seed).meanReciprocalRank(log.after(learned)), learned);
         };
-        double[] grid = {0.01, 0.1, 1};
+        double[] grid = scale == Scale.QUICK ? new double[] {0.01} : new double[] {0.01, 0.1, 1};
         return Claim.that("G-Rank ranks a user's next click nearly as high as a server that counts all clicks")
                 .highest("mean reciprocal rank")
                 .margin(0.01)

@@ -172,7 +172,7 @@ final class SharedAnswers {
     /** A step of distillation has two batches, and half of the clients take it; alone, all spend as much on their own. */
     private static Contender federation(String name, boolean quick, Pairing pairing, int pairs) {
         List<String> models = quick ? List.of("softmax", "mlp(16)") : List.of("softmax", "mlp(64)", "mlp(64, 64)");
-        int rounds = quick ? 2 : 20, steps = quick ? 4 : STEPS, local = pairs == 0 ? 2 * steps : steps;
+        int rounds = quick ? 4 : 20, steps = quick ? 4 : STEPS, local = pairs == 0 ? 2 * steps : steps;
         String code =
                 "new KnexaFederation(" + (quick ? "new Digits(300, 200, 0)" : "new Features(new Banking77(), miniLm)")
                         + ").partition(new Dirichlet(0.1))"
@@ -202,6 +202,6 @@ final class SharedAnswers {
                             + 2 * steps * trained.exchanges().size();
                     return new Outcome(trained.history().last().mean("accuracy"), BATCH * batches);
                 })
-                .rates(0.001, 0.003, 0.01);
+                .rates(quick ? new double[] {0.01} : new double[] {0.001, 0.003, 0.01});
     }
 }

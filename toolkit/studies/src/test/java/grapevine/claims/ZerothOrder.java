@@ -138,29 +138,37 @@ final class ZerothOrder {
         int directions = 5; // better than the authors' 20 on the tuning seed
         int longer = (int) Math.ceil((queries + 11) / 1.05 / STEPS / (directions + 1));
         FedZo fedZo = new FedZo(0.01, 0.01 / Math.sqrt(d), directions).adam(true); // probes at a distance of 0.01
+        double[] rates = quick ? new double[] {0.04} : new double[] {0.005, 0.01, 0.02}; // two rounds need long steps
         return Claim.that("FZooS gets nearer to the optimum than FedZO with as many function queries")
                 .lowest("squared distance to the optimum")
                 .ratios()
                 .budget("queries per client")
-                .system(quadratics("FZooS", server.algorithm(fzoos), d, rounds, queries + 11))
-                .rival(quadratics("FedZO", server.algorithm(fedZo), d, longer, longer * STEPS * (directions + 1)))
+                .system(quadratics("FZooS", server.algorithm(fzoos), d, rounds, queries + 11)
+                        .rates(rates))
+                .rival(quadratics("FedZO", server.algorithm(fedZo), d, longer, longer * STEPS * (directions + 1))
+                        .rates(rates))
                 .control(quadratics(
-                        "FZooS without earlier steps' queries", server.algorithm(forgetful), d, rounds, queries + 11))
-                .floor(quadratics("FZooS alone", alone.algorithm(fzoos), d, rounds, queries + 11));
+                                "FZooS without earlier steps' queries",
+                                server.algorithm(forgetful),
+                                d,
+                                rounds,
+                                queries + 11)
+                        .rates(rates))
+                .floor(quadratics("FZooS alone", alone.algorithm(fzoos), d, rounds, queries + 11)
+                        .rates(rates));
     }
 
     private static Contender quadratics(String name, Experiment experiment, int d, int rounds, int queries) {
         Experiment stepping = experiment.localSteps(STEPS).evaluateEvery(rounds);
         String code = stepping + ".task(quadratics in " + d + " dimensions).run(" + rounds + ")";
         return Contender.of(name, code, (rate, seed, heldOut) -> {
-                    try (Run run = stepping.task(quadratics(d, seed))
-                            .learningRate(rate)
-                            .seed(seed)
-                            .run(rounds)) {
-                        return new Outcome(run.value("error"), queries);
-                    }
-                })
-                .rates(0.005, 0.01, 0.02);
+            try (Run run = stepping.task(quadratics(d, seed))
+                    .learningRate(rate)
+                    .seed(seed)
+                    .run(rounds)) {
+                return new Outcome(run.value("error"), queries);
+            }
+        });
     }
 
     /** F_i = sum_k (a_ik z_k^2 + b_ik z_k) / (10 d) with z = 20 x - 10, shifted so that a random x in [0, 1]^d is 0. */
