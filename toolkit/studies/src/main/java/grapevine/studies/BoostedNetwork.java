@@ -13,11 +13,11 @@ import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.safetensors.Tensor;
+import grapevine.studies.internal.SmallNet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.ejml.data.DMatrixRMaj;
 
 /**
  * The network that {@link Gbnn} has trained, with one hidden layer, from which smaller networks are cut. Immutable.
@@ -76,7 +76,7 @@ public final class BoostedNetwork {
 
     /** The number of hidden units. */
     public int units() {
-        return groups.size() * groups.get(0).net.V.values.numCols;
+        return groups.size() * groups.get(0).net.matrix(0)[0].length;
     }
 
     /** The whole network, which predicts and saves like the model of a run. */
@@ -102,19 +102,20 @@ public final class BoostedNetwork {
 
     /** Two classes have one trained output, the logit of the second; that of the first stays 0. */
     private Map<String, Tensor> weights(int units, int outputs) {
-        DMatrixRMaj first = groups.get(0).net.V.values;
-        int inputs = first.numRows - 1, each = first.numCols, offset = outputs - intercept.length;
+        float[][] first = groups.get(0).net.matrix(0);
+        int inputs = first.length - 1, each = first[0].length, offset = outputs - intercept.length;
         float[] hidden = new float[units * inputs], hiddenBias = new float[units], output = new float[outputs * units];
         double[] bias = intercept.clone();
-        for (int u = 0; u < units; u++) {
-            Group group = groups.get(u / each);
-            DMatrixRMaj V = group.net.V.values, W = group.net.W.values;
-            for (int c = 0; c < inputs; c++) hidden[u * inputs + c] = (float) V.get(c, u % each);
-            hiddenBias[u] = (float) V.get(inputs, u % each);
-            for (int o = 0; o < bias.length; o++) {
-                output[(offset + o) * units + u] = (float) (group.factor * W.get(u % each, o));
-                if (u % each == 0) bias[o] += group.factor * W.get(each, o);
+        for (int from = 0; from < units; from += each) {
+            Group group = groups.get(from / each);
+            float[][] V = group.net.matrix(0), W = group.net.matrix(1);
+            for (int u = from; u < Math.min(units, from + each); u++) {
+                for (int c = 0; c < inputs; c++) hidden[u * inputs + c] = V[c][u - from];
+                hiddenBias[u] = V[inputs][u - from];
+                for (int o = 0; o < bias.length; o++)
+                    output[(offset + o) * units + u] = (float) (group.factor * W[u - from][o]);
             }
+            for (int o = 0; o < bias.length; o++) bias[o] += group.factor * W[each][o];
         }
         float[] outputBias = new float[outputs];
         for (int o = 0; o < bias.length; o++) outputBias[offset + o] = (float) bias[o];

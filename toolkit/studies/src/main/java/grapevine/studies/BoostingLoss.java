@@ -1,10 +1,10 @@
 package grapevine.studies;
 
-import static org.ejml.dense.row.CommonOps_DDRM.apply;
 import static org.ejml.dense.row.CommonOps_DDRM.sumCols;
 
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.studies.internal.DoubleVectors;
 import java.util.Arrays;
 import org.ejml.data.DMatrixRMaj;
 
@@ -48,19 +48,16 @@ enum BoostingLoss {
 
     /** P: the probabilities, or the outputs themselves. */
     DMatrixRMaj predictions(DMatrixRMaj F) {
-        if (this == LOGISTIC) return apply(F, f -> 1 / (1 + Math.exp(-f)), null);
-        DMatrixRMaj P = F.copy();
-        if (this == SOFTMAX) for (int i = 0; i < P.numRows; i++) softmax(P.data, i * P.numCols, (i + 1) * P.numCols);
+        DMatrixRMaj P = F.createLike();
+        for (int i = 0, k = 0; i < F.numRows; i++, k += F.numCols)
+            System.arraycopy(prediction(Arrays.copyOfRange(F.data, k, k + F.numCols)), 0, P.data, k, F.numCols);
         return P;
     }
 
-    private static void softmax(double[] numbers, int from, int to) {
-        double largest = numbers[largest(numbers, from, to)], sum = 0;
-        for (int k = from; k < to; k++) {
-            numbers[k] = Math.exp(numbers[k] - largest);
-            sum += numbers[k];
-        }
-        for (int k = from; k < to; k++) numbers[k] /= sum;
+    /** Replaces a row of F by that of P, and returns the same array. */
+    double[] prediction(double[] row) {
+        if (this == LOGISTIC) row[0] = 1 / (1 + Math.exp(-row[0]));
+        return this == SOFTMAX ? DoubleVectors.softmax(row) : row;
     }
 
     private static int largest(double[] numbers, int from, int to) {

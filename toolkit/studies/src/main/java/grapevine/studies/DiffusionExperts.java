@@ -48,7 +48,7 @@ public final class DiffusionExperts {
                         training.flow(),
                         history,
                         training.flopsPerStep() * history.last().round()),
-                training.flow().experts().count(),
+                training.flow().experts(),
                 -1);
     }
 
@@ -60,7 +60,7 @@ public final class DiffusionExperts {
 
     /** The number of experts. */
     public int experts() {
-        return trained.flow.experts().count();
+        return trained.flow.experts();
     }
 
     /** A copy that asks only the k likeliest experts at each step; with 1, a sample costs about as much as from one model. */
@@ -191,9 +191,9 @@ public final class DiffusionExperts {
                 Locale.ROOT,
                 "%d x %,d weights that generate %s in %d dimensions, by %s",
                 experts(),
-                trained.flow.experts().size(),
+                trained.flow.expertSize(),
                 trained.data.name(),
-                trained.flow.experts().outputs(),
+                trained.flow.dimensions(),
                 only >= 0 ? "expert " + only : topK == experts() ? "all experts" : "the likeliest " + topK);
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.studies;
 
+import static grapevine.studies.internal.DoubleVectors.plus;
 import static org.ejml.dense.row.CommonOps_DDRM.add;
 import static org.ejml.dense.row.CommonOps_DDRM.addEquals;
 import static org.ejml.dense.row.CommonOps_DDRM.apply;
@@ -12,6 +13,8 @@ import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.data.internal.sampling.Pools;
 import grapevine.studies.BoostedNetwork.Group;
+import grapevine.studies.internal.Adam;
+import grapevine.studies.internal.SmallNet;
 import grapevine.studies.internal.Steps;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,13 +27,15 @@ import org.ejml.data.DMatrixRMaj;
 /** One training of a {@link Gbnn}, whose equations these are. */
 final class GbnnTraining {
     private static final int PASSES = 100, PASSES_AT_ONCE = 5;
+    private static final String REMEDY = "choose a smaller shrinkage, or standardise the data";
 
     final List<Group> groups = new ArrayList<>();
     final double[] intercept;
 
     private final Gbnn settings;
     private final BoostingLoss loss;
-    private final DMatrixRMaj X, Y, testX, testY;
+    private final float[][] X, testX;
+    private final DMatrixRMaj Y, testY;
     private final double targetUnit;
     private final SplittableRandom random;
 
@@ -46,10 +51,17 @@ final class GbnnTraining {
         random = new SplittableRandom(seed);
     }
 
-    private static DMatrixRMaj features(Samples samples) {
-        DMatrixRMaj X = new DMatrixRMaj(samples.size(), samples.width());
-        Arrays.setAll(X.data, k -> samples.features()[k]);
+    private static float[][] features(Samples samples) {
+        float[][] X = new float[samples.size()][];
+        Arrays.setAll(X, i -> Arrays.copyOfRange(samples.features(), i * samples.width(), (i + 1) * samples.width()));
         return X;
+    }
+
+    private DMatrixRMaj outputs(SmallNet net, float[][] examples) {
+        float[][] rows = net.outputs(examples);
+        DMatrixRMaj f = new DMatrixRMaj(rows.length, Y.numCols);
+        Arrays.setAll(f.data, k -> rows[k / f.numCols][k % f.numCols]);
+        return f;
     }
 
     /** The intercept in each row. */
@@ -61,17 +73,14 @@ final class GbnnTraining {
 
     /** Trains one group of units in each step. */
     History inGroups(int steps) {
-        DMatrixRMaj F = start(X.numRows);
-        List<DMatrixRMaj> answers = new ArrayList<>(List.of(start(testX.numRows))); // after each step
+        DMatrixRMaj F = start(X.length);
+        List<DMatrixRMaj> answers = new ArrayList<>(List.of(start(testX.length))); // after each step
         return Steps.run(
                 steps,
                 () -> {
                     Group group = grown(F);
-                    answers.add(add(
-                            answers.get(answers.size() - 1),
-                            group.factor(),
-                            group.net().outputs(testX),
-                            null));
+                    answers.add(
+                            add(answers.get(answers.size() - 1), group.factor(), outputs(group.net(), testX), null));
                     groups.add(group);
                 },
                 t -> measured(t, answers.get(t), answers.get(t / 2)));
@@ -81,7 +90,7 @@ final class GbnnTraining {
     private Group grown(DMatrixRMaj F) {
         DMatrixRMaj P = loss.predictions(F), R = subtract(Y, P, null); // (1)
         SmallNet net = fitted(loss == BoostingLoss.SQUARED ? normalised(R) : R);
-        DMatrixRMaj f = net.outputs(X);
+        DMatrixRMaj f = outputs(net, X);
         double factor = settings.shrinkage() * loss.step(R.data, P.data, f.data); // (3)
         addEquals(F, factor, f); // (4)
         return new Group(net, factor);
@@ -94,44 +103,51 @@ final class GbnnTraining {
     }
 
     private SmallNet fitted(DMatrixRMaj R) {
-        SmallNet net = new SmallNet(X.numCols, settings.units(), Y.numCols, random);
+        SmallNet net = SmallNet.tanh(X[0].length, settings.units(), Y.numCols, random);
         int[] some = subsample();
-        DMatrixRMaj inputs = rows(X, some), residuals = rows(R, some);
-        for (int pass = 0; pass < PASSES; pass++) net.learn(inputs, f -> subtract(f, residuals, null), 0.05); // (2)
+        float[][] inputs = inputs(some);
+        Adam adam = Adam.constant(net.size(), 0.05, REMEDY);
+        for (int pass = 0; pass < PASSES; pass++) net.learn(inputs, (i, f) -> minusRow(f, R, some[i]), adam); // (2)
         return net;
     }
 
     /** Trains all units in each step. */
     History atOnce(int steps) {
         int units = steps * settings.units();
-        SmallNet net = new SmallNet(X.numCols, units, Y.numCols, random);
+        SmallNet net = SmallNet.tanh(X[0].length, units, Y.numCols, random);
+        Adam adam = Adam.constant(net.size(), 0.02, REMEDY);
         groups.add(new Group(net, 1));
-        DMatrixRMaj start = start(testX.numRows);
+        DMatrixRMaj start = start(testX.length);
         return Steps.run(
                 steps,
                 () -> {
                     int[] some = subsample();
-                    DMatrixRMaj inputs = rows(X, some), targets = rows(Y, some), F = start(some.length);
+                    float[][] inputs = inputs(some);
                     for (int pass = 0; pass < PASSES_AT_ONCE; pass++)
-                        net.learn(inputs, f -> subtract(loss.predictions(add(F, f, null)), targets, null), 0.02);
+                        net.learn(inputs, (i, f) -> minusRow(loss.prediction(plus(intercept, 1, f)), Y, some[i]), adam);
                 },
                 t -> measured(
-                        t, add(start, net.outputs(testX), null), add(start, net.outputs(testX, units / 2), null)));
+                        t,
+                        add(start, outputs(net, testX), null),
+                        add(start, outputs(net.withFirstUnits(units / 2), testX), null)));
     }
 
     /** The positions of the examples of one step. */
     private int[] subsample() {
-        int[] some = new int[(int) Math.ceil(settings.subsample() * X.numRows)];
-        if (some.length < X.numRows) return Arrays.copyOf(Pools.order(X.numRows, random), some.length);
+        int[] some = new int[(int) Math.ceil(settings.subsample() * X.length)];
+        if (some.length < X.length) return Arrays.copyOf(Pools.order(X.length, random), some.length);
         Arrays.setAll(some, i -> i);
         return some;
     }
 
-    private static DMatrixRMaj rows(DMatrixRMaj A, int[] positions) {
-        DMatrixRMaj some = new DMatrixRMaj(positions.length, A.numCols);
-        for (int r = 0; r < positions.length; r++)
-            System.arraycopy(A.data, positions[r] * A.numCols, some.data, r * A.numCols, A.numCols);
-        return some;
+    private float[][] inputs(int[] positions) {
+        return Arrays.stream(positions).mapToObj(i -> X[i]).toArray(float[][]::new);
+    }
+
+    /** Subtracts row i of A from the numbers, and returns the same array. */
+    private static double[] minusRow(double[] numbers, DMatrixRMaj A, int i) {
+        for (int o = 0; o < numbers.length; o++) numbers[o] -= A.get(i, o);
+        return numbers;
     }
 
     private Measurement measured(int step, DMatrixRMaj all, DMatrixRMaj half) {

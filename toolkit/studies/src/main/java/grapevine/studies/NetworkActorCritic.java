@@ -1,5 +1,8 @@
 package grapevine.studies;
 
+import grapevine.studies.internal.Adam;
+import grapevine.studies.internal.DoubleVectors;
+import grapevine.studies.internal.SmallNet;
 import grapevine.studies.internal.gbrl.ActorCritic;
 import grapevine.studies.internal.gbrl.PpoSettings;
 import grapevine.studies.internal.gbrl.StateEncoding;
@@ -9,7 +12,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
-import org.ejml.data.DMatrixRMaj;
 
 /**
  * Actor and critic as two neural networks, the rival of the trees. Each batch is a step of Adam.
@@ -25,6 +27,7 @@ final class NetworkActorCritic implements ActorCritic {
     private final StateEncoding encoding;
     private final SplittableRandom random;
     private SmallNet actor, critic; // null before the first rollout
+    private Adam actorAdam, criticAdam;
     private double[] means, deviations;
     private int[][] columns; // the input of each label of each field
     private int inputs;
@@ -39,9 +42,9 @@ final class NetworkActorCritic implements ActorCritic {
     @Override
     public double[] outputs(double[] state) {
         if (actor == null) return new double[actions + 1];
-        DMatrixRMaj X = encoded(List.of(state));
-        double[] outputs = Arrays.copyOf(actor.outputs(X).data, actions + 1);
-        outputs[actions] = critic.outputs(X).get(0);
+        float[][] X = {encoded(state)};
+        double[] outputs = Arrays.copyOf(DoubleVectors.doubles(actor.outputs(X)[0]), actions + 1);
+        outputs[actions] = critic.outputs(X)[0][0];
         return outputs;
     }
 
@@ -51,21 +54,17 @@ final class NetworkActorCritic implements ActorCritic {
         addInputs();
         for (int[] positions : batches) {
             List<Trial> batch = Arrays.stream(positions).mapToObj(trials::get).toList();
-            DMatrixRMaj X = encoded(batch.stream().map(Trial::state).toList());
-            actor.learn(X, Y -> slopes(batch, Y, 0), settings.learningRate());
-            critic.learn(X, Y -> slopes(batch, Y, actions), settings.learningRate());
+            float[][] X = batch.stream().map(trial -> encoded(trial.state())).toArray(float[][]::new);
+            actor.learn(X, (i, logits) -> slope(batch.get(i), logits, 0), actorAdam);
+            critic.learn(X, (i, value) -> slope(batch.get(i), value, actions), criticAdam);
         }
     }
 
-    /** The slopes of the outputs from {@code first} on; those of actor and critic do not depend on each other. */
-    private DMatrixRMaj slopes(List<Trial> batch, DMatrixRMaj Y, int first) {
-        DMatrixRMaj D = Y.createLike();
+    /** The slope of some outputs from {@code first} on; those of actor and critic do not depend on each other. */
+    private double[] slope(Trial trial, double[] some, int first) {
         double[] outputs = new double[actions + 1];
-        for (int i = 0; i < Y.numRows; i++) {
-            System.arraycopy(Y.data, i * Y.numCols, outputs, first, Y.numCols);
-            System.arraycopy(batch.get(i).slope(outputs, settings.entropy()), first, D.data, i * Y.numCols, Y.numCols);
-        }
-        return D;
+        System.arraycopy(some, 0, outputs, first, some.length);
+        return Arrays.copyOfRange(trial.slope(outputs, settings.entropy()), first, first + some.length);
     }
 
     private void standardise(List<Trial> trials) {
@@ -91,31 +90,20 @@ final class NetworkActorCritic implements ActorCritic {
             inputs += added;
         }
         if (actor != null && inputs == before) return;
-        actor = widened(actor, before, actions);
-        critic = widened(critic, before, 1);
+        actor = actor == null ? SmallNet.tanh(inputs, UNITS, actions, random) : actor.withInputs(inputs);
+        critic = critic == null ? SmallNet.tanh(inputs, UNITS, 1, random) : critic.withInputs(inputs);
+        actorAdam = Adam.constant(actor.size(), settings.learningRate());
+        criticAdam = Adam.constant(critic.size(), settings.learningRate());
     }
 
-    private SmallNet widened(SmallNet old, int oldInputs, int outputs) {
-        SmallNet net = new SmallNet(inputs, UNITS, outputs, random);
-        if (old == null) return net;
-        net.W.values.setTo(old.W.values);
-        net.V.values.zero();
-        System.arraycopy(old.V.values.data, 0, net.V.values.data, 0, oldInputs * UNITS);
-        System.arraycopy(old.V.values.data, oldInputs * UNITS, net.V.values.data, inputs * UNITS, UNITS); // biases
-        return net;
-    }
-
-    private DMatrixRMaj encoded(List<double[]> states) {
-        DMatrixRMaj X = new DMatrixRMaj(states.size(), inputs);
-        for (int i = 0; i < X.numRows; i++) {
-            double[] state = states.get(i);
-            for (int k = 0; k < means.length; k++) X.set(i, k, (state[k] - means[k]) / deviations[k]);
-            for (int k = 0; k < columns.length; k++) {
-                int code = (int) state[means.length + k];
-                if (code >= 0 && code < columns[k].length) X.set(i, columns[k][code], 1);
-            }
+    private float[] encoded(double[] state) {
+        float[] x = new float[inputs];
+        for (int k = 0; k < means.length; k++) x[k] = (float) ((state[k] - means[k]) / deviations[k]);
+        for (int k = 0; k < columns.length; k++) {
+            int code = (int) state[means.length + k];
+            if (code >= 0 && code < columns[k].length) x[columns[k][code]] = 1;
         }
-        return X;
+        return x;
     }
 
     @Override

@@ -11,6 +11,7 @@ import grapevine.data.Source;
 import grapevine.pretrained.Features;
 import grapevine.pretrained.PretrainedModel;
 import grapevine.studies.FewShotClustering;
+import grapevine.studies.internal.DoubleVectors;
 import grapevine.studies.internal.experts.Rows;
 import grapevine.studies.internal.fewshot.Episode;
 import grapevine.studies.internal.fewshot.NeighbourGraph;
@@ -119,7 +120,7 @@ final class FewShot {
         int[] members = new int[S.length];
         for (double[] z : Stream.of(S, Q).flatMap(Arrays::stream).toList()) {
             double[] unit = MathArrays.scale(1 / MathArrays.safeNorm(z), z);
-            double[] weights = Rows.softmax(Arrays.stream(S)
+            double[] weights = DoubleVectors.softmax(Arrays.stream(S)
                     .mapToDouble(s -> 10 * (1 - Rows.squaredDistance(s, unit) / 2)) // 10 times the cosine
                     .toArray());
             int c = Rows.argMax(weights);

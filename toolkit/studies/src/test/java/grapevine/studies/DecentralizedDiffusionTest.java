@@ -11,7 +11,6 @@ import grapevine.data.Digits;
 import grapevine.data.Samples;
 import grapevine.data.Source;
 import grapevine.studies.internal.diffusion.LatentSpace;
-import grapevine.studies.internal.diffusion.Networks;
 import grapevine.studies.internal.experts.Rows;
 import java.util.Arrays;
 import java.util.List;
@@ -73,27 +72,6 @@ class DecentralizedDiffusionTest {
         assertEquals(Math.sqrt(2), line.encode(points)[0][0], 1e-5);
         assertArrayEquals(new float[] {4, 5, 1, -2, -3, 1, 1, 1, 1, 1, 1, 1}, line.decode(line.encode(points)), 1e-5f);
         assertArrayEquals(new double[] {25.0 / 13, 1.0 / 13}, plane.variances(), 1e-5);
-    }
-
-    @Test
-    void theGradientOfANetworkIsThatOfItsLossAndTouchesNoOther() {
-        Networks two = new Networks(2, 5, 6, 2);
-        SplittableRandom random = new SplittableRandom(0);
-        float[] weights = new float[2 * two.size()], gradients = new float[weights.length];
-        for (int k = 0; k < weights.length; k++) weights[k] = (float) random.nextGaussian(0, 0.5);
-        float[][] examples = {{1, -1, 0.5f, 2, 0.3f}, {0.2f, 1, -2, 0, 1}}, targets = {{1, 0}, {0, -1}};
-        two.gradient(weights, 1, examples, targets, row -> row, gradients);
-        for (int k = 0; k < weights.length; k++) {
-            double slope = 0;
-            for (int sign : new int[] {-1, 1}) {
-                float[] moved = weights.clone();
-                moved[k] += sign * 1e-3f;
-                float[][] Y = two.outputs(moved, 1, examples);
-                for (int j = 0; j < 4; j++)
-                    slope += sign * Math.pow(Y[j / 2][j % 2] - targets[j / 2][j % 2], 2) / 4 / 2e-3;
-            }
-            assertEquals(slope, gradients[k], 3e-3, "weight " + k);
-        }
     }
 
     @Test

@@ -40,4 +40,30 @@ public final class DoubleVectors {
         for (int k = 0; k < a.length; k++) sum[k] = a[k] + factor * b[k];
         return sum;
     }
+
+    /** Replaces the numbers by their softmax, and returns the same array. */
+    public static double[] softmax(double[] logits) {
+        double largest = logits[0], sum = 0;
+        for (double logit : logits) largest = Math.max(largest, logit); // keeps exp finite
+        for (int k = 0; k < logits.length; k++) {
+            logits[k] = StrictMath.exp(logits[k] - largest); // the same bits on all processors
+            sum += logits[k];
+        }
+        for (int k = 0; k < logits.length; k++) logits[k] /= sum;
+        return logits;
+    }
+
+    /** A copy in single precision. */
+    public static float[] floats(double[] numbers) {
+        float[] floats = new float[numbers.length];
+        for (int k = 0; k < floats.length; k++) floats[k] = (float) numbers[k];
+        return floats;
+    }
+
+    /** A copy in double precision. */
+    public static double[] doubles(float[] numbers) {
+        double[] doubles = new double[numbers.length];
+        for (int k = 0; k < doubles.length; k++) doubles[k] = numbers[k];
+        return doubles;
+    }
 }

@@ -1,9 +1,14 @@
 package grapevine.studies.internal.diffusion;
 
+import static grapevine.studies.internal.DoubleVectors.doubles;
+import static grapevine.studies.internal.DoubleVectors.softmax;
+
 import grapevine.studies.internal.Progress;
+import grapevine.studies.internal.SmallNet;
 import grapevine.studies.internal.experts.Rows;
 import grapevine.tasks.internal.Routing;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -15,8 +20,8 @@ import java.util.stream.IntStream;
 public final class Flow {
     static final int TIME_FEATURES = 4;
     private static final int EULER_STEPS = 25, ROUTER_UNITS = 64, AT_ONCE = 2000;
-    final Networks experts, router;
-    final float[] expertWeights, routerWeights; // training changes them in place
+    final List<SmallNet> experts; // training changes them and the router in place
+    final SmallNet router;
     private final double[] variances;
     private final int dimensions;
 
@@ -32,15 +37,24 @@ public final class Flow {
     Flow(double[] variances, int count, int units, SplittableRandom random) {
         this.variances = variances;
         dimensions = variances.length;
-        experts = new Networks(count, inputs(), units, dimensions);
-        router = new Networks(1, inputs(), Math.min(units, ROUTER_UNITS), count);
-        expertWeights = experts.start(random);
-        routerWeights = router.start(random);
+        experts = SmallNet.relu(count, inputs(), units, dimensions, random);
+        router = SmallNet.relu(1, inputs(), Math.min(units, ROUTER_UNITS), count, random)
+                .get(0);
     }
 
-    /** The shape of the experts' networks. */
-    public Networks experts() {
-        return experts;
+    /** The number of experts. */
+    public int experts() {
+        return experts.size();
+    }
+
+    /** The number of weights of one expert. */
+    public int expertSize() {
+        return experts.get(0).size();
+    }
+
+    /** The dimension of a point. */
+    public int dimensions() {
+        return dimensions;
     }
 
     int inputs() {
@@ -65,12 +79,6 @@ public final class Flow {
         return Arrays.stream(some).mapToObj(i -> input(x[i], t[i])).toArray(float[][]::new);
     }
 
-    static float[] softmax(float[] logits) {
-        double[] row = new double[logits.length];
-        Arrays.setAll(row, k -> logits[k]);
-        return LatentSpace.floats(Rows.softmax(row));
-    }
-
     /** The exact velocity at a time t > 0 for Gaussian data, along axis d. */
     double gaussian(int d, double x, double t) {
         double variance = variances[d];
@@ -79,25 +87,16 @@ public final class Flow {
 
     /** The router's probabilities (3) for each point at its time. */
     public double[][] probabilities(double[][] x, double[] t) {
-        int count = experts.count();
-        float[][] logits = count == 1
+        float[][] logits = experts() == 1
                 ? new float[x.length][1]
-                : router.outputs(
-                        routerWeights,
-                        0,
-                        input(x, t, IntStream.range(0, x.length).toArray()));
-        double[][] r = new double[x.length][count];
-        for (int i = 0; i < x.length; i++) {
-            for (int k = 0; k < count; k++) r[i][k] = logits[i][k];
-            Rows.softmax(r[i]);
-        }
-        return r;
+                : router.outputs(input(x, t, IntStream.range(0, x.length).toArray()));
+        return Arrays.stream(logits).map(row -> softmax(doubles(row))).toArray(double[][]::new);
     }
 
     /** The weights of the experts for each point: the largest {@code topK} probabilities, with the sum 1. */
     private double[][] weights(double[][] x, double[] t, int topK) {
-        double[][] r = probabilities(x, t), kept = new double[x.length][experts.count()];
-        float[] row = new float[experts.count()], noBiases = new float[experts.count()];
+        double[][] r = probabilities(x, t), kept = new double[x.length][experts()];
+        float[] row = new float[experts()], noBiases = new float[experts()];
         for (int i = 0; i < x.length; i++) {
             for (int k = 0; k < row.length; k++) row[k] = (float) r[i][k];
             int[] best = Routing.choose(row, noBiases, topK);
@@ -112,13 +111,13 @@ public final class Flow {
     double[][] velocities(double[][] x, double[] t, double[][] weights) {
         double[][] v = new double[x.length][dimensions];
         for (int i = 0; i < x.length; i++) for (int d = 0; d < dimensions; d++) v[i][d] = gaussian(d, x[i][d], t[i]);
-        for (int k = 0; k < experts.count(); k++) {
+        for (int k = 0; k < experts(); k++) {
             int expert = k;
             int[] some = IntStream.range(0, x.length)
                     .filter(i -> weights[i][expert] > 0)
                     .toArray();
             if (some.length == 0) continue;
-            float[][] own = experts.outputs(expertWeights, k, input(x, t, some));
+            float[][] own = experts.get(k).outputs(input(x, t, some));
             for (int j = 0; j < some.length; j++)
                 for (int d = 0; d < dimensions; d++) v[some[j]][d] += weights[some[j]][k] * own[j][d];
         }
@@ -139,7 +138,7 @@ public final class Flow {
             for (int from = 0; from < count; from += AT_ONCE) {
                 double[][] x = Arrays.copyOfRange(points, from, Math.min(count, from + AT_ONCE));
                 double[][] weights = new double[x.length][];
-                if (only >= 0) Arrays.fill(weights, Rows.oneHot(only, experts.count()));
+                if (only >= 0) Arrays.fill(weights, Rows.oneHot(only, experts()));
                 double[] t = new double[x.length];
                 for (int step = EULER_STEPS; step > 0; step--) {
                     Arrays.fill(t, (double) step / EULER_STEPS);

@@ -1,11 +1,13 @@
 package grapevine.studies.internal.diffusion;
 
 import static grapevine.core.Records.require;
+import static grapevine.studies.internal.DoubleVectors.plus;
+import static grapevine.studies.internal.DoubleVectors.softmax;
 
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.studies.DecentralizedDiffusion;
-import grapevine.studies.internal.experts.FlatAdam;
+import grapevine.studies.internal.Adam;
 import grapevine.studies.internal.experts.Rows;
 import java.util.Arrays;
 import java.util.List;
@@ -29,8 +31,8 @@ public final class FlowTraining {
     private final int[] clusters;
     private final List<int[]> members;
     private final Flow flow;
-    private final FlatAdam expertsAdam, routerAdam;
-    private final float[] gradients;
+    private final List<Adam> expertAdams;
+    private final Adam routerAdam;
     private final int each, routed;
 
     /** Finds the latent space and the clusters from up to 5,000 random training examples. */
@@ -61,9 +63,10 @@ public final class FlowTraining {
         each = Math.max(1, method.batch() / method.experts());
         routed = method.experts() == 1 ? 0 : Math.max(1, method.batch() / ROUTER_SHARE);
         flow = new Flow(space.variances(), method.experts(), method.units(), random);
-        gradients = new float[flow.expertWeights.length];
-        expertsAdam = new FlatAdam(flow.expertWeights.length, method.learningRate(), steps);
-        routerAdam = new FlatAdam(flow.router.size(), method.learningRate(), steps);
+        expertAdams = flow.experts.stream()
+                .map(net -> Adam.decaying(net.size(), method.learningRate(), steps))
+                .toList();
+        routerAdam = Adam.decaying(flow.router.size(), method.learningRate(), steps);
     }
 
     private static int[] order(Samples examples, long seed) {
@@ -115,31 +118,30 @@ public final class FlowTraining {
     }
 
     private void stepExperts() {
-        float[][] inputs = new float[each][], targets = new float[each][points[0].length];
+        float[][] inputs = new float[each][];
+        double[][] targets = new double[each][points[0].length];
         for (int k = 0; k < method.experts(); k++) {
             int[] own = members.get(k);
             for (int i = 0; i < each; i++) {
                 Noisy noisy = Noisy.of(points[own[random.nextInt(own.length)]], random);
                 inputs[i] = flow.input(noisy.x, noisy.t);
                 for (int d = 0; d < noisy.x.length; d++)
-                    targets[i][d] = (float) (noisy.velocity[d] - flow.gaussian(d, noisy.x[d], noisy.t));
+                    targets[i][d] = noisy.velocity[d] - flow.gaussian(d, noisy.x[d], noisy.t);
             }
-            flow.experts.gradient(flow.expertWeights, k, inputs, targets, v -> v, gradients); // (2)
+            flow.experts.get(k).learn(inputs, (i, v) -> plus(v, -1, targets[i]), expertAdams.get(k)); // (2)
         }
-        expertsAdam.step(flow.expertWeights, gradients);
     }
 
     private void stepRouter() {
-        float[][] inputs = new float[routed][], targets = new float[routed][method.experts()];
+        float[][] inputs = new float[routed][];
+        double[][] targets = new double[routed][method.experts()];
         for (int i = 0; i < routed; i++) {
             int example = random.nextInt(points.length);
             Noisy noisy = Noisy.of(points[example], random);
             inputs[i] = flow.input(noisy.x, noisy.t);
             targets[i][clusters[example]] = 1;
         }
-        float[] gradient = new float[flow.routerWeights.length];
-        flow.router.gradient(flow.routerWeights, 0, inputs, targets, Flow::softmax, gradient); // (3)
-        routerAdam.step(flow.routerWeights, gradient);
+        flow.router.learn(inputs, (i, logits) -> plus(softmax(logits), -1, targets[i]), routerAdam); // (3)
     }
 
     /** The mean squared error of the combined velocity on up to 500 test examples, always with the same noise. */
@@ -158,7 +160,7 @@ public final class FlowTraining {
 
     /** The floating-point operations of a step: six for each weight and example. */
     public long flopsPerStep() {
-        return 6L * ((long) flow.experts.size() * each * method.experts() + (long) flow.router.size() * routed);
+        return 6L * ((long) flow.expertSize() * each * method.experts() + (long) flow.router.size() * routed);
     }
 
     /** The flow as it is now. */

@@ -1,6 +1,7 @@
 package grapevine.studies.internal.diffusion;
 
 import static grapevine.core.Records.require;
+import static grapevine.studies.internal.DoubleVectors.floats;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
@@ -85,12 +86,6 @@ public final class LatentSpace {
         DMatrixRMaj U = svd.getU(null, false);
         SingularOps_DDRM.descendingOrder(U, false, svd.getSingularValues(), A.numCols, null, false);
         return U;
-    }
-
-    static float[] floats(double[] numbers) {
-        float[] floats = new float[numbers.length];
-        for (int k = 0; k < floats.length; k++) floats[k] = (float) numbers[k];
-        return floats;
     }
 
     private double[][] project(Samples examples, double unit) {

@@ -8,6 +8,7 @@ import grapevine.core.Engines;
 import grapevine.core.Layout.Slice;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.studies.internal.Adam;
 import grapevine.tasks.Classification;
 import grapevine.tasks.Experts;
 import grapevine.tasks.Regression;
@@ -30,7 +31,7 @@ public final class MixtureTraining implements AutoCloseable {
     private final NDManager manager;
     private final Slice biases;
     private final float[] row;
-    private final FlatAdam adam;
+    private final Adam adam;
     private final SplittableRandom random;
 
     /** Starts at a random model; {@code experts} has the bias rate 1. */
@@ -44,7 +45,7 @@ public final class MixtureTraining implements AutoCloseable {
         random = new SplittableRandom(seed);
         biases = task.layout().slices().get(ROUTING_BIAS);
         row = task.start(manager, random).toFloatArray();
-        adam = new FlatAdam(row.length, learningRate, steps);
+        adam = Adam.decaying(row.length, learningRate, steps);
     }
 
     /** Takes a step on a random mini-batch, and returns the experts' loads in it. */

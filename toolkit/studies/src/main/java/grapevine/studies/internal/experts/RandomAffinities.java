@@ -1,5 +1,6 @@
 package grapevine.studies.internal.experts;
 
+import grapevine.studies.internal.DoubleVectors;
 import grapevine.tasks.internal.Routing;
 import java.util.Arrays;
 import java.util.SplittableRandom;
@@ -22,11 +23,10 @@ public final class RandomAffinities {
     public float[] tokens(int count) {
         float[] gamma = new float[count * popularity.length];
         for (int i = 0; i < count; i++) {
-            double[] likes = Arrays.stream(popularity)
-                    .map(p -> Math.exp(p + random.nextGaussian()))
-                    .toArray();
-            double sum = Arrays.stream(likes).sum();
-            for (int k = 0; k < likes.length; k++) gamma[i * likes.length + k] = (float) (likes[k] / sum);
+            double[] likes = DoubleVectors.softmax(Arrays.stream(popularity)
+                    .map(p -> p + random.nextGaussian())
+                    .toArray());
+            for (int k = 0; k < likes.length; k++) gamma[i * likes.length + k] = (float) likes[k];
         }
         return gamma;
     }

@@ -65,17 +65,6 @@ public final class Rows {
         return best;
     }
 
-    /** Replaces the numbers by their softmax, and returns the same array. */
-    public static double[] softmax(double[] row) {
-        double most = row[argMax(row)], sum = 0;
-        for (int c = 0; c < row.length; c++) {
-            row[c] = Math.exp(row[c] - most);
-            sum += row[c];
-        }
-        for (int c = 0; c < row.length; c++) row[c] /= sum;
-        return row;
-    }
-
     /** Zeros, and 1 at this position. */
     public static double[] oneHot(int position, int length) {
         double[] row = new double[length];

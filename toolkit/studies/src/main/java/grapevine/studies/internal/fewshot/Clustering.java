@@ -2,6 +2,7 @@ package grapevine.studies.internal.fewshot;
 
 import grapevine.studies.FewShotClustering;
 import grapevine.studies.FewShotClustering.Prototype;
+import grapevine.studies.internal.DoubleVectors;
 import grapevine.studies.internal.experts.Rows;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -70,9 +71,7 @@ public final class Clustering {
         double[] mode = M[c], weights = new double[members.length];
         for (int k = 0; k < MEAN_SHIFTS; k++) {
             for (int p = 0; p < members.length; p++) weights[p] = exponent(members[p], mode);
-            double most = weights[Rows.argMax(weights)];
-            Arrays.setAll(weights, p -> Math.exp(weights[p] - most));
-            double[] next = Rows.mean(members, weights); // (3)
+            double[] next = Rows.mean(members, DoubleVectors.softmax(weights)); // (3)
             boolean settled = MathArrays.distance(next, mode) <= MODE_SETTLED * Math.sqrt(W.spread());
             mode = next;
             if (settled) break;

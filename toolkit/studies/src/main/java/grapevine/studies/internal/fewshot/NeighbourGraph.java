@@ -1,5 +1,7 @@
 package grapevine.studies.internal.fewshot;
 
+import static grapevine.studies.internal.DoubleVectors.softmax;
+
 import grapevine.studies.internal.Progress;
 import grapevine.studies.internal.experts.Rows;
 import java.util.Arrays;
@@ -46,14 +48,13 @@ public final class NeighbourGraph {
      */
     public double[][] assign(double[][] scores, int[] known, double lambda) {
         double[][] Y = new double[scores.length][];
-        Arrays.setAll(
-                Y, p -> p < known.length ? Rows.oneHot(known[p], scores[p].length) : Rows.softmax(scores[p].clone()));
+        Arrays.setAll(Y, p -> p < known.length ? Rows.oneHot(known[p], scores[p].length) : softmax(scores[p].clone()));
         for (int k = 0; k < ITERATIONS && lambda > 0; k++) {
             double[][] next = Y.clone();
             for (int p = known.length; p < Y.length; p++) {
                 double[] sum = scores[p].clone();
                 for (int q : neighbours[p]) Rows.add(sum, lambda, Y[q]);
-                next[p] = Rows.softmax(sum);
+                next[p] = softmax(sum);
             }
             double change = Rows.largestDifference(Y, next);
             Y = next;

@@ -1,5 +1,6 @@
 package grapevine.studies.internal.gbrl;
 
+import grapevine.studies.internal.DoubleVectors;
 import java.util.Arrays;
 
 /**
@@ -31,15 +32,7 @@ public record Trial(double[] state, double[] before, int action, double advantag
 
     /** The softmax of the logits, which are all outputs but the last. */
     public static double[] policy(double[] outputs) {
-        double[] pi = new double[outputs.length - 1];
-        double largest = outputs[0], sum = 0;
-        for (int a = 1; a < pi.length; a++) largest = Math.max(largest, outputs[a]);
-        for (int a = 0; a < pi.length; a++) {
-            pi[a] = StrictMath.exp(outputs[a] - largest); // the same bits on all processors
-            sum += pi[a];
-        }
-        for (int a = 0; a < pi.length; a++) pi[a] /= sum;
-        return pi;
+        return DoubleVectors.softmax(Arrays.copyOf(outputs, outputs.length - 1));
     }
 
     /** The action that a uniform number in [0, 1) draws from these probabilities. */

@@ -10,7 +10,7 @@ import grapevine.core.NotFinite;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.studies.KnexaFederation;
-import grapevine.studies.internal.FlatAdam;
+import grapevine.studies.internal.Adam;
 import grapevine.tasks.Classification;
 import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.WholeModel;
@@ -32,7 +32,7 @@ final class DistillingClient implements AutoCloseable {
     private final Dataset own;
     private final Samples validation;
     private final ModelTask task;
-    private final FlatAdam adam;
+    private final Adam adam;
     private final RandomGenerator random;
 
     /**
@@ -51,7 +51,7 @@ final class DistillingClient implements AutoCloseable {
         try (NDManager scope = Engines.manager(task.engine())) {
             weights = task.start(scope, random).toFloatArray();
         }
-        adam = new FlatAdam(weights.length, settings.learningRate());
+        adam = Adam.constant(weights.length, settings.learningRate());
     }
 
     /** Steps on its own examples. */

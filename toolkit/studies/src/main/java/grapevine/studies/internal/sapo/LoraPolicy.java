@@ -8,7 +8,7 @@ import grapevine.inference.internal.Predictor;
 import grapevine.pretrained.Lora;
 import grapevine.pretrained.internal.language.LoraBlock;
 import grapevine.pretrained.internal.language.NextToken;
-import grapevine.studies.internal.FlatAdam;
+import grapevine.studies.internal.Adam;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ public final class LoraPolicy extends CheckedPolicy {
     private final NextToken next;
     private final int tokens;
     private final float[] adapters;
-    private final FlatAdam adam;
+    private final Adam adam;
 
     /** Starts as the frozen model, and answers in at most this many tokens. */
     public LoraPolicy(Lora lora, int tokens, double learningRate, long seed) {
@@ -36,7 +36,7 @@ public final class LoraPolicy extends CheckedPolicy {
         block = (LoraBlock) lora.get();
         next = new NextToken(block);
         adapters = next.initial(new SplittableRandom(seed));
-        adam = new FlatAdam(adapters.length, learningRate);
+        adam = Adam.constant(adapters.length, learningRate);
     }
 
     @Override

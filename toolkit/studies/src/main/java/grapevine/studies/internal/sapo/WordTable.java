@@ -1,5 +1,8 @@
 package grapevine.studies.internal.sapo;
 
+import static grapevine.studies.internal.DoubleVectors.floats;
+import static grapevine.studies.internal.DoubleVectors.softmax;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -26,16 +29,7 @@ public final class WordTable extends CheckedPolicy {
     /** The probability of each letter at each position. */
     float[][] probabilities(String prompt) {
         double[][] logits = theta.getOrDefault(prompt, new double[length][letters.length]);
-        return Arrays.stream(logits).map(WordTable::softmax).toArray(float[][]::new);
-    }
-
-    private static float[] softmax(double[] logits) {
-        double most = Arrays.stream(logits).max().orElseThrow(); // keeps exp finite
-        double[] odds = Arrays.stream(logits).map(x -> Math.exp(x - most)).toArray();
-        double sum = Arrays.stream(odds).sum();
-        float[] p = new float[odds.length];
-        for (int letter = 0; letter < p.length; letter++) p[letter] = (float) (odds[letter] / sum);
-        return p;
+        return Arrays.stream(logits).map(row -> floats(softmax(row.clone()))).toArray(float[][]::new);
     }
 
     @Override

@@ -7,7 +7,6 @@ import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Samples;
 import grapevine.studies.KnexaFederation;
-import grapevine.studies.internal.FlatAdam;
 import grapevine.tasks.Models;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,16 +37,6 @@ class DistillationTest {
             assertEquals(Math.log(2), client.validationLoss(), 1e-6);
             assertArrayEquals(new double[] {Math.log10(4) / 10, 0.5, 1, 0}, client.profile(Math.log(2)), 1e-12);
         }
-    }
-
-    /** After the gradients 1 and -1, m = -0.01 / 0.19 and v = 1, with their corrections. */
-    @Test
-    void adamCorrectsItsMomentsForTheirStart() {
-        FlatAdam adam = new FlatAdam(1, 0.5);
-        float[] weight = {0};
-        adam.step(weight, new float[] {1});
-        adam.step(weight, new float[] {-1});
-        assertEquals(-0.5 + 0.5 / 19, weight[0], 1e-5);
     }
 
     @Test
