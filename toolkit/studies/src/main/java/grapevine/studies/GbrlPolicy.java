@@ -6,12 +6,12 @@ import grapevine.core.History;
 import grapevine.studies.Environment.Observation;
 import grapevine.studies.Environment.Step;
 import grapevine.studies.internal.Progress;
+import grapevine.studies.internal.experts.Rows;
 import grapevine.studies.internal.gbrl.Episodes;
 import grapevine.studies.internal.gbrl.Trial;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 
 /**
  * The policy that {@link Gbrl} has learned. Immutable. A label that it has never seen counts as none of the known ones.
@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
  * <pre>{@code
  *   var policy = Gbrl.on(new CartPole()).train(20_000, 0);
  *   policy.action(Environment.Observation.of(0, 0, 0.1, 0.5));    // 1: the pole falls to the right
+ *   policy.greedy().evaluate(new CartPole(), 10, 1);              // always takes the most probable action
  * }</pre>
  */
 public final class GbrlPolicy {
@@ -27,22 +28,37 @@ public final class GbrlPolicy {
     private final GbrlTrainer.Training training;
     private final int actions;
     private final History history;
+    private final boolean greedy;
 
     GbrlPolicy(GbrlTrainer.Training training, int actions, History history) {
+        this(training, actions, history, false);
+    }
+
+    private GbrlPolicy(GbrlTrainer.Training training, int actions, History history, boolean greedy) {
         this.training = training;
         this.actions = actions;
         this.history = history;
+        this.greedy = greedy;
+    }
+
+    /**
+     * A copy that does not explore: the most probable action gets the probability 1, also in {@link #evaluate}. This
+     * often earns more, but an agent can get stuck where that action changes nothing. Values and history stay those of
+     * the training.
+     */
+    public GbrlPolicy greedy() {
+        return new GbrlPolicy(training, actions, history, true);
     }
 
     /** The probability of each action. */
     public double[] probabilities(Observation observation) {
-        return Trial.policy(training.outputs(observation));
+        double[] pi = Trial.policy(training.outputs(observation));
+        return greedy ? Rows.oneHot(Rows.argMax(pi), actions) : pi;
     }
 
     /** The most probable action. */
     public int action(Observation observation) {
-        double[] pi = probabilities(observation);
-        return IntStream.range(0, actions).reduce(0, (best, a) -> pi[a] > pi[best] ? a : best);
+        return Rows.argMax(probabilities(observation));
     }
 
     /** An action drawn with its probability, as in training. */
@@ -57,7 +73,8 @@ public final class GbrlPolicy {
     }
 
     /**
-     * The mean sum of rewards in new episodes, with actions drawn by their probabilities.
+     * The mean sum of rewards in new episodes, with actions drawn by their probabilities; {@link #greedy} takes the most
+     * probable ones.
      *
      * @throws IllegalArgumentException if the environment does not fit, or an episode goes on for 100,000 steps
      */
@@ -100,9 +117,11 @@ public final class GbrlPolicy {
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "a policy of %s, with the return %.3g after %,d steps",
+                "a %spolicy of %s, with the return %.3g after %,d steps%s",
+                greedy ? "greedy " : "",
                 training.F(),
                 history.last().mean("return"),
-                history.last().round());
+                history.last().round(),
+                greedy ? " of exploring" : "");
     }
 }

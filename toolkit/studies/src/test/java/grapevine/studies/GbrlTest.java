@@ -12,7 +12,6 @@ import grapevine.studies.internal.gbrl.Trial;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,11 +167,43 @@ class GbrlTest {
         assertEquals(0.5, policy.value(new Observation(new double[1], List.of("start"))), 0.1);
     }
 
-    @Tag("long")
     @Test
-    void treesKeepThePoleUpMuchLongerThanRandomActions() {
-        GbrlPolicy policy = Gbrl.on(new CartPole()).train(30_000, 0);
-        assertTrue(policy.evaluate(new CartPole(), 10, 1) > 150); // random: 22
+    void aGreedyPolicyAlwaysTakesTheMostProbableAction() {
+        Environment secondPays = oneStep();
+        GbrlPolicy policy = Gbrl.on(secondPays).train(64, 0), greedy = policy.greedy();
+        Observation only = Observation.of(0);
+        double second = policy.probabilities(only)[1];
+        assertTrue(second > 0.5 && second < 0.8, "it still explores: " + second);
+        assertEquals(second, policy.evaluate(secondPays, 1000, 1), 0.05);
+        assertEquals(1, greedy.evaluate(secondPays, 1000, 1));
+        assertArrayEquals(new double[] {0, 1}, greedy.probabilities(only));
+        assertEquals(policy.value(only), greedy.value(only));
+    }
+
+    /** An episode is one step, which earns the number of its action. */
+    private static Environment oneStep() {
+        return new Environment() {
+            @Override
+            public int actions() {
+                return 2;
+            }
+
+            @Override
+            public Observation reset(RandomGenerator random) {
+                return Observation.of(0);
+            }
+
+            @Override
+            public Step step(int action) {
+                return new Step(Observation.of(0), action, true, false);
+            }
+        };
+    }
+
+    @Test
+    void treesKeepThePoleUpForNearlyAllOf500Steps() {
+        double earned = Gbrl.on(new CartPole()).train(60_000, 0).greedy().evaluate(new CartPole(), 20, 1);
+        assertTrue(earned > 450, "got " + earned); // random: 22
     }
 
     @Test
