@@ -8,11 +8,13 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import jdk.jshell.ImportSnippet;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
 import jdk.jshell.SourceCodeAnalysis.CompletionInfo;
@@ -20,6 +22,8 @@ import jdk.jshell.execution.DirectExecutionControl;
 import jdk.jshell.spi.ExecutionControl;
 import jdk.jshell.spi.ExecutionControlProvider;
 import jdk.jshell.spi.ExecutionEnv;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +33,26 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class ManualTest {
     private static final Path ROOT = Path.of("../..");
+    private static JShell shell; // one for all pages, since each import takes as long to compile as a line of a page
+    private static List<String> imported;
+
+    @BeforeAll
+    static void importWhatCellsImport() throws IOException {
+        shell = JShell.builder().executionEngine(new CompileOnly(), Map.of()).build();
+        List<String> errors = new ArrayList<>();
+        compile("import java.io.*; import java.util.*;", errors);
+        for (String module : List.of("core", "pretrained", "studies"))
+            compile(
+                    Files.readString(Path.of("..", module, "src/main/resources/META-INF/grapevine/imports.jsh")),
+                    errors);
+        assertEquals(List.of(), errors);
+        imported = shell.imports().map(ImportSnippet::fullname).toList();
+    }
+
+    @AfterAll
+    static void closeTheShell() {
+        shell.close();
+    }
 
     static List<Path> pages() throws IOException {
         List<Path> pages = new ArrayList<>();
@@ -39,14 +63,32 @@ class ManualTest {
         return pages;
     }
 
+    /** Most pages also compile as one block, which is quicker than statement by statement. */
     @ParameterizedTest
     @MethodSource("pages")
     void theJavaOfAPageCompiles(Path page) throws IOException {
-        assertEquals(List.of(), errors(matches("(?s)```java\n(.*?)```", page)));
+        List<String> cells = cells(page);
+        if (!errors(List.of("{" + String.join("\n", cells) + "}")).isEmpty()) assertEquals(List.of(), errors(cells));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("pages")
+    void theJavaOfAPageCompilesCellByCell(Path page) throws IOException {
+        assertEquals(List.of(), errors(cells(page)));
     }
 
     @Test
-    void unknownNamesAndUnfinishedCodeAreErrors() throws IOException {
+    void aPageSeesNothingOfAnEarlierPage() {
+        String declarations = "import java.time.*; import java.util.*; int n = 1; record A() {} void f() {}";
+        assertEquals(List.of(), errors(List.of(declarations)));
+        assertEquals(
+                4, errors(List.of("Year.of(1);", "n++;", "new A();", "f();")).size());
+        assertEquals(List.of(), errors(List.of("List.of();")));
+    }
+
+    @Test
+    void unknownNamesAndUnfinishedCodeAreErrors() {
         assertEquals(
                 3,
                 errors(List.of(
@@ -76,6 +118,10 @@ class ManualTest {
                 assertTrue(Files.readString(index).contains("(" + page.getFileName() + ")"), page.toString());
     }
 
+    private static List<String> cells(Path page) throws IOException {
+        return matches("(?s)```java\n(.*?)```", page);
+    }
+
     private static List<String> anchors(Path page) throws IOException {
         return matches("(?m)^#+ (.*)", page).stream()
                 .map(title -> title.toLowerCase(Locale.ROOT)
@@ -92,23 +138,19 @@ class ManualTest {
                 .toList();
     }
 
-    private static List<String> errors(List<String> cells) throws IOException {
+    /** Compiles the cells, and then drops what they declared and imported. */
+    private static List<String> errors(List<String> cells) {
         List<String> errors = new ArrayList<>();
-        if (cells.isEmpty()) return errors;
-        try (JShell shell =
-                JShell.builder().executionEngine(new CompileOnly(), Map.of()).build()) {
-            compile(shell, "import java.io.*; import java.util.*;", errors);
-            for (String module : List.of("core", "pretrained", "studies"))
-                compile(
-                        shell,
-                        Files.readString(Path.of("..", module, "src/main/resources/META-INF/grapevine/imports.jsh")),
-                        errors);
-            for (String cell : cells) compile(shell, cell.replaceAll("(?m)^%.*", ""), errors);
-        }
+        long before = shell.snippets().count();
+        for (String cell : cells) compile(cell.replaceAll("(?m)^%.*", ""), errors);
+        List<Snippet> added = new ArrayList<>(shell.snippets().skip(before).toList());
+        Collections.reverse(added);
+        for (Snippet snippet : added) // an import that is repeated has replaced the first one
+        if (!(snippet instanceof ImportSnippet again && imported.contains(again.fullname()))) shell.drop(snippet);
         return errors;
     }
 
-    private static void compile(JShell shell, String cell, List<String> errors) {
+    private static void compile(String cell, List<String> errors) {
         for (String rest = cell; !rest.isBlank(); ) {
             CompletionInfo next = shell.sourceCodeAnalysis().analyzeCompletion(rest);
             if (next.source() == null) {

@@ -3,10 +3,6 @@ package grapevine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import grapevine.channel.Times;
 import grapevine.core.Algorithm;
 import grapevine.core.Attack;
@@ -28,6 +24,7 @@ import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +39,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * The page {@code docs/what-there-is.md} lists every value that an experiment takes, and every study, with the first sentence of its Javadoc.
@@ -84,20 +82,23 @@ class WhatThereIsTest {
                 into a cell, is as good as any of them.
                 """);
         page.append(graphs()).append(models());
-        List<JavaClass> records = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("grapevine").stream()
-                        .filter(type -> type.isRecord()
-                                && type.isTopLevelClass()
-                                && !type.getPackageName().contains(".internal")
-                                && type.getModifiers().contains(JavaModifier.PUBLIC))
-                        .sorted(Comparator.comparing(JavaClass::getSimpleName))
-                        .toList();
+        List<Class<?>> records = ReflectionSupport.findAllClassesInPackage(
+                        "grapevine",
+                        type -> type.isRecord() && Modifier.isPublic(type.getModifiers()) && isShipped(type),
+                        name -> !name.contains(".internal.") && !name.contains("$"))
+                .stream()
+                .sorted(Comparator.comparing(Class::getSimpleName))
+                .toList();
         for (Map.Entry<String, Class<?>> axis : axes().entrySet()) {
             page.append("\n## ").append(axis.getKey()).append("\n\n| | |\n|---|---|\n");
-            for (JavaClass type : records) if (type.isAssignableTo(axis.getValue())) page.append(row(type));
+            for (Class<?> type : records) if (axis.getValue().isAssignableFrom(type)) page.append(row(type));
         }
         if (Boolean.getBoolean("grapevine.record")) Files.writeString(PAGE, page);
         assertEquals(page.toString(), Files.readString(PAGE), "run this test with -Dgrapevine.record=true");
+    }
+
+    private static boolean isShipped(Class<?> type) {
+        return !type.getProtectionDomain().equals(WhatThereIsTest.class.getProtectionDomain());
     }
 
     private static String graphs() throws IOException {
@@ -133,15 +134,15 @@ class WhatThereIsTest {
         return "\n## Models: `model(name)`\n\n| | |\n|---|---|\n" + rows;
     }
 
-    private static String row(JavaClass type) throws IOException {
-        String module = type.isAssignableTo(Study.class)
+    private static String row(Class<?> type) throws IOException {
+        String module = Study.class.isAssignableFrom(type)
                 ? "studies"
                 : type.getPackageName().endsWith("pretrained") ? "pretrained" : "core";
         String source = Files.readString(
                 Path.of("..", module, "src/main/java", type.getName().replace('.', '/') + ".java"));
         for (Matcher doc = DOC.matcher(source); doc.find(); )
             if (doc.group(2).equals(type.getSimpleName()))
-                return "| `" + call(type.reflect()) + "` | " + sentence(doc.group(1)) + " |\n";
+                return "| `" + call(type) + "` | " + sentence(doc.group(1)) + " |\n";
         throw new AssertionError(type.getName() + " needs Javadoc");
     }
 

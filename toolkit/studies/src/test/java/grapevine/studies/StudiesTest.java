@@ -34,7 +34,7 @@ class StudiesTest {
     private static final JavaClasses ROOM = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("grapevine.studies");
-    private static final int STEPS = 20;
+    private static final int STEPS = "yes".equals(System.getenv("LAB_LONG")) ? 20 : 2;
     private static final Map<Study, History> FIRST_RUNS = new HashMap<>();
 
     private static History firstRun(Study study) {
