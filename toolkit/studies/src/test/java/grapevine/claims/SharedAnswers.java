@@ -181,7 +181,8 @@ final class SharedAnswers {
                                 models.stream()
                                         .map(model -> ".clients(2, \"" + model + "\")")
                                         .toList())
-                        + ".pairing(KnexaFl.Pairing." + pairing + ").pairs(" + pairs + ").localSteps(" + local
+                        + (quick ? ".exploration(0)" : "") + ".pairing(KnexaFl.Pairing." + pairing + ").pairs(" + pairs
+                        + ").localSteps(" + local
                         + ").distillationSteps(" + steps + ").learningRate(rate).fit(" + rounds + ", seed)";
         return Contender.of(name, code, (rate, seed, heldOut) -> {
                     Source data = quick
@@ -189,6 +190,8 @@ final class SharedAnswers {
                             : new Features(new Banking77(), PretrainedModel.of(MINI_LM, MINI_LM_COMMIT));
                     var federation = new KnexaFederation(heldOut ? new HeldOut(data, 0.2, 0) : data);
                     for (String model : models) federation = federation.clients(2, model);
+                    // With a bonus, (i, j) and (j, i) tie in the first round, and the processor's rounding decides.
+                    if (quick) federation = federation.exploration(0);
                     var trained = federation
                             .partition(new Dirichlet(0.1))
                             .pairing(pairing)
