@@ -38,6 +38,7 @@ public final class Housekeeper {
             System.gc();
             kept = used();
         }
+        restoreReserve(used()); // the statement may fill the heap again before the kernel was ever idle
     }
 
     /** Ends a statement; if no other follows for a while, garbage is collected. */
@@ -86,6 +87,10 @@ public final class Housekeeper {
         System.gc();
         long used = used();
         if (before == begun.get()) kept = used;
+        restoreReserve(used);
+    }
+
+    private void restoreReserve(long used) {
         if (reserve == null && Runtime.getRuntime().maxMemory() - used > 4 * RESERVE) reserve = new byte[RESERVE];
     }
 
