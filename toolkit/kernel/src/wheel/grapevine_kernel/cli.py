@@ -157,6 +157,8 @@ def dispatch(installation: Installation, arguments: Sequence[str]) -> int:
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(errors="backslashreplace")  # a pipe on Windows is not UTF-8
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # instead of dying and leaving a kernel behind
+    # jsonschema imports this optional parser of IRIs, which takes a second. Notebooks are validated without it.
+    sys.modules.setdefault("rfc3987_syntax", None)  # type: ignore[arg-type]
     try:
         return COMMANDS[arguments[0]](installation, arguments[1:])
     except KeyboardInterrupt:
