@@ -11,12 +11,16 @@ import unittest
 
 import jupyter_kernel_test
 
+from effort import PATIENCE, QUICK_START
+
+jupyter_kernel_test.TIMEOUT = PATIENCE
 java, class_path = sys.argv[1:3]
 folder = tempfile.mkdtemp()
 os.makedirs(os.path.join(folder, "kernels", "tested"))
 with open(os.path.join(folder, "kernels", "tested", "kernel.json"), "w") as file:
     json.dump({
-        "argv": [java, "-XX:TieredStopAtLevel=1", "-cp", class_path, "grapevine.kernel.Main", "{connection_file}"],
+        "argv": [java, *QUICK_START, "-XX:+UseSerialGC", "-cp", class_path,
+                 "grapevine.kernel.Main", "{connection_file}"],
         "display_name": "the kernel under test",
         "language": "java",
         "interrupt_mode": "message",
@@ -56,12 +60,12 @@ class KernelTest(jupyter_kernel_test.KernelTests):
         impatient = channel.get_msg
 
         async def patient(timeout=None):
-            message = impatient(timeout=10)
+            message = impatient(timeout=PATIENCE)
             return await message if inspect.isawaitable(message) else message
 
         channel.get_msg = patient
         try:
-            return super().execute_helper(*arguments, **options)
+            return super().execute_helper(*arguments, **{**options, "timeout": PATIENCE})
         finally:
             channel.get_msg = impatient
 

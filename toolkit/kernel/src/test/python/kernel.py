@@ -10,6 +10,8 @@ import time
 from jupyter_client import BlockingKernelClient
 from jupyter_client.connect import write_connection_file
 
+from effort import PATIENCE
+
 sys.path.append(os.path.join(os.path.dirname(__file__), "..", "..", "wheel"))
 from grapevine_kernel.ports import reserve_ports  # noqa: E402
 
@@ -43,7 +45,7 @@ class Kernel:
         self.process.kill()
         self.process.wait()
 
-    def reply(self, request, channel="shell", timeout=30.0):
+    def reply(self, request, channel="shell", timeout=PATIENCE):
         """The content of the reply to a request that was sent."""
         end = time.time() + timeout
         while time.time() < end and self.process.poll() is None:
@@ -55,7 +57,7 @@ class Kernel:
                 return message["content"]
         raise NoAnswer("process ended" if self.process.poll() is not None else f"no answer in {timeout:.0f} s")
 
-    def ready(self, timeout=60.0):
+    def ready(self, timeout=PATIENCE):
         """Waits until replies and outputs both arrive."""
         end = time.time() + timeout
         while time.time() < end:
@@ -67,7 +69,7 @@ class Kernel:
                 continue
         raise NoAnswer(f"no outputs in {timeout:.0f} s")
 
-    def run(self, code, timeout=60.0, **options):
+    def run(self, code, timeout=PATIENCE, **options):
         """Reply, outputs and seconds of a cell."""
         start = time.time()
         request = self.client.execute(code, **options)
@@ -75,7 +77,7 @@ class Kernel:
         seconds = time.time() - start
         return reply, self.outputs(request), seconds
 
-    def outputs(self, request, timeout=10.0):
+    def outputs(self, request, timeout=PATIENCE):
         """Everything published for a request until the kernel is idle, or until nothing comes any more."""
         found = []
         while True:

@@ -1,12 +1,11 @@
 """Goes through the message types of the protocol, errors included, and prints what was seen, one JSON object per line.
 
-Usage: protocol.py JAVA CLASSPATH PART ...
+Usage: protocol.py JAVA CLASSPATH
 """
 import itertools
 import json
 import os
 import queue
-import statistics
 import sys
 import tempfile
 import time
@@ -14,7 +13,8 @@ from unittest import mock
 
 import zmq
 
-from client import Driver, show
+from client import Driver, show, undisturbed_seconds
+from effort import PATIENCE
 
 ECHO = """
 import org.dflib.jjava.jupyter.kernel.comm.*;
@@ -54,7 +54,7 @@ def execution(driver):
     show("failed", driver.run("1 / 0", user_expressions=expressions))
     burst = [client.execute("1 / 0", stop_on_error=False), client.execute("x")]
     show("going on", {"replies": [driver.reply(r) for r in burst]})
-    burst = [client.execute("1 / 0"), client.execute("x"), client.kernel_info()]
+    burst = driver.behind_a_gate("1 / 0", lambda: [client.execute("x"), client.kernel_info()])
     replies = [driver.reply(r) for r in burst]
     show("aborted", {"replies": replies, "published": driver.published(burst[1])})
     request = driver.send("execute_request", {"code": "x + 3"})
@@ -85,7 +85,7 @@ def malformed(driver):
     socket = context.socket(zmq.DEALER)
     socket.connect(driver.client._make_url("shell"))
 
-    def answer(frames, wait=5000):
+    def answer(frames, wait=1000 * PATIENCE):
         socket.send_multipart(frames)
         if not socket.poll(wait):
             return None
@@ -157,7 +157,7 @@ def comms(driver):
     show("message", seen("comm_msg", {"comm_id": "1", "data": {"value": [1, "ü"]}}))
     show("deaf", seen("comm_msg", {"comm_id": "1", "data": {"fail": True}}))
     request = driver.send("comm_msg", {"comm_id": "1", "data": {"hang": True}})
-    time.sleep(0.5)
+    driver.streamed(request)
     driver.control("interrupt_request")
     show("hang", {"outputs": driver.outputs(request)})
     show("message to nobody", seen("comm_msg", {"comm_id": "9", "data": {}}))
@@ -171,9 +171,9 @@ def comms(driver):
 
 
 def early(_):
-    """A comm and a cell arrive at another kernel, whose startup script runs until it is interrupted."""
+    """A comm and a cell arrive at another kernel, whose startup script runs until it is interrupted. Then it is restarted."""
     with tempfile.NamedTemporaryFile() as begun:
-        script = f'{{ Files.writeString(Path.of({json.dumps(begun.name)}), "yes"); Thread.sleep(100_000); }}'
+        script = f'{{ Files.writeString(Path.of({json.dumps(begun.name)}), "yes"); Thread.sleep(Long.MAX_VALUE); }}'
         with mock.patch.dict(os.environ, JJAVA_STARTUP_SCRIPT=script):
             driver = Driver(*sys.argv[1:3])
         driver.ready()
@@ -182,18 +182,20 @@ def early(_):
     with driver:
         driver.send("comm_open", {"comm_id": "0", "target_name": "widgets", "data": {}})
         request = driver.client.execute("1 + 1", allow_stdin=True)
-        while (first := driver.client.get_iopub_msg(timeout=30))["parent_header"].get("msg_id") != request:
+        while (first := driver.client.get_iopub_msg(timeout=PATIENCE))["parent_header"].get("msg_id") != request:
             pass
         time.sleep(0.2)  # in which the notice must not be repeated
         driver.control("interrupt_request")
         then = [kind for kind, _ in itertools.groupby(driver.published(request))]
         show("early cell", {"first": [first["content"].get("text")], "then": then})
+        show("restart", {"reply": driver.control("shutdown_request", restart=True)})
+        show("ended", {"status": driver.process.wait(timeout=PATIENCE)})
 
 
 def output(driver):
     seen = driver.run("for (int i = 0; i < 1_000_000; i++) System.out.println(i);")
     text = "".join(o["text"] for o in seen["outputs"])
-    show("million", {"messages": len(seen["outputs"]), "seconds": seen["seconds"], "length": len(text),
+    show("million", {"messages": len(seen["outputs"]), "length": len(text),
                      "beginning": text[:20], "end": text[-20:], "note": text[1_000_000:1_000_250]})
     show("bytes", driver.run(
         'for (byte b : "é€😀".getBytes("UTF-8")) { System.out.write(b); System.out.flush(); Thread.sleep(70); }'))
@@ -207,20 +209,17 @@ def output(driver):
     seen = driver.run('System.out.print("a".repeat(600_000)); clearOutput(); System.out.print("b".repeat(600_000));'
                       'clearOutput(true); System.out.print("c");')
     show("clear", {"outputs": [dict(o, text=o["text"][:3]) if "text" in o else o for o in seen["outputs"]]})
-    request = driver.client.execute('System.out.print("soon"); Thread.sleep(600);')
-    dates = {}
-    while "idle" not in dates:
-        message = driver.client.get_iopub_msg(timeout=10)
-        if message["parent_header"]["msg_id"] == request:
-            dates[message["content"].get("execution_state", message["msg_type"])] = message["header"]["date"].timestamp()
-    show("prompt", {"ahead": dates["idle"] - dates["stream"], "after": dates["stream"] - dates["execute_input"]})
+    request = driver.client.execute('{ System.out.print("soon"); Thread.sleep(Long.MAX_VALUE); }')
+    soon = driver.streamed(request)
+    driver.control("interrupt_request")
+    show("prompt", {"text": soon, "reply": driver.reply(request)})
     driver.run("var late = new Thread(() -> { for (int i = 0; i < 8; i++) try { Thread.sleep(100); "
                "System.out.println(i); } catch (InterruptedException e) {} }); late.start();")
     silent = driver.client.execute("Thread.sleep(300);", silent=True)
     driver.reply(silent)
     lines = ""
     while "7" not in lines:
-        message = driver.client.get_iopub_msg(timeout=10)
+        message = driver.client.get_iopub_msg(timeout=PATIENCE)
         if message["msg_type"] == "stream" and message["parent_header"]["msg_id"] != silent:
             lines += message["content"]["text"]
     show("late", {"text": lines})
@@ -233,7 +232,7 @@ def stdin(driver):
         request = client.execute(code, allow_stdin=True)
         asked = []
         for line in lines:
-            asked.append(client.get_stdin_msg(timeout=10)["content"])
+            asked.append(client.get_stdin_msg(timeout=PATIENCE)["content"])
             client.input(line)
         reply = driver.reply(request)
         show(name, {"reply": reply, "outputs": driver.outputs(request), "asked": asked})
@@ -247,49 +246,39 @@ def stdin(driver):
     typed("end", "System.in.read()", "\x04")
     show("not allowed", driver.run("new Scanner(System.in).nextLine()", allow_stdin=False))
     request = client.execute("new Scanner(System.in).nextLine()", allow_stdin=True)
-    client.get_stdin_msg(timeout=10)
-    start = time.time()
+    client.get_stdin_msg(timeout=PATIENCE)
     driver.control("interrupt_request")
-    show("interrupted", {"reply": driver.reply(request), "seconds": time.time() - start})
+    show("interrupted", {"reply": driver.reply(request)})
     client.input("late")
     typed("after the interrupt", "new Scanner(System.in).nextLine()", "right")
-    request = client.execute(
-        'var seen = new ArrayBlockingQueue<String>(2);\n'.replace("Array", "java.util.concurrent.Array") +
-        'var reader = new Thread(() -> { for (int i = 0; i < 2; i++) try { System.in.read(); } '
-        'catch (Exception e) { seen.add(e.getMessage()); } }); reader.start();\nThread.sleep(300);', allow_stdin=True)
+    reading = ('var seen = new java.util.concurrent.ArrayBlockingQueue<String>(2);\n'
+               'var reader = new Thread(() -> { for (int i = 0; i < 2; i++) try { System.in.read(); } '
+               'catch (Exception e) { seen.add(e.getMessage()); } }); reader.start();')
+    request, _ = driver.behind_a_gate("", lambda: [client.get_stdin_msg(timeout=PATIENCE)], reading, allow_stdin=True)
     driver.reply(request)
-    client.get_stdin_msg(timeout=10)
     show("thread", driver.run('seen.take() + "; " + seen.take()'))
 
 
 def lifecycle(driver):
     socket = zmq.Context.instance().socket(zmq.REQ)
     socket.connect(driver.client._make_url("hb"))
-    beats = []
-    for _ in range(10):
-        start = time.time()
+
+    def beat():
         socket.send(b"beat")
         assert socket.recv() == b"beat"
-        beats.append(time.time() - start)
-    show("heartbeat", {"seconds": statistics.median(beats)})
+
+    show("heartbeat", {"seconds": undisturbed_seconds(beat, 0.25)})
     show("idle interrupt", {"reply": driver.control("interrupt_request")})
     show("after idle interrupt", driver.run("1 + 1"))
-    driver.run("")
-    times = sorted(driver.run("")["seconds"] for _ in range(200))
-    show("latency", {"median": times[100], "p90": times[180], "max": times[-1]})
-    other = Driver(*sys.argv[1:3])
-    other.ready()
-    show("restart", {"reply": other.control("shutdown_request", restart=True)})
-    show("ended", {"status": other.process.wait(timeout=10)})
 
 
 def main():
     driver = Driver(*sys.argv[1:3], key=b"a secret key")
     driver.ready()
-    for part in sys.argv[3:]:
-        globals()[part](driver)
+    for part in execution, history, malformed, comms, output, stdin, lifecycle, early:  # history counts the cells before it
+        part(driver)
     driver.control("shutdown_request", restart=False)
-    assert driver.process.wait(timeout=10) == 0
+    assert driver.process.wait(timeout=PATIENCE) == 0
 
 
 if __name__ == "__main__":

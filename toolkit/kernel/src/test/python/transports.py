@@ -7,10 +7,13 @@ import tempfile
 import time
 from pathlib import Path
 
+import zmq
 from jupyter_client import KernelManager
 
+from effort import PATIENCE, QUICK_START
+
 JAVA, CLASSPATH = sys.argv[1:3]
-MAIN = [JAVA, "-XX:TieredStopAtLevel=1", "--add-opens=jdk.jshell/jdk.jshell=ALL-UNNAMED",
+MAIN = [JAVA, *QUICK_START, "-XX:+UseSerialGC", "--add-opens=jdk.jshell/jdk.jshell=ALL-UNNAMED",
         "-cp", os.pathsep.join(map(os.path.abspath, CLASSPATH.split(os.pathsep))), "grapevine.kernel.Main"]
 LAUNCHER = f"import os, sys, grapevine_kernel.ipc as ipc; os.execv({JAVA!r}, {MAIN!r} + ipc.relayed(sys.argv[1:]))"
 
@@ -38,7 +41,7 @@ def run(client, name, code, on_output=lambda: None, **options):
             outputs.append(message["content"])
             on_output()
 
-    reply = client.execute_interactive(code, output_hook=keep, timeout=60, **options)
+    reply = client.execute_interactive(code, output_hook=keep, timeout=PATIENCE, **options)
     show(name, reply=reply["content"], outputs=outputs)
 
 
@@ -46,22 +49,24 @@ def over_ipc(folder):
     manager = KernelManager(kernel_name="relayed", transport="ipc", ip=str(folder / "socket"))
     manager.start_kernel()
     client = manager.client()
-    client.start_channels()
+    client.start_channels(hb=False)
     try:
-        client.wait_for_ready(timeout=60)
+        client.wait_for_ready(timeout=PATIENCE)
         run(client, "value", "6 * 7", allow_stdin=False)
         run(client, "input", "System.out.print(new java.util.Scanner(System.in).nextLine());",
             allow_stdin=True, stdin_hook=lambda _: client.input("typed"))
         run(client, "interrupt", 'System.out.println("looping"); while (true) {}', manager.interrupt_kernel)
-        show("heartbeat", beating=client.hb_channel.is_beating())
+        with manager.connect_hb() as heart:
+            heart.send(b"beat")
+            show("heartbeat", beating=bool(heart.poll(1000 * PATIENCE, zmq.POLLIN)) and heart.recv() == b"beat")
         manager.restart_kernel(now=True)
-        client.wait_for_ready(timeout=60)
+        client.wait_for_ready(timeout=PATIENCE)
         run(client, "restarted", "6 * 8", allow_stdin=False)
-        show("shutdown", reply=client.shutdown(reply=True, timeout=30)["content"])
+        show("shutdown", reply=client.shutdown(reply=True, timeout=PATIENCE)["content"])
     finally:
         client.stop_channels()
         manager.shutdown_kernel(now=True)
-    end = time.time() + 10
+    end = time.time() + PATIENCE
     while os.listdir(folder / "tmp") and time.time() < end:
         time.sleep(0.05)
     show("relays", files=os.listdir(folder / "tmp"))
@@ -71,15 +76,16 @@ def without_relay(folder):
     file = folder / "ipc.json"
     file.write_text(json.dumps({"transport": "ipc", "ip": "socket", "key": "", "signature_scheme": "hmac-sha256"}))
     for name, path in (("no relay", file), ("no file", folder / "none.json")):
-        ended = subprocess.run([*MAIN, path], capture_output=True, text=True, timeout=30)
+        ended = subprocess.run([*MAIN, path], capture_output=True, text=True, timeout=PATIENCE)
         show(name, status=ended.returncode, error=ended.stderr)
 
 
 def jupyter_run(folder):
     script = folder / "script.jsh"
     script.write_text('System.out.println("sum " + (1 + 2));')
-    ended = subprocess.run([sys.executable, "-m", "jupyter_client.runapp", "--kernel=relayed", script],
-                           stdout=subprocess.PIPE, stdin=subprocess.DEVNULL, text=True, timeout=120)
+    patient = f"import jupyter_client.runapp as app; app.OUTPUT_TIMEOUT = {PATIENCE}; app.main()"
+    ended = subprocess.run([sys.executable, "-c", patient, "--kernel=relayed", script],
+                           stdout=subprocess.PIPE, stdin=subprocess.DEVNULL, text=True, timeout=PATIENCE)
     show("jupyter run", status=ended.returncode, printed=ended.stdout)
 
 

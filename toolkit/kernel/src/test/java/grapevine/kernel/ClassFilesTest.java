@@ -24,9 +24,12 @@ class ClassFilesTest {
     @Test
     void classesOfCellsThatHaveRunAreDeletedAndDeclarationsKept() {
         value("record Point(int x) {}\nint twice(Point p) { return 2 * p.x(); }\nint twice(int x) { return 2 * x; }");
-        for (int i = 0; i < 100; i++) value("var point = new Point(" + i + ");\npoint.x() + 1;\ntwice(point);");
+        int cells = TestKernels.LONG ? 100 : 45; // each compiles three classes
+        for (int i = 0; i < cells; i++) value("var point = new Point(" + i + ");\npoint.x() + 1;\ntwice(point);");
         int count = evaluator.classFiles().count();
-        assertTrue(count > 0 && count < 120, "300 statements left " + count + " classes for the compiler to list");
-        assertEquals(202, value("twice(point) + twice(new Point(2).x())"));
+        assertTrue(
+                count > 0 && count < 120,
+                3 * cells + " statements left " + count + " classes for the compiler to list");
+        assertEquals(2 * cells + 2, value("twice(point) + twice(new Point(2).x())"));
     }
 }

@@ -19,7 +19,7 @@ class CommsTest {
 
     @BeforeAll
     static void drive() throws IOException, InterruptedException {
-        frontEnd = FrontEnd.drive("protocol.py", "comms", "early");
+        frontEnd = FrontEnd.protocol();
     }
 
     private static List<String> types(String name) {

@@ -3,11 +3,12 @@ package grapevine.kernel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.kernel.ScriptRunner.Ended;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,29 +19,24 @@ class ExecTest {
     @TempDir
     Path folder;
 
-    private record Ended(int status, String out, String err) {}
+    private static ScriptRunner runner;
 
-    private Ended exec(String code) throws IOException, InterruptedException {
-        Path script = Files.writeString(folder.resolve("script.jsh"), code);
-        return java(List.of(script.toString()));
+    @BeforeAll
+    static void start(@TempDir Path empty) {
+        runner = new ScriptRunner(empty);
     }
 
-    private Ended java(List<String> arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", // it ends before the second compiler pays off
-                "-cp",
-                System.getProperty("java.class.path"),
-                Exec.class.getName()));
-        command.addAll(arguments);
-        Path out = folder.resolve("out");
-        Path err = folder.resolve("err");
-        Process process = new ProcessBuilder(command)
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile())
-                .start();
-        int status = process.waitFor();
-        return new Ended(status, Files.readString(out), Files.readString(err));
+    @AfterAll
+    static void stop() throws InterruptedException {
+        runner.stop();
+    }
+
+    private Path script(String code) throws IOException {
+        return Files.writeString(folder.resolve("script.jsh"), code);
+    }
+
+    private Ended exec(String code) throws IOException, InterruptedException {
+        return runner.run(script(code));
     }
 
     @Test
@@ -67,7 +63,9 @@ class ExecTest {
 
     @Test
     void systemExitSetsTheStatusOfTheScript() throws Exception {
-        assertEquals(new Ended(3, "1\n", ""), exec("System.out.println(1);\nSystem.exit(3);\nnonsense"));
+        assertEquals(
+                new Ended(3, "1\n", ""),
+                runner.runAlone(script("System.out.println(1);\nSystem.exit(3);\nnonsense"), folder));
     }
 
     @Test
@@ -117,6 +115,8 @@ class ExecTest {
 
     @Test
     void aMissingScriptIsNamed() throws Exception {
-        assertEquals(new Ended(2, "", "exec needs a script that exists, got none.jsh\n"), java(List.of("none.jsh")));
+        Path none = folder.resolve("none.jsh");
+        assertEquals(
+                new Ended(2, "", "exec needs a script that exists, got " + none + "\n"), runner.runAlone(none, folder));
     }
 }

@@ -1,6 +1,7 @@
 package grapevine.kernel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,23 +19,32 @@ import java.util.Map;
 /** What a Python client saw while it drove a kernel process over its sockets; each thing has a name. */
 final class FrontEnd {
 
+    private static final Map<String, String> PYTHONS = new HashMap<>();
+
+    private static FrontEnd protocol;
+
     private final Map<String, JsonObject> seen = new HashMap<>();
 
     private FrontEnd() {}
 
+    /** What {@code protocol.py} saw; it runs once for all test classes. */
+    static synchronized FrontEnd protocol() throws IOException, InterruptedException {
+        if (protocol == null) protocol = drive("protocol.py");
+        return protocol;
+    }
+
     /** Runs a script of {@code src/test/python} to its end. */
-    static FrontEnd drive(String script, String... arguments) throws IOException, InterruptedException {
+    static FrontEnd drive(String script) throws IOException, InterruptedException {
         FrontEnd frontEnd = new FrontEnd();
         Path output = Files.createTempFile("seen", ".jsonl");
         Path errors = Files.createTempFile("errors", ".log");
         try {
-            int status = process(script, "jupyter_client", arguments)
+            int status = process(script, "jupyter_client")
                     .redirectOutput(output.toFile())
                     .redirectError(errors.toFile())
                     .start()
                     .waitFor();
             String log = new String(Files.readAllBytes(errors), StandardCharsets.UTF_8);
-            System.err.print(log);
             for (String line : Files.readAllLines(output)) frontEnd.add(line);
             assertEquals(0, status, "the client ended early; it saw " + frontEnd.seen.keySet() + "\n" + log);
         } finally {
@@ -45,15 +54,11 @@ final class FrontEnd {
         return frontEnd;
     }
 
-    /** The script as a process: its arguments are this Java, this class path and what is given. */
-    static ProcessBuilder process(String script, String module, String... arguments) throws InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                python(module),
-                "src/test/python/" + script,
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                System.getProperty("java.class.path")));
-        command.addAll(List.of(arguments));
-        return new ProcessBuilder(command);
+    /** The script as a process: its arguments are this Java and the kernel's class path. */
+    static ProcessBuilder process(String script, String module) throws InterruptedException {
+        if (!PYTHONS.containsKey(module)) PYTHONS.put(module, python(module));
+        return new ProcessBuilder(
+                PYTHONS.get(module), "src/test/python/" + script, TestKernels.JAVA, TestKernels.CLASS_PATH);
     }
 
     /** A Python that has the module; without one the test is skipped, or fails where Jupyter is required. */
@@ -79,7 +84,7 @@ final class FrontEnd {
 
     private void add(String line) {
         JsonObject object = JsonParser.parseString(line).getAsJsonObject();
-        seen.put(object.get("name").getAsString(), object);
+        assertNull(seen.put(object.get("name").getAsString(), object), "a name is used twice");
     }
 
     JsonObject seen(String name) {

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Public, so that cells can call it. */
-@Timeout(60)
+@Timeout(TestKernels.PATIENCE)
 @Tag("slow")
 public class InterruptTest {
 
@@ -35,7 +36,22 @@ public class InterruptTest {
     /** Long enough for the loops of a cell to be compiled by the just-in-time compiler. */
     private static final long COMPILED_MILLIS = 300;
 
-    private final Evaluator evaluator = new Evaluator(Settings.of(Map.of()));
+    private static final Evaluator evaluator = new Evaluator(Settings.of(Map.of()));
+
+    @BeforeAll
+    static void declare() {
+        value(
+                """
+                import java.util.stream.*;
+                long n = 0;
+                double[] a = new double[1000];
+                long recursion(int i) { return i < 2 ? i : recursion(i - 1) + recursion(i - 2); }
+                interface Spinning { default void spin() { while (true) n++; } }
+                record Spun(int i) { public Spun { while (i > 0) n++; } }
+                var pool = java.util.concurrent.Executors.newSingleThreadExecutor(r -> {
+                    var t = new Thread(r); t.setDaemon(true); return t; });
+                """);
+    }
 
     /** Code that is not a cell's, and looks at nothing. */
     public static void uncooperative() {
@@ -48,7 +64,7 @@ public class InterruptTest {
         }
     }
 
-    private Object value(String code) {
+    private static Object value(String code) {
         AtomicReference<Object> shown = new AtomicReference<>();
         assertEquals(Optional.empty(), evaluator.run("cell", code, shown::set).map(Failure::plain));
         return shown.get();
@@ -56,11 +72,15 @@ public class InterruptTest {
 
     /** Runs the code and interrupts it a while after it began. */
     private Failure interrupted(String code) throws InterruptedException {
+        return interrupted(code, COMPILED_MILLIS);
+    }
+
+    private Failure interrupted(String code, long millis) throws InterruptedException {
         running = new CountDownLatch(1);
         Thread interrupter = new Thread(() -> {
             try {
-                assertTrue(running.await(10, TimeUnit.SECONDS));
-                Thread.sleep(COMPILED_MILLIS);
+                assertTrue(running.await(TestKernels.PATIENCE, TimeUnit.SECONDS));
+                Thread.sleep(millis);
                 evaluator.interrupt();
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
@@ -100,19 +120,22 @@ public class InterruptTest {
                 "new java.util.concurrent.CountDownLatch(1).await();",
             })
     void theCellsOwnCodeEndsByItself(String endless) throws Exception {
-        value(
-                """
-                import java.util.stream.*;
-                long n = 0;
-                double[] a = new double[1000];
-                long recursion(int i) { return i < 2 ? i : recursion(i - 1) + recursion(i - 2); }
-                interface Spinning { default void spin() { while (true) n++; } }
-                record Spun(int i) { public Spun { while (i > 0) n++; } }
-                var pool = java.util.concurrent.Executors.newSingleThreadExecutor(r -> {
-                    var t = new Thread(r); t.setDaemon(true); return t; });
-                """);
+        assertEndsByItself(endless, TestKernels.LONG ? COMPILED_MILLIS : 30);
+    }
+
+    @Test
+    void aCountedLoopEndsByItselfAfterItWasCompiled() throws Exception {
+        assertEndsByItself("while (true) for (int i = 0; i < Integer.MAX_VALUE; i++) n += i ^ n;", COMPILED_MILLIS);
+    }
+
+    /** One statement, so that the interrupt cannot come before the code is compiled, however slow the machine is. */
+    private static String announced(String code) {
+        return "{ " + GO + code + "\n}";
+    }
+
+    private void assertEndsByItself(String endless, long millis) throws InterruptedException {
         Object thread = value("Thread.currentThread()");
-        interrupted(GO + endless);
+        interrupted(announced(endless.matches(".*[;}]") ? endless : endless + ";"), millis);
         assertSame(thread, value("Thread.currentThread()"), "the thread was stopped from outside");
         assertEquals(1000, value("a.length"));
         assertEquals(4L, value("for (n = 0; n < 4; n++) {}\nn"));
@@ -120,8 +143,8 @@ public class InterruptTest {
 
     @Test
     void theLineIsShownAndVariablesKeepTheirValues() throws Exception {
-        value("long n = 0;");
-        Failure failure = interrupted(GO + "while (true) n++;");
+        value("n = 0;");
+        Failure failure = interrupted(announced("while (true) n++;"));
         assertTrue(failure.plain().startsWith("Interrupted: variables keep their values\n"), failure.plain());
         assertTrue(failure.plain().contains("at cell, line 2: while (true) n++;"), failure.plain());
         assertFalse(failure.plain().contains("Cancel"), failure.plain());
@@ -135,7 +158,7 @@ public class InterruptTest {
                 "Thread spinning() { var t = new Thread(() -> { while (!done.get()) {} }); t.setDaemon(true); t.start(); return t; }");
         value("var older = spinning();\nThread younger;");
         interrupted("younger = spinning();\n" + GO + "while (true) {}");
-        value("younger.join(10_000);");
+        value("younger.join(" + 1000 * TestKernels.PATIENCE + ");");
         assertEquals(true, value("older.isAlive() && !younger.isAlive()"));
         value("done.set(true);"); // or it would take a core from all later tests
     }
@@ -208,7 +231,7 @@ public class InterruptTest {
     void codeThatCannotBeStoppedIsLeftBehindAndTheSessionGoesOn() throws Exception {
         enough = false;
         Object thread = value("Thread.currentThread()");
-        Failure failure = interrupted(GO + "grapevine.kernel.InterruptTest.uncooperative();");
+        Failure failure = interrupted(announced("grapevine.kernel.InterruptTest.uncooperative();"));
         assertTrue(
                 failure.plain()
                         .startsWith("Interrupted: the code could not be stopped and runs on in the background\n"
@@ -216,7 +239,7 @@ public class InterruptTest {
                 failure.plain());
         assertNotSame(thread, value("Thread.currentThread()"));
         enough = true;
-        ((Thread) thread).join(10_000);
+        ((Thread) thread).join(1000L * TestKernels.PATIENCE);
         assertFalse(((Thread) thread).isAlive());
     }
 
@@ -229,7 +252,7 @@ public class InterruptTest {
         static {
             running.countDown();
             long end = System.nanoTime() + 2 * UserThread.GRACE.toNanos();
-            while (System.nanoTime() < end) Thread.onSpinWait();
+            while (System.nanoTime() < end) waitForOthers();
             READY = true;
         }
     }

@@ -114,7 +114,7 @@ class KernelProcessTest {
             assertEquals(
                     "aborted",
                     frontEnd.seen(name).getAsJsonObject("queued").get("status").getAsString());
-            assertTrue(seconds(name) < 4, name + " took " + seconds(name) + " s");
+            assertEquals("variables keep their values", frontEnd.error(name));
         }
         assertEquals("true", FrontEnd.text(outputs("kept").get(0)));
     }

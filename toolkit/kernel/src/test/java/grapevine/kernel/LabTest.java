@@ -58,6 +58,7 @@ class LabTest {
         ProcessBuilder lab = new ProcessBuilder("sh", folder.resolve("lab").toString(), "exec", "-");
         lab.environment().merge("PATH", folder.resolve("bin") + ":", (path, bin) -> bin + path);
         lab.environment().remove("LD_PRELOAD");
+        lab.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
         lab.redirectErrorStream(true).redirectOutput(said.toFile()).start().waitFor();
         return Files.readAllLines(said);
     }
@@ -80,7 +81,7 @@ class LabTest {
     }
 
     @Test
-    @Timeout(60)
+    @Timeout(TestKernels.PATIENCE)
     void theLockNeedsNoLinksAndIsTakenFromAProcessThatHasEnded() throws Exception {
         program("ln", "exit 1");
         Process ended = new ProcessBuilder("true").start();
@@ -218,7 +219,17 @@ class LabTest {
         List<String> command = new ArrayList<>();
         if (System.getProperty("user.name").equals("root"))
             command.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
-        command.addAll(List.of("env", "-u", "XDG_CACHE_HOME", "HOME=" + home, "sh", folder + "/lab", "exec", "-"));
+        command.addAll(List.of(
+                "env",
+                "-u",
+                "XDG_CACHE_HOME",
+                "-u",
+                "GRAPEVINE_CACHE",
+                "HOME=" + home,
+                "sh",
+                folder + "/lab",
+                "exec",
+                "-"));
         run(command.toArray(String[]::new));
         run("chmod", "-R", "u+w", folder.toString());
         try (Stream<Path> files = Files.walk(home, FileVisitOption.FOLLOW_LINKS)) {

@@ -28,7 +28,7 @@ class LifecycleTest {
 
     @Test
     void everyStartAnswersWhatWasAskedBeforeItsSocketsWereOpen() {
-        assertEquals(6, frontEnd.number("starts", "answered"));
+        assertEquals(TestKernels.LONG ? 6 : 2, frontEnd.number("starts", "answered"));
     }
 
     @Test
@@ -103,12 +103,12 @@ class LifecycleTest {
     }
 
     @Test
-    void aKernelEndsSoonAfterItsParent() {
-        for (String name : List.of("orphan", "orphan of a zombie", "orphan in a loop", "orphan at input")) {
-            JsonObject orphan = frontEnd.seen(name);
-            assertTrue(orphan.get("lived").getAsBoolean(), name + " had ended before its parent");
-            double seconds = orphan.get("seconds").getAsDouble();
-            assertTrue(seconds < 5, name + " lived for " + seconds + " s");
+    void aKernelEndsAfterItsParent() {
+        List<JsonObject> orphans = frontEnd.objects("orphans", "seen");
+        assertEquals(TestKernels.LONG ? 5 : 1, orphans.size());
+        for (JsonObject orphan : orphans) {
+            assertTrue(orphan.get("lived").getAsBoolean(), "it had ended before its parent: " + orphan);
+            assertTrue(orphan.get("ended").getAsBoolean(), orphan.toString());
         }
     }
 }

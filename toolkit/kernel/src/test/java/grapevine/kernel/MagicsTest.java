@@ -70,8 +70,12 @@ class MagicsTest {
 
     @Test
     void aSleepOfOneAndAHalfSecondsIsMeasured() {
+        long start = System.nanoTime();
         String printed = run("%time Thread.sleep(1500)").printed();
-        assertTrue(printed.matches("wall 1\\.[5-9]\\d s, CPU .*\\R"), printed);
+        double passed = (System.nanoTime() - start) / 1e9;
+        assertTrue(printed.matches("wall \\d+\\.\\d\\d s, CPU .*\\R"), printed);
+        double wall = Double.parseDouble(printed.split(" ")[1]);
+        assertTrue(1.5 <= wall && wall <= passed + 0.005, printed + " of " + passed + " s"); // it is rounded
     }
 
     @Test

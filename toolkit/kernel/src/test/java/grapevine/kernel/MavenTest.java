@@ -16,8 +16,11 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,8 +37,25 @@ class MavenTest {
 
     private record Ended(String out, String err) {}
 
+    private static Path home;
+    private static ScriptRunner runner;
+
+    @BeforeAll
+    static void start(@TempDir Path empty) {
+        home = empty;
+        runner = new ScriptRunner(home);
+    }
+
+    @AfterAll
+    static void stop() throws InterruptedException {
+        runner.stop();
+    }
+
     @BeforeEach
     void publish() throws IOException {
+        try (Stream<Path> files = Files.walk(home)) {
+            for (Path file : files.skip(1).sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
+        }
         repository = Files.createDirectories(folder.resolve("repository"));
         mirror(repository.toUri().toString());
         publish(
@@ -57,7 +77,7 @@ class MavenTest {
 
     /** Writes settings that send everything to this URL. */
     private void mirror(String url) throws IOException {
-        Path settings = Files.createDirectories(folder.resolve("home/.m2")).resolve("settings.xml");
+        Path settings = Files.createDirectories(home.resolve(".m2")).resolve("settings.xml");
         Files.writeString(
                 settings,
                 "<settings><mirrors><mirror><id>test</id><mirrorOf>*</mirrorOf><url>" + url
@@ -93,24 +113,14 @@ class MavenTest {
         }
     }
 
-    /** Runs a script with the kernel's own class path, without the jars that only the build needs. */
+    private Path script(String code) throws IOException {
+        return Files.writeString(folder.resolve("script.jsh"), code);
+    }
+
     private Ended exec(String code) throws IOException, InterruptedException {
-        Path script = Files.writeString(folder.resolve("script.jsh"), code);
-        Path out = folder.resolve("out");
-        Path err = folder.resolve("err");
-        new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1", // it ends before the second compiler pays off
-                        "-Duser.home=" + folder.resolve("home"),
-                        "-cp",
-                        "target/classes:target/lib/*:" + folder.resolve("services"),
-                        Exec.class.getName(),
-                        script.toString()))
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile())
-                .start()
-                .waitFor();
-        return new Ended(Files.readString(out), Files.readString(err).replace(script + ", ", ""));
+        Path script = script(code);
+        ScriptRunner.Ended ended = runner.run(script);
+        return new Ended(ended.out(), ended.err().replace(script + ", ", ""));
     }
 
     @Test
@@ -138,11 +148,12 @@ class MavenTest {
             Files.copy(
                     Path.of("target/test-classes", classFile),
                     folder.resolve("services").resolve(classFile));
-            Ended ended = exec("System.setProperty(\"http.proxyHost\", \"127.0.0.1\");\n"
+            Path script = script("System.setProperty(\"http.proxyHost\", \"127.0.0.1\");\n"
                     + "System.setProperty(\"http.nonProxyHosts\", \"\");\n"
                     + "System.setProperty(\"http.proxyPort\", \""
                     + proxy.getAddress().getPort() + "\");\n"
                     + "%maven test:outer:1.0\nSystem.out.println(test.Inner.word());");
+            ScriptRunner.Ended ended = runner.runAlone(script, folder.resolve("services"));
             assertTrue(ended.out().contains("inner\n"), ended.toString());
         } finally {
             proxy.stop(0);
@@ -162,7 +173,7 @@ class MavenTest {
         assertEquals(
                 new Ended("added 2 jars\nnothing new\ninner42\n", ""),
                 exec("%maven test:outer:1.0\n%maven test:inner:1.0\ntest.Inner.word() + test.Outer.number()"));
-        assertTrue(Files.exists(folder.resolve("home/.m2/repository/test/outer/1.0/outer-1.0.jar")));
+        assertTrue(Files.exists(home.resolve(".m2/repository/test/outer/1.0/outer-1.0.jar")));
     }
 
     @Test
@@ -177,7 +188,7 @@ class MavenTest {
     @Test
     void anotherRepositoryIsSearchedWhenItIsNamed() throws Exception {
         String url = repository.toUri().toString();
-        Files.delete(folder.resolve("home/.m2/settings.xml"));
+        Files.delete(home.resolve(".m2/settings.xml"));
         mirrorOnlyCentral();
         assertEquals(new Ended("added 1 jar\n", ""), exec("%maven --repo " + url + " test:inner:1.0"));
         assertEquals(new Ended("added 1 jar\n", ""), exec("%mavenRepo ours " + url + "\n%maven test:plexus:1.0"));
@@ -186,7 +197,7 @@ class MavenTest {
     private void mirrorOnlyCentral() throws IOException {
         Path empty = Files.createDirectories(folder.resolve("empty"));
         mirror(empty.toUri().toString());
-        Path settings = folder.resolve("home/.m2/settings.xml");
+        Path settings = home.resolve(".m2/settings.xml");
         Files.writeString(settings, Files.readString(settings).replace("<mirrorOf>*<", "<mirrorOf>central<"));
     }
 
@@ -250,7 +261,7 @@ class MavenTest {
                 refused.err().contains("; without a network, only artifacts in the local repository can be used\n"),
                 refused.err());
         String byHand = "fetch http://127.0.0.1:1/test/plexus/1.0/plexus-1.0.pom into "
-                + folder.resolve("home/.m2/repository/test/plexus/1.0");
+                + home.resolve(".m2/repository/test/plexus/1.0");
         assertTrue(refused.err().contains(byHand), refused.err());
     }
 

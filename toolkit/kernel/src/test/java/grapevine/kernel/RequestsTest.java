@@ -26,7 +26,7 @@ class RequestsTest {
 
     @BeforeAll
     static void drive() throws IOException, InterruptedException {
-        frontEnd = FrontEnd.drive("protocol.py", "execution", "history", "malformed");
+        frontEnd = FrontEnd.protocol();
     }
 
     private static List<String> published(String name) {

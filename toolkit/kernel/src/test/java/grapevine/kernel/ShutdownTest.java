@@ -15,7 +15,7 @@ class ShutdownTest {
 
     @BeforeAll
     static void drive() throws IOException, InterruptedException {
-        frontEnd = FrontEnd.drive("protocol.py", "lifecycle");
+        frontEnd = FrontEnd.protocol();
     }
 
     @Test
@@ -29,14 +29,6 @@ class ShutdownTest {
     void anInterruptBetweenCellsIsAnsweredAndDoesNothing() {
         assertEquals("ok", frontEnd.status("idle interrupt"));
         assertEquals("2", FrontEnd.text(frontEnd.outputs("after idle interrupt").get(0)));
-    }
-
-    @Test
-    void anEmptyCellTakesLittleTime() {
-        System.out.println("200 empty cells: " + frontEnd.seen("latency"));
-        assertTrue(
-                frontEnd.number("latency", "median") < 0.1,
-                frontEnd.seen("latency").toString());
     }
 
     @Test

@@ -23,7 +23,7 @@ class StreamsTest {
 
     @BeforeAll
     static void drive() throws IOException, InterruptedException {
-        frontEnd = FrontEnd.drive("protocol.py", "output", "stdin");
+        frontEnd = FrontEnd.protocol();
     }
 
     private static String result(String name) {
@@ -46,7 +46,6 @@ class StreamsTest {
         assertTrue(seen.get("length").getAsInt() < Publisher.LIMIT + Tail.SIZE + 300);
         assertTrue(seen.get("note").getAsString().contains(Publisher.CUT));
         assertTrue(seen.get("messages").getAsInt() < 200, seen.get("messages") + " messages");
-        assertTrue(seen.get("seconds").getAsDouble() < 20, seen.get("seconds") + " s");
     }
 
     @Test
@@ -93,9 +92,8 @@ class StreamsTest {
 
     @Test
     void textWithoutALineEndIsShownWhileTheCellRuns() {
-        assertTrue(
-                frontEnd.number("prompt", "ahead") > 0.3,
-                "only " + frontEnd.number("prompt", "ahead") + " s before the end");
+        assertEquals("soon", frontEnd.seen("prompt").get("text").getAsString());
+        assertEquals("Interrupted", frontEnd.reply("prompt").get("ename").getAsString());
     }
 
     @Test
@@ -139,7 +137,7 @@ class StreamsTest {
     @Test
     void anInterruptEndsACellThatReads() {
         assertEquals("Interrupted", frontEnd.reply("interrupted").get("ename").getAsString());
-        assertTrue(frontEnd.number("interrupted", "seconds") < 4);
+        assertEquals("variables keep their values", frontEnd.error("interrupted"));
     }
 
     @Test

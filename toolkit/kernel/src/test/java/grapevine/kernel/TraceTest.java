@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class TraceTest {
 
-    private final Evaluator evaluator = new Evaluator(Settings.of(Map.of()));
+    private static final Evaluator evaluator = new Evaluator(Settings.of(Map.of()));
 
     private String failure(String label, String code) {
         return evaluator.run(label, code, Object::toString).orElseThrow().plain();
@@ -127,7 +127,8 @@ class TraceTest {
     @Test
     void tooMuchMemoryIsAnErrorAndTheSessionLives() {
         String text = failure(
-                "cell", "long[][] all = new long[100_000][];\nfor (int i = 0; ; i++) all[i] = new long[500_000_000];");
+                "cell",
+                "long[][] all = new long[100_000][];\nfor (int i = 0; ; i++) all[i] = new long[2_000_000_000];");
         assertTrue(text.startsWith("OutOfMemoryError: Java heap space\n    at cell, line 2: for"), text);
         run("cell", "all = null; int alive = 1;");
     }

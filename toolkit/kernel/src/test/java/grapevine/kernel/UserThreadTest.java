@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(TestKernels.PATIENCE)
 class UserThreadTest {
 
     private final UserThread thread = new UserThread(Duration.ZERO, new Cancellation());

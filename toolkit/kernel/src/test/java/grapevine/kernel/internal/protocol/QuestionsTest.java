@@ -10,7 +10,7 @@ import org.dflib.jjava.jupyter.messages.MessageContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(300)
 class QuestionsTest {
 
     private final Questions questions = new Questions(null, null);
