@@ -1,35 +1,38 @@
 """One round with the sample homework: released, submitted, graded by ./lab grade and by nbgrader, returned.
 
-homework.py HOMEWORK [--long | COPIES]     its folder, which is copied; --long takes the whole class instead of a few
-                                           students; with a number, that many right submissions are timed instead
+The tests take a few students, and with LAB_LONG=yes the whole class.
+homework.py HOMEWORK COPIES     times the grading of that many right submissions instead; the folder is copied
 """
 import csv
+import os
 import pathlib
 import shutil
 import subprocess
 import sys
 import tempfile
 import time
+import unittest
+from unittest import mock
 
 import nbformat
 from bs4 import BeautifulSoup
 from nbgrader.api import Gradebook
 
 import submissions
+from effort import LONG, quick_java
 
-LAB = pathlib.Path(__file__).resolve().parents[5] / "lab"
-FEW = ("added-cell", "cut-off", "debugging", "four-clients", "no-cells")
+ROOT = pathlib.Path(__file__).resolve().parents[5]
+FEW = ("cut-off", "no-cells", "untidy")
 SECRETS = ("NDArray G =", "Topology graph =", "Each client steps along", "Gossip(0.07)", "CosineDecay")
 
 
 def nbgrader(folder, *arguments, status=0, outdated=False):
-    done = subprocess.run([sys.executable, "-m", "nbgrader", *arguments], cwd=folder, stderr=subprocess.PIPE, text=True)
-    print(done.stderr, file=sys.stderr)
-    assert done.returncode == status, arguments
+    done = subprocess.run([sys.executable, "-m", "nbgrader", *arguments], cwd=folder, capture_output=True, text=True)
+    assert done.returncode == status, done.stderr
     checks = int(arguments[0] in ("generate_assignment", "autograde") and not outdated)
-    assert ("generate_assignment gossip --force" in done.stderr) == outdated, arguments
-    assert "cannot be converted" not in done.stderr and "Attribute 'checksum'" not in done.stderr, arguments
-    assert done.stderr.count("the solution in gossip.ipynb earns all 6 points") == checks, arguments
+    assert ("generate_assignment gossip --force" in done.stderr) == outdated, done.stderr
+    assert "cannot be converted" not in done.stderr and "Attribute 'checksum'" not in done.stderr, done.stderr
+    assert done.stderr.count("the solution in gossip.ipynb earns all 6 points") == checks, done.stderr
     return done.stderr
 
 
@@ -43,8 +46,9 @@ def check_returned(name, student, text):
 
 
 def grade_with_lab(folder, students):
-    command = [LAB, "grade", "--timeout", str(timeout(students)), "submitted", "source/gossip/gossip.ipynb"]
-    subprocess.run(command, cwd=folder, check=True)
+    command = [ROOT / "lab", "grade", "--timeout", str(timeout(students)), "submitted", "source/gossip/gossip.ipynb"]
+    done = subprocess.run(command, cwd=folder, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
     graded = folder / "submitted" / "graded"
     with open(graded / "points.csv", encoding="utf-8") as file:
         rows = {row["submission"].split("/")[0]: row for row in csv.DictReader(file)}
@@ -87,27 +91,61 @@ def change_a_test(folder, student):
     assert "has changed since it was generated: gossip-hidden." in log
 
 
-def main(homework, size=""):
+def release(homework, folder):
+    """Copies the course, and returns the class of students for its released notebook."""
+    shutil.copytree(homework, folder, dirs_exist_ok=True)
+    nbgrader(folder, "generate_assignment", "gossip")
+    source, released = (nbformat.read(folder / step / "gossip" / "gossip.ipynb", 4) for step in ("source", "release"))
+    assert all(secret in str(source) and secret not in str(released) for secret in SECRETS)
+    return submissions.students(released)
+
+
+def submit(folder, students):
+    for name, student in students.items():
+        path = folder / "submitted" / name / "gossip" / "gossip.ipynb"
+        path.parent.mkdir(parents=True)
+        path.write_text(str(student.file), "utf-8")
+
+
+class Homework(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        environment = mock.patch.dict(os.environ, quick_java())
+        environment.start()
+        cls.addClassCleanup(environment.stop)
+        cls.released = pathlib.Path(tempfile.mkdtemp())
+        cls.addClassCleanup(shutil.rmtree, cls.released)
+        students = release(ROOT / "docs/homework", cls.released)
+        cls.students = students if LONG else {name: students[name] for name in FEW}
+        submit(cls.released, cls.students)
+
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.folder = shutil.copytree(self.released, pathlib.Path(scratch.name) / "course")
+
+    def test_lab_grade_gives_each_student_the_points_and_returns_no_secret(self):
+        grade_with_lab(self.folder, self.students)
+
+    def test_nbgrader_gives_the_same_points_and_warns_after_a_test_has_changed(self):
+        grade_with_nbgrader(self.folder, self.students)
+        change_a_test(self.folder, "no-cells")
+
+
+def time_grading(homework, copies):
     with tempfile.TemporaryDirectory() as scratch:
-        folder = pathlib.Path(scratch) / "course"
-        shutil.copytree(homework, folder)
-        nbgrader(folder, "generate_assignment", "gossip")
-        source, released = (nbformat.read(folder / step / "gossip" / "gossip.ipynb", 4) for step in ("source", "release"))
-        assert all(secret in str(source) and secret not in str(released) for secret in SECRETS)
-        students = submissions.students(released)
-        if not size:
-            students = {name: students[name] for name in FEW}
-        elif size != "--long":
-            students = {f"student{i}": students["right"] for i in range(int(size))}
-        for name, student in students.items():
-            path = folder / "submitted" / name / "gossip" / "gossip.ipynb"
-            path.parent.mkdir(parents=True)
-            path.write_text(str(student.file), "utf-8")
+        folder = pathlib.Path(scratch)
+        right = release(homework, folder)["right"]
+        students = {f"student{i}": right for i in range(copies)}
+        submit(folder, students)
         for grade in (grade_with_lab, grade_with_nbgrader):
             start = time.monotonic()
             grade(folder, students)
             print(f"{grade.__name__}: {len(students)} submissions in {time.monotonic() - start:.0f} s", flush=True)
-        change_a_test(folder, "no-cells" if "no-cells" in students else "student0")
 
 
-main(*sys.argv[1:])
+if __name__ == "__main__":
+    if len(sys.argv) == 3 and sys.argv[2].isdigit():
+        time_grading(sys.argv[1], int(sys.argv[2]))
+    else:
+        unittest.main()

@@ -1,6 +1,7 @@
 """What a reader sees in JupyterLab, in a real browser.
 
-jupyterlab.py BROWSER NOTEBOOKS PICTURES [TEST ...]     a program, the notebooks, and a folder for pictures
+LAB_BROWSER names the browser's program. Pictures go into build/notebooks. The tests share a page and a kernel, except with
+LAB_LONG=yes.
 """
 import os
 import pathlib
@@ -18,8 +19,12 @@ import urllib.request
 import nbformat
 from playwright.sync_api import sync_playwright
 
-BROWSER, NOTEBOOKS, PICTURES = sys.argv[1], pathlib.Path(sys.argv[2]), pathlib.Path(sys.argv[3])
-PATIENCE = 120  # seconds, on a busy machine
+from effort import LONG, PATIENCE, load_tests, long  # noqa: F401
+
+ROOT = pathlib.Path(__file__).resolve().parents[5]
+NOTEBOOKS, PICTURES = ROOT / "notebooks", ROOT / "build/notebooks"
+SAMPLE = ("course/2-graphs.ipynb", "own-data.ipynb", "systems/serving.ipynb")
+PANEL = "window.jupyterapp.shell.currentWidget"
 KERNEL = """async () => {
   await window.jupyterapp.restored;
   const panel = window.jupyterapp.shell.currentWidget;
@@ -33,19 +38,19 @@ SWITCH = """async path => {
   before.dispose();
   await window.jupyterapp.commands.execute('docmanager:open', {path, kernel: {id}});
 }"""
+INTERRUPT = "window.jupyterapp.commands.execute('notebook:interrupt-kernel')"
 IDLE = "window.jupyterapp.shell.currentWidget.sessionContext.session.kernel.status == 'idle'"
-CHARTS = "[...document.querySelectorAll('.jp-OutputArea .grapevine-chart')]"
-
-# Seconds from Enter to the frames that first show any output, and a chart. Playwright looks only twice a second.
-STOPWATCH = """() => {
-  const wanted = {output: '.jp-OutputArea-output', chart: '.jp-OutputArea img, .jp-OutputArea .grapevine-chart'};
-  let start;
-  window.seconds = {};
-  addEventListener('keydown', event => start = event.timeStamp, true);
-  new MutationObserver(() => Object.keys(wanted).filter(name => document.querySelector(wanted[name])).forEach(name =>
-    requestAnimationFrame(() => seconds[name] ??= (performance.now() - start) / 1000)
-  )).observe(document.body, {childList: true, subtree: true});
+# The hint below a chart that has stopped growing appears after ten seconds, by an animation.
+SKIP_THE_WAIT = "document.getAnimations().filter(a => a.animationName == 'grapevine-stale').map(a => a.finish()).length"
+DAWDLING = """record Still(NDArray models) implements Algorithm.State {}
+record Dawdling() implements Algorithm<Still> {
+    public Still init(NDArray X) { return new Still(X); }
+    public Still step(Still state, Round round) {
+        java.util.concurrent.locks.LockSupport.parkNanos(20_000_000); // leaves the processor to the browser
+        return new Still(round.mix(state.models()));
+    }
 }"""
+CHARTS = "[...document.querySelectorAll('.jp-OutputArea .grapevine-chart')]"
 
 # The lowest contrast of a piece of text of an error, as WCAG defines it.
 CONTRAST = """() => {
@@ -73,10 +78,11 @@ class JupyterLab(unittest.TestCase):
         cls.folder = pathlib.Path(tempfile.mkdtemp())
         cls.addClassCleanup(shutil.rmtree, cls.folder)
         shutil.copytree(NOTEBOOKS, cls.folder, dirs_exist_ok=True)
+        PICTURES.mkdir(parents=True, exist_ok=True)
         cls.start_server()
         playwright = sync_playwright().start()
         cls.addClassCleanup(playwright.stop)
-        browser = playwright.chromium.launch(executable_path=BROWSER)
+        browser = playwright.chromium.launch(executable_path=os.environ["LAB_BROWSER"], args=["--disable-gpu"])
         cls.addClassCleanup(browser.close)
         cls.page = browser.new_page(viewport={"width": 1300, "height": 1000})
         cls.page.set_default_timeout(1000 * PATIENCE)
@@ -110,14 +116,34 @@ class JupyterLab(unittest.TestCase):
                     raise
                 time.sleep(0.1)
 
+    def until(self, condition, **options):
+        """Playwright's own polling, at every frame, keeps a processor busy."""
+        return self.page.wait_for_function(condition, polling=100, **options)
+
+    def has_kernel(self):
+        return self.page.evaluate("Boolean(window.jupyterapp?.shell.currentWidget?.sessionContext?.session?.kernel)")
+
+    def end_kernel(self):
+        if self.has_kernel():
+            self.page.evaluate(f"{PANEL}.sessionContext.shutdown()")
+
+    def tearDown(self):
+        if LONG or self.has_kernel() and not self.page.evaluate(IDLE):
+            self.end_kernel()
+
     def open(self, name):
-        self.page.goto(f"{self.address}/lab/tree/{name}?reset&token={self.token}")
-        self.page.wait_for_function("window.jupyterapp?.shell.currentWidget?.sessionContext")
+        """With the page and the kernel of the last notebook, if that kernel is still there."""
+        if self.has_kernel():
+            self.page.evaluate(SWITCH, name)
+        else:
+            self.page.goto(f"{self.address}/lab/tree/{name}?reset&token={self.token}")
+        self.until("path => window.jupyterapp?.shell.currentWidget?.context?.path == path", arg=name)
         self.page.evaluate(KERNEL)
 
-    def open_cells(self, *cells, name="cells.ipynb"):
+    def open_cells(self, *cells):
         """Opens a new notebook with these cells; those that begin with $ are text."""
         cells = [nbformat.v4.new_markdown_cell(c) if c.startswith("$") else nbformat.v4.new_code_cell(c) for c in cells]
+        name = f"{self._testMethodName}.ipynb"
         kernel = {"name": "grapevine", "display_name": "Grapevine (Java)"}
         nbformat.write(nbformat.v4.new_notebook(cells=cells, metadata={"kernelspec": kernel}), self.folder / name)
         self.open(name)
@@ -127,36 +153,35 @@ class JupyterLab(unittest.TestCase):
         self.page.locator(".jp-CodeCell .cm-content").first.click()
         for _ in range(count):
             self.page.keyboard.press("Shift+Enter")
-        self.page.wait_for_function(f"!document.querySelector('.jp-Notebook').innerText.includes('[*]') && {IDLE}")
+        self.until(f"!document.querySelector('.jp-Notebook').innerText.includes('[*]') && {IDLE}")
 
     def assert_live(self, count):
-        self.page.wait_for_function(f"{CHARTS}.length == {count} && {CHARTS}.every(chart => chart.querySelector('svg.main-svg'))")
+        self.until(f"{CHARTS}.length == {count} && {CHARTS}.every(chart => chart.querySelector('svg.main-svg'))")
 
     def picture(self, name):
         self.page.screenshot(path=PICTURES / f"{name}.png")
 
     def test_opening_a_committed_notebook_changes_nothing_in_it(self):
-        self.open_cells("", name="empty.ipynb")
-        for notebook in sorted(NOTEBOOKS.rglob("*.ipynb")):
-            name = notebook.relative_to(NOTEBOOKS)
-            with self.subTest(str(name)):
-                panel = "window.jupyterapp.shell.currentWidget"
-                self.page.evaluate(SWITCH, name.as_posix())
-                self.page.wait_for_function(f"path => {panel}?.context?.path == path", arg=name.as_posix())
-                self.page.evaluate(KERNEL)
-                self.assertFalse(self.page.evaluate(f"{panel}.context.model.dirty"))
-                self.page.evaluate(f"{panel}.context.save()")
-                self.assertEqual((self.folder / name).read_text("utf-8"), notebook.read_text("utf-8"))
-        self.page.evaluate(f"{panel}.sessionContext.shutdown()")
+        everything = [path.relative_to(NOTEBOOKS).as_posix() for path in sorted(NOTEBOOKS.rglob("*.ipynb"))]
+        for name in everything if LONG else SAMPLE:
+            with self.subTest(name):
+                shutil.copy(NOTEBOOKS / name, self.folder / name)  # another test may have run it
+                self.open(name)
+                self.assertFalse(self.page.evaluate(f"{PANEL}.context.model.dirty"))
+                self.page.evaluate(f"{PANEL}.context.save()")
+                self.assertEqual((self.folder / name).read_text("utf-8"), (NOTEBOOKS / name).read_text("utf-8"))
 
-    def test_the_quick_start_runs_and_its_charts_are_live(self):
+    def test_a_beginner_runs_the_quick_start_and_its_charts_are_live(self):
+        """By its name it is the first of the default run, so the other tests use its page and its kernel."""
+        self.end_kernel()  # only a kernel's first chart brings plotly.js
         self.open("quickstart.ipynb")
         self.page.wait_for_selector("mjx-container")
         self.page.evaluate("window.jupyterapp.commands.execute('notebook:clear-all-cell-outputs')")
         self.page.evaluate("window.jupyterapp.commands.execute('notebook:run-all-cells')")
-        self.page.wait_for_function(f"!document.querySelector('.jp-Notebook').innerText.includes('[*]') && {IDLE}")
+        self.until(f"!document.querySelector('.jp-Notebook').innerText.includes('[*]') && {IDLE}")
         self.assertEqual([], self.page.locator(".jp-OutputArea-output[data-mime-type*=error]").all_inner_texts())
         self.assert_live(self.page.evaluate(f"{CHARTS}.length"))
+        self.assertNotIn("Java is starting", self.page.inner_text(".jp-Notebook"))
         rows = "[...document.querySelectorAll('.jp-OutputArea tbody tr')].map(row => row.offsetHeight)"
         self.assertEqual(1, len(set(self.page.evaluate(rows))), "a cell of a table was wrapped")
         self.page.evaluate("window.jupyterapp.shell.currentWidget.context.save()")
@@ -165,18 +190,21 @@ class JupyterLab(unittest.TestCase):
         self.assertGreater(float(scores[-1]), 0.7, "the first line with LeNet has to learn at its default rate")
         self.picture("quickstart")
 
-    def test_the_first_chart_comes_soon(self):
-        for idle in 0, 5:
-            self.open_cells("Experiment.ring(8).dirichlet(0.1).klAdam().run(60)", name=f"idle{idle}.ipynb")
-            time.sleep(idle)
-            self.page.locator(".jp-CodeCell .cm-content").first.click()
-            self.page.evaluate(STOPWATCH)
-            self.page.keyboard.press("Shift+Enter")
-            seconds = self.page.wait_for_function("seconds.chart && seconds", polling=200).json_value()
-            print(f"after {idle} s of idling: output after {seconds['output']:.1f} s, a chart after {seconds['chart']:.1f} s")
-            self.page.wait_for_function(IDLE)
-            self.assert_live(1)
-            self.assertNotIn("Java is starting", self.page.locator(".jp-OutputArea").first.inner_text())
+    def assert_first_cell_draws(self, idle):
+        self.end_kernel()
+        self.open_cells("Experiment.ring(8).dirichlet(0.1).klAdam().run(60)")
+        time.sleep(idle)
+        self.run_cells(1)
+        self.assert_live(1)
+        self.assertNotIn("Java is starting", self.page.locator(".jp-OutputArea").first.inner_text())
+
+    @long
+    def test_a_chart_comes_from_a_kernel_that_has_just_started(self):
+        self.assert_first_cell_draws(idle=0)
+
+    @long
+    def test_a_chart_comes_from_a_kernel_that_has_idled(self):
+        self.assert_first_cell_draws(idle=5)
 
     def test_a_film_plays_to_its_end(self):
         self.open_cells("$x_i$", 'Experiment.ring(4).consensusOnly().run(5).film("value")')
@@ -192,7 +220,7 @@ class JupyterLab(unittest.TestCase):
         self.run_cells(1)
         for theme in "JupyterLab Dark", "JupyterLab Light":
             self.page.evaluate("theme => window.jupyterapp.commands.execute('apputils:change-theme', {theme})", theme)
-            self.page.wait_for_function(f"document.body.dataset.jpThemeName == '{theme}'")
+            self.until(f"document.body.dataset.jpThemeName == '{theme}'")
             self.page.wait_for_selector("#jupyterlab-splash", state="detached")
             with self.subTest(theme):
                 self.assertGreater(self.page.evaluate(CONTRAST), 4.5)  # what WCAG asks for
@@ -220,32 +248,37 @@ class JupyterLab(unittest.TestCase):
         for _ in range(2):
             self.page.keyboard.press("Shift+Enter")
         # A cell that is only queued shows [*] as well; an interrupt then goes to the cell before it.
-        self.page.wait_for_function("document.querySelectorAll('.jp-CodeCell')[1].innerText.includes('looping')")
-        self.page.evaluate("window.jupyterapp.commands.execute('notebook:interrupt-kernel')")
-        self.page.wait_for_function("document.querySelectorAll('.jp-CodeCell')[1].innerText.includes('Interrupted')")
+        self.until("document.querySelectorAll('.jp-CodeCell')[1].innerText.includes('looping')")
+        self.page.evaluate(INTERRUPT)
+        self.until("document.querySelectorAll('.jp-CodeCell')[1].innerText.includes('Interrupted')")
         self.page.locator(".jp-CodeCell .cm-content").nth(2).click()
         self.page.keyboard.press("Shift+Enter")
-        self.page.wait_for_function("document.querySelectorAll('.jp-CodeCell')[2].querySelector('.jp-OutputArea-output')?.innerText.trim() == '42'")
+        self.until("document.querySelectorAll('.jp-CodeCell')[2].querySelector('.jp-OutputArea-output')?.innerText.trim() == '42'")
 
-    def test_after_a_reload_the_next_cell_shows_the_chart_of_the_running_one(self):
-        self.open_cells("var run = Experiment.ring(8).gossipSgd().run(1_000_000);", "run")
+    def test_when_the_page_is_reloaded_the_next_cell_shows_the_chart_of_the_running_one(self):
+        """By its name it is the last, since the page loses plotly.js and its kernel is of no use to others."""
+        self.addCleanup(self.end_kernel)
+        self.open_cells(f"{DAWDLING} var run = Experiment.ring(8).algorithm(new Dawdling()).run(1_000_000);", "run")
         self.page.locator(".jp-CodeCell .cm-content").first.click()
         self.page.keyboard.press("Shift+Enter")
         self.page.wait_for_selector(".jp-OutputArea-output img")
+        self.until("path => location.pathname.endsWith(path)", arg=f"{self._testMethodName}.ipynb")
         self.page.evaluate("window.jupyterapp.shell.currentWidget.context.save()")
         self.page.reload()
         self.page.wait_for_selector(".jp-OutputArea-output img")
+        if not LONG:
+            self.until(SKIP_THE_WAIT)
         self.page.get_by_text("Was this page reloaded?").wait_for()
         self.page.locator(".jp-CodeCell .cm-content").nth(1).click()
         self.page.keyboard.press("Shift+Enter")
         line = "document.querySelectorAll('.jp-CodeCell')[1].querySelector('.jp-RenderedHTMLCommon')?.innerText.match(/round (\\d+)/)?.[1]"
-        round = int(self.page.wait_for_function(line).json_value())
+        round = int(self.until(line).json_value())
         self.picture("reloaded")
-        self.page.wait_for_function(f"Number({line}) > {round}")
-        self.page.evaluate("window.jupyterapp.commands.execute('notebook:interrupt-kernel')")
+        self.until(f"Number({line}) > {round}")
+        self.page.evaluate(INTERRUPT)
 
     def test_a_slider_changes_what_is_shown_below_it(self):
-        self.open_cells('interact("clients", List.of(4, 6, 8), n -> Experiment.ring(n).gossipSgd().run(5))', name="slider.ipynb")
+        self.open_cells('interact("clients", List.of(4, 6, 8), n -> Experiment.ring(n).gossipSgd().run(5))')
         self.run_cells(1)
         self.page.wait_for_selector("text=ring(4)")
         self.page.locator(".jp-CodeCell .noUi-handle").focus()
@@ -256,4 +289,4 @@ class JupyterLab(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1] + sys.argv[4:])
+    unittest.main()

@@ -20,16 +20,18 @@ from pathlib import Path
 
 import nbformat
 
+from effort import PATIENCE, load_tests, long, quick_java  # noqa: F401
+
 ROOT = Path(__file__).resolve().parents[5]
 BUILD = ROOT / "build"
-PATIENCE = 600  # seconds, on a busy machine
+CHECKS = 'for (int i = 1; i < 3; i++) Check.same(i, 2);\nCheck.same(3, 4).about("x");\nCheck.same(5, 6)'
 
 
 class LabCase(unittest.TestCase):
     def setUp(self):
         self.folder = Path(tempfile.mkdtemp(prefix="my notebooks "))
         self.addCleanup(shutil.rmtree, self.folder)
-        self.environment = {**os.environ, "JUPYTER_DATA_DIR": str(self.folder / "jupyter"), "JUPYTER_PATH": ""}
+        self.environment = {**os.environ, **quick_java(), "JUPYTER_DATA_DIR": str(self.folder / "jupyter"), "JUPYTER_PATH": ""}
 
     def call(self, *command, status=0, typed=""):
         done = subprocess.run(command, cwd=self.folder, env=self.environment, input=typed, text=True, capture_output=True)
@@ -42,6 +44,20 @@ class LabCase(unittest.TestCase):
     def notebook(self, name, *cells):
         nbformat.write(nbformat.v4.new_notebook(cells=list(map(nbformat.v4.new_code_cell, cells))), self.folder / name)
         return name
+
+    def copy_of_the_project(self):
+        """For commands that build or change their project, while other tests use this one."""
+        copy = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, copy)
+        shutil.copytree(ROOT, copy, ignore=shutil.ignore_patterns("build", "target", ".git"), dirs_exist_ok=True)
+        return copy
+
+    def assert_failed_checks_are_shown_once(self, text):
+        self.assertEqual(["1", "3", "5"], sorted(re.findall(r"Not yet: [^.]*yours is (\d)", text)), text)
+
+    def assert_checks_belong_to_their_cells(self, failing, passing):
+        self.assert_failed_checks_are_shown_once(str(failing.outputs))
+        self.assertNotIn("Not yet", str(passing.outputs))
 
     def assert_installed_kernel_computes(self):
         name = self.notebook("links.ipynb", 'System.out.println(Topology.ring(21).links() + " links");')
@@ -66,7 +82,10 @@ class Commands(LabCase):
             free.bind(("127.0.0.1", 0))
             port, token = free.getsockname()[1], secrets.token_hex()
         command = [ROOT / "lab", *options, "--no-browser", "--ip=127.0.0.1", f"--port={port}", "--log-level=ERROR"]
-        server = subprocess.Popen(command, cwd=self.folder, env={**self.environment, "JUPYTER_TOKEN": token})
+        log = tempfile.TemporaryFile("w+")
+        self.addCleanup(log.close)
+        environment = {**self.environment, "JUPYTER_TOKEN": token}
+        server = subprocess.Popen(command, cwd=self.folder, env=environment, stdout=log, stderr=log)
         self.addCleanup(server.wait)
         self.addCleanup(server.terminate)
         end = time.monotonic() + PATIENCE
@@ -76,12 +95,14 @@ class Commands(LabCase):
                     return [entry["name"] for entry in json.load(answer)["content"]]
             except OSError:
                 if server.poll() is not None or time.monotonic() > end:
-                    raise
+                    log.seek(0)
+                    self.fail(f"Jupyter did not answer:\n{log.read()}")
                 time.sleep(0.2)
 
     def test_jupyter_opens_the_shipped_notebooks(self):
         self.assertIn("quickstart.ipynb", self.served())
 
+    @long
     def test_jupyter_opens_the_folder_that_is_asked_for(self):
         (self.folder / "week 1").mkdir()
         self.notebook("week 1/mine.ipynb")
@@ -92,6 +113,7 @@ class Commands(LabCase):
         self.notebook("week 1/mine.ipynb")
         self.assertEqual(["mine.ipynb"], self.served("week 1"))
 
+    @unittest.skipUnless(shutil.which("git"), "the git program is missing")
     def test_a_checkout_with_the_line_ends_of_windows_starts(self):
         self.call("git", "init", "-q")
         for name in ".gitattributes", "lab":
@@ -118,21 +140,25 @@ class Commands(LabCase):
     def test_run_ends_its_kernel_when_it_is_terminated(self):
         loop = 'Files.writeString(Path.of("pid"), ProcessHandle.current().pid() + "\\n"); while (true) {}'
         command, pid = [ROOT / "lab", "run", "--output=out", self.notebook("loop.ipynb", loop)], self.folder / "pid"
-        with subprocess.Popen(command, cwd=self.folder, env=self.environment) as run:
+        with subprocess.Popen(command, cwd=self.folder, env=self.environment, stderr=subprocess.DEVNULL) as run:
             while run.poll() is None and not (pid.exists() and pid.read_text()):
                 time.sleep(0.1)
             run.terminate()
         self.assertEqual(143, run.returncode)
         self.assertRaises(ProcessLookupError, os.kill, int(pid.read_text()), 0)
 
-    def test_run_names_the_cell_that_fails_and_keeps_the_outputs_before_it(self):
-        said = self.lab("run", self.notebook("fails.ipynb", '"answer" + 6 * 7', "missing()"), status=1)
-        self.assertIn("cell 2 of 2", said)
+    def test_run_names_the_cell_that_fails_and_keeps_the_outputs_before_it_with_each_failed_check_once(self):
+        name = self.notebook("fails.ipynb", CHECKS, "Check.same(7, 7)", '"answer" + 6 * 7', "missing()")
+        self.assertIn("cell 4 of 4", self.lab("run", name, status=1))
         self.assertIn("answer42", (BUILD / "notebooks/fails.html").read_text("utf-8"))
+        self.assert_checks_belong_to_their_cells(*nbformat.read(BUILD / "notebooks" / name, 4).cells[:2])
 
-    def test_run_works_with_stock_jjava(self):
-        said = self.lab("run", "--kernel", "java", ROOT / "toolkit/kernel/src/test/notebooks/jjava.ipynb")
-        self.assertRegex(said, r"ok +\d+ s  java/jjava.ipynb")
+    def test_run_works_with_stock_jjava_and_shows_each_failed_check_once(self):
+        notebook = nbformat.read(ROOT / "toolkit/kernel/src/test/notebooks/jjava.ipynb", 4)
+        sources = [cell.source for cell in notebook.cells if cell.cell_type == "code"]
+        name = self.notebook("jjava.ipynb", *sources, CHECKS, "Check.same(7, 7)")
+        self.assertRegex(self.lab("run", "--kernel", "java", "--output=out", name), r"ok +\d+ s  java/jjava.ipynb")
+        self.assert_checks_belong_to_their_cells(*nbformat.read(self.folder / "out/java" / name, 4).cells[-2:])
 
     def test_figures_writes_them_under_their_numbers(self):
         paper = 'var paper = new Reproduction(Path.of("results", "mine"), Scale.chosen());'
@@ -150,24 +176,14 @@ class Commands(LabCase):
         (self.folder / "a.jsh").write_text('System.out.println("answer" + 6 * 7);\nmissing();\n')
         self.assertIn("answer42", self.lab("exec", "a.jsh", status=1))
 
-    def test_exec_and_both_kernels_show_each_failed_check_once(self):
-        cell = 'for (int i = 1; i < 3; i++) Check.same(i, 2);\nCheck.same(3, 4).about("x");\nCheck.same(5, 6)'
-        said = [self.lab("exec", "-", typed=cell)]
-        for kernel, result in ("grapevine", "out/checks.ipynb"), ("java", "out/java/checks.ipynb"):
-            self.lab("run", "--kernel", kernel, "--output=out", self.notebook("checks.ipynb", cell, "Check.same(7, 7)"))
-            failing, passing = (str(cell.outputs) for cell in nbformat.read(self.folder / result, 4).cells)
-            self.assertNotIn("Not yet", passing)
-            said.append(failing)
-        for text in said:
-            self.assertEqual(["1", "3", "5"], sorted(re.findall(r"Not yet: [^.]*yours is (\d)", text)), text)
-
-    def test_job_does_a_run_of_a_sweep(self):
+    def test_job_does_a_run_of_a_sweep_and_exec_shows_each_failed_check_once(self):
         sweep = """
             var task = Quadratic.of(new double[][] {{1}, {1}, {1}}, new double[][] {{0}, {1}, {2}});
             var sweep = Sweep.of(Experiment.ring(3).task(task)).algorithm("SGD", e -> e.gossipSgd()).seeds(0);
             System.out.println("done: " + sweep.on(Cluster.file(java.nio.file.Path.of("sweep.jobs"))).run(3).done());
         """
-        said = self.lab("exec", "-", typed=sweep)
+        said = self.lab("exec", "-", typed=sweep + CHECKS)
+        self.assert_failed_checks_are_shown_once(said)
         self.assertIn("done: 0", said)
         self.lab("job", "sweep.jobs", "1", status=2)
         printed = re.search(r"This does one:\n(.*/lab'? job .*)", said)[1]
@@ -187,6 +203,7 @@ class Commands(LabCase):
         self.assertIn("not installed", self.lab("uninstall", status=1))
 
 
+@long
 class CostlyCommands(LabCase):
     def test_run_does_the_quick_start_in_stock_jjava(self):
         self.assertRegex(self.lab("run", "--kernel", "java"), r"ok +\d+ s  java/quickstart.ipynb")
@@ -195,8 +212,8 @@ class CostlyCommands(LabCase):
 
     def test_wheel_with_engines_has_them_and_names_its_platform(self):
         self.lab("wheel", "--with-engines")
-        wheel = max(BUILD.glob("wheel/*.whl"), key=os.path.getmtime)
-        self.assertNotIn("-any", wheel.name)
+        wheel = max(set(BUILD.glob("wheel/*.whl")) - set(BUILD.glob("wheel/*-any.whl")), key=os.path.getmtime)
+        self.assertGreaterEqual(wheel.stat().st_mtime, self.folder.stat().st_mtime, "it is from an earlier run")
         self.call(sys.executable, "-m", "pip", "install", "--no-deps", "--target", "site", wheel)
         self.assertTrue(list(self.folder.glob("site/grapevine_kernel/lib/pytorch-native-*")))
         self.environment.update(PYTHONPATH=f"{self.folder}/site", JUPYTER_PATH=f"{self.folder}/site/share/jupyter")
@@ -211,29 +228,32 @@ class CostlyCommands(LabCase):
             self.assertIn("jp-OutputArea-output", (BUILD / "gallery" / urllib.parse.unquote(link)).read_text("utf-8"))
 
     def test_bench_measures_and_writes_a_table(self):
-        (BUILD / "bench.csv").unlink(missing_ok=True)
-        self.lab("bench", "CancellationBenchmark.collatz", "-f", "1", "-wi", "0", "-i", "1", "-r", "100ms")
-        self.assertRegex((BUILD / "bench.csv").read_text("utf-8"), r"(?i)collatz.*[1-9]")
+        copy = self.copy_of_the_project()
+        self.call(copy / "lab", "bench", "CancellationBenchmark.collatz", "-f", "1", "-wi", "0", "-i", "1", "-r", "100ms")
+        self.assertRegex((copy / "build/bench.csv").read_text("utf-8"), r"(?i)collatz.*[1-9]")
 
     def test_sample_builds_a_program_that_learns(self):
-        self.assertGreater(float(re.search(r"accuracy (\d\.\d+)", self.lab("sample").replace(",", "."))[1]), 0.8)
+        said = self.call(self.copy_of_the_project() / "lab", "sample")
+        self.assertGreater(float(re.search(r"accuracy (\d\.\d+)", said.replace(",", "."))[1]), 0.8)
 
     def test_figures_of_the_papers_need_no_data_and_change_no_result(self):
         def results():
             return {path: path.read_bytes() for path in ROOT.glob("notebooks/papers/results/*/*")}
 
         before = results()
-        self.environment["GRAPEVINE_DATASETS"] = str(self.folder / "data")
-        self.lab("figures", "--output", "out")
+        spec = shutil.copytree(BUILD / "jupyter/kernels/grapevine", self.folder / "jupyter/kernels/grapevine") / "kernel.json"
+        kernel = json.loads(spec.read_text("utf-8"))
+        kernel["env"]["GRAPEVINE_DATASETS"] = str(self.folder / "data")  # ./lab would write that into the shared spec
+        spec.write_text(json.dumps(kernel), "utf-8")
+        command = [sys.executable, ROOT / "toolkit/kernel/src/lab/commands.py", self.folder, kernel["argv"][0]]
+        self.call(*command, "figures", "--output", "out")
         self.assertEqual(before, results())
         self.assertEqual([], [path for path in self.folder.glob("data/**/*") if path.is_file()])
         for name in "kl/table-1.tex", "nonlinear/figure-4.pdf", "nonlinear/table-s2.tex", "langevin/calibration.pdf":
             self.assertTrue((self.folder / "out" / name).exists(), name)
 
     def test_claims_writes_the_committed_page(self):
-        copy = Path(tempfile.mkdtemp())  # the command changes its project
-        self.addCleanup(shutil.rmtree, copy)
-        shutil.copytree(ROOT, copy, ignore=shutil.ignore_patterns("build", "target", ".git"), dirs_exist_ok=True)
+        copy = self.copy_of_the_project()
         for name in "docs/systems.md", "notebooks/systems/results/claims/cbo.json":
             (copy / name).unlink()
         self.call(copy / "lab", "claims", "cbo")
@@ -241,4 +261,4 @@ class CostlyCommands(LabCase):
 
 
 if __name__ == "__main__":
-    unittest.main(defaultTest=None if os.environ.get("LAB_LONG") == "yes" else "Commands", verbosity=2)
+    unittest.main(verbosity=2)

@@ -16,6 +16,8 @@ import unittest
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
+from effort import load_tests, long, quick_java  # noqa: F401
+
 ROOT = Path(__file__).resolve().parents[5]
 SOURCES = ROOT / "toolkit/kernel/src/wheel"
 TEN_LINES = re.search(r"```java\n(.*?)```", (ROOT / "README.md").read_text("utf-8"), re.DOTALL)[1]
@@ -74,7 +76,8 @@ class Package(Case):
         engines = "import hatch_build, pathlib, sys; print(*hatch_build.native_libraries(pathlib.Path(sys.argv[1])))"
         (package / "engines.txt").write_bytes(subprocess.check_output([sys.executable, "-c", engines, ROOT], cwd=SOURCES))
         # The launcher finds no engine in this home. Java does not read HOME, so it fetches them from ~/.m2.
-        cls.shared.update(PYTHONPATH=str(cls.top), HOME=str(cls.top), DJL_CACHE_DIR=str(ROOT / "build/djl"))
+        cls.shared.update(PYTHONPATH=str(cls.top), HOME=str(cls.top), **quick_java())
+        cls.shared["DJL_CACHE_DIR"] = os.environ.get("DJL_CACHE_DIR", str(ROOT / "build/djl"))
 
     def python(self, code, **options):
         return self.call(sys.executable, "-c", code, **options)
@@ -105,6 +108,12 @@ class Package(Case):
             "notebooks file": "Not a directory|File exists",
         }.items():
             self.assertRegex(self.grapevine(*arguments.split(), status=1), rf"\Agrapevine.*({message}).*\n\Z")
+
+    def test_run_does_not_load_the_slow_parser_that_jsonschema_can_do_without(self):
+        self.environment["PYTHONPROFILEIMPORTTIME"] = "1"
+        imported = self.grapevine("run", "none.ipynb", status=1)
+        self.assertIn("jsonschema", imported)
+        self.assertNotIn("rfc3987_syntax.", imported)
 
     def test_notebooks_copies_them_and_keeps_what_was_edited(self):
         self.grapevine("notebooks", "week 1")
@@ -203,7 +212,7 @@ class Installed(Case):
         else:
             path = [cls.top / "bin"]
             path[0].mkdir()
-            for name in "java", "javac", "git":
+            for name in filter(shutil.which, ("java", "javac", "git")):
                 (path[0] / name).symlink_to(shutil.which(name))
         cls.shared["PATH"] = os.pathsep.join(map(str, path))
         subprocess.run([sys.executable, "-m", "venv", cls.top / "venv"], check=True)
@@ -224,6 +233,7 @@ class Installed(Case):
         self.assertIn("round 100", (self.folder / "build/notebooks/ten.html").read_text("utf-8"))
 
 
+@long
 class FromWheel(Installed):
     def test_the_readme_runs_with_an_empty_home(self):
         subprocess.run([ROOT / "lab", "wheel"], check=True)
@@ -239,6 +249,8 @@ class FromWheel(Installed):
         self.assertIn("-m pip install nbgrader", self.grapevine("grade", ".", status=1))
 
 
+@long
+@unittest.skipUnless(shutil.which("git"), "the git program is missing")
 class FromGit(Installed):
     @classmethod
     def setUpClass(cls):
@@ -273,4 +285,4 @@ class FromGit(Installed):
 
 
 if __name__ == "__main__":
-    unittest.main(defaultTest=None if os.environ.get("LAB_LONG") == "yes" else "Package", verbosity=2)
+    unittest.main(verbosity=2)

@@ -84,11 +84,14 @@ def students(released):
     full = (2, 2, 2)
     helper = work(RIGHT.replace("round.mix(X)", "average(round, X)"))
     helper.add("gossip", "NDArray average(Round round, NDArray X) { return round.mix(X); }")
+    untidy = work(f"{DEBUGGING}\n{RIGHT}".replace("round.mix(X)", "average(round, X)"), BUDGET.replace("8", "4"))
+    untidy.add("gossip", "NDArray average(Round round, NDArray X) { return round.mix(X); }")
     all_missing = "missing answer: gossip; missing answer: budget; missing answer: explain"
     return {
         "right": Student(work(), full),
         "added-cell": Student(helper, full),
         "debugging": Student(work(f"{DEBUGGING}\n{RIGHT}"), full),
+        "untidy": Student(untidy, (2, 2, 0), feedback="number of clients, 8 is"),  # the last two, and four-clients
         "typo": Student(work(RIGHT.rstrip(";")), (0, 0, 2), "compile error: gossip (';' expected)"),
         "fixed-rate": Student(work(RIGHT.replace("learningRate", "0.1")), (2, 0, 2)),
         "no-schedule": Student(work(RIGHT.replace("round.scheduled", "")), (2, 0, 2)),

@@ -20,15 +20,23 @@ from nbgrader.utils import compute_checksum, determine_grade
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "wheel"))
 
+from effort import LONG, quick_java
 from grapevine_kernel.grading.__main__ import main
 from grapevine_kernel.grading.grader import grade_folder
 from grapevine_kernel.grading.helpers import declarations
 from grapevine_kernel.grading.merge import NO_ANSWER, merge
 from grapevine_kernel.grading.notebooks import InputError, grade_id, is_test, read_assignment, read_cells
+from grapevine_kernel.grading.solution import SolutionReport
 from grapevine_kernel.grading.workspace import temporary_workspace
 from submissions import STUB, Submission
 
 SAMPLE = Path(__file__).resolve().parents[5] / "docs/homework/source/gossip/gossip.ipynb"
+
+
+def without_the_solutions_run(test):
+    """Saves a kernel in the default run, for a test that is not about the teacher's solution."""
+    not_run = mock.patch("grapevine_kernel.grading.grader.run_solution", lambda *_: SolutionReport([], "not run"))
+    return test if LONG else not_run(test)
 
 
 def labelled(name, source, **flags):
@@ -142,6 +150,9 @@ class GradeFolderTest(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.folder = Path(scratch.name)
+        environment = mock.patch.dict(os.environ, quick_java())
+        environment.start()
+        self.addCleanup(environment.stop)
 
     def write(self, name, *cells):
         nbformat.write(new_notebook(cells=list(cells)), self.folder / name)
@@ -172,6 +183,7 @@ class GradeFolderTest(unittest.TestCase):
         self.assertEqual(points, dict(zip(points, grade.tests.values())))
         self.assertEqual((26, []), (grade.of, grade.notes))
 
+    @without_the_solutions_run
     def test_any_failed_check_counts_and_no_printed_text_does(self):
         wrong, right = "Check.same(1, 2)", "Check.same(80L, 80)"
         points = {
@@ -216,6 +228,7 @@ class GradeFolderTest(unittest.TestCase):
         self.assertEqual(1, returned["q13"].count("Not yet"))
         self.assertIn("debug", returned["q18"])
 
+    @without_the_solutions_run
     def test_submissions_see_the_teachers_files_and_their_own_and_change_neither(self):
         files = {"source/data/x.txt": "teacher", "source/old.ipynb": "{}", "source/.git/HEAD": "", "in/shared.txt": "all"}
         files.update({"in/a/own.txt": "a", "in/a/data/x.txt": "forged", "in/b/own.txt": "b"})
@@ -254,6 +267,7 @@ class GradeFolderTest(unittest.TestCase):
         self.assertEqual([{"data": 2}], [grade.tests for grade in grades])
         self.assertEqual([False], [report.is_warning for report in reports])
 
+    @without_the_solutions_run
     def test_tests_use_the_teachers_helpers_and_the_students_calls_of_them_do_not_count(self):
         helpers = """void expect(int x) { Check.same(x, 2); }
             class Expect { static void two(int x) { expect(x); } }
@@ -324,6 +338,7 @@ class GradeFolderTest(unittest.TestCase):
             [row[-1] for row in self.rows()[1:]],
         )
 
+    @without_the_solutions_run
     def test_an_empty_notebook_gets_neither_points_nor_anything_secret(self):
         answer = labelled("answer", "int secret;", solution=True)
         answer.metadata.solution = "secret"
@@ -338,6 +353,7 @@ class GradeFolderTest(unittest.TestCase):
         self.assertEqual([["'=1+1.ipynb", "0.0", "2.0", "0.0", "3.0", notes]], self.rows()[1:])
         self.assertNotIn("secret", (self.folder / "graded/=1+1.ipynb").read_text("utf-8"))
 
+    @without_the_solutions_run
     def test_a_missing_answer_earns_nothing_after_other_answers(self):
         names = "a A b B1 B2 c C d e DE".split()  # answers, and their tests in capitals
         cells = [graded(n, "true") if n.isupper() else labelled(n, STUB, solution=True) for n in names]
@@ -348,6 +364,7 @@ class GradeFolderTest(unittest.TestCase):
         doubts = [f"passes although an answer is missing: {name}" for name in ("B1", "B2", "C", "DE")]
         self.assertEqual([f"missing answer: {name}" for name in "bce"] + doubts, grade.notes)
 
+    @without_the_solutions_run
     def test_an_error_does_not_quote_a_hidden_test(self):
         lines = ['undeclared.equals("secret")', '"secret".length() / 0']
         tests = [graded(f"q{i}", f"// BEGIN HIDDEN TESTS\n{line}\n// END HIDDEN TESTS") for i, line in enumerate(lines)]
@@ -358,13 +375,14 @@ class GradeFolderTest(unittest.TestCase):
         self.assertIn("by zero", returned)
         self.assertNotIn("secret", returned)
 
+    @without_the_solutions_run
     def test_each_unreadable_file_gets_a_row_and_loses_its_earlier_copy(self):
         damaged = [b"", b"\xff\x00\xfe", b"[]", b"null", b"{}", b'{"cells": {}}', b'{"cells": [1]}', b"[" * 100_000]
         for number, content in enumerate(damaged):
             (self.folder / f"{number}.ipynb").write_bytes(content)
         (self.folder / "graded").mkdir()
         earlier = self.write("graded/0.ipynb")
-        self.assertEqual(0, main([str(self.folder), "--timeout", "5", str(SAMPLE)]))
+        self.assertEqual(0, main([str(self.folder), "--timeout", "300", str(SAMPLE)]))
         self.assertEqual([("", "unreadable")] * len(damaged), [(row[1], row[-1][:10]) for row in self.rows()[1:]])
         self.assertFalse(earlier.exists())
 
