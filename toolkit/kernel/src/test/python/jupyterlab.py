@@ -52,6 +52,17 @@ record Dawdling() implements Algorithm<Still> {
 }"""
 CHARTS = "[...document.querySelectorAll('.jp-OutputArea .grapevine-chart')]"
 
+# Seconds from Enter to the frames that first show any output, and a chart. Playwright looks only twice a second.
+STOPWATCH = """() => {
+  const wanted = {output: '.jp-OutputArea-output', chart: '.jp-OutputArea img, .jp-OutputArea .grapevine-chart'};
+  let start;
+  window.seconds = {};
+  addEventListener('keydown', event => start = event.timeStamp, true);
+  new MutationObserver(() => Object.keys(wanted).filter(name => document.querySelector(wanted[name])).forEach(name =>
+    requestAnimationFrame(() => seconds[name] ??= (performance.now() - start) / 1000)
+  )).observe(document.body, {childList: true, subtree: true});
+}"""
+
 # The lowest contrast of a piece of text of an error, as WCAG defines it.
 CONTRAST = """() => {
   const rgb = color => color.match(/[\\d.]+/g).map(Number);
@@ -191,10 +202,16 @@ class JupyterLab(unittest.TestCase):
         self.picture("quickstart")
 
     def assert_first_cell_draws(self, idle):
+        """Also prints how long a reader waits."""
         self.end_kernel()
         self.open_cells("Experiment.ring(8).dirichlet(0.1).klAdam().run(60)")
         time.sleep(idle)
-        self.run_cells(1)
+        self.page.locator(".jp-CodeCell .cm-content").first.click()
+        self.page.evaluate(STOPWATCH)
+        self.page.keyboard.press("Shift+Enter")
+        seconds = self.until("seconds.chart && seconds").json_value()
+        print(f"after {idle} s of idling: output after {seconds['output']:.1f} s, a chart after {seconds['chart']:.1f} s")
+        self.until(IDLE)
         self.assert_live(1)
         self.assertNotIn("Java is starting", self.page.locator(".jp-OutputArea").first.inner_text())
 
@@ -241,6 +258,8 @@ class JupyterLab(unittest.TestCase):
         self.page.keyboard.type("ring")
         self.page.keyboard.press("Shift+Tab")
         self.assertIn("ring", self.page.locator(".jp-Tooltip").inner_text())
+        self.page.keyboard.press("Escape")  # or it covers the next test's cell
+        self.page.wait_for_selector(".jp-Tooltip", state="detached")
 
     def test_an_interrupt_ends_the_cell_and_keeps_the_session(self):
         self.open_cells("int kept = 42;", 'System.out.println("loop" + "ing"); while (true) {}', "kept")
