@@ -62,6 +62,7 @@ public final class Workers {
      * @throws RuntimeException or Error of the first job that failed; no new jobs start after it
      */
     public static void each(int jobs, int threads, IntConsumer job) {
+        if (jobs > 0 && Thread.currentThread().isInterrupted()) throw new CancellationException();
         AtomicInteger next = new AtomicInteger();
         Runnable work = () -> {
             try {

@@ -114,6 +114,17 @@ class WorkersTest {
     }
 
     @Test
+    void aThreadThatIsInterruptedAlreadyBeginsNoJob() {
+        AtomicInteger begun = new AtomicInteger();
+        for (int attempt = 0; attempt < 500; attempt++) { // workers would race with the caller
+            Thread.currentThread().interrupt();
+            assertThrows(CancellationException.class, () -> Workers.each(8, 8, k -> begun.incrementAndGet()));
+            assertTrue(Thread.interrupted());
+        }
+        assertEquals(0, begun.get());
+    }
+
+    @Test
     void anInterruptAfterTheLastJobLosesNothing() {
         Thread caller = Thread.currentThread();
         Workers.each(1, 1, k -> caller.interrupt());
