@@ -86,7 +86,8 @@ record Origin(
             Gson gson = gson(file -> file);
             try {
                 text = gson.toJson(new Origin(repeat, call, null, versions(runs), Corrections.REVISION, runs, sweep));
-                gson.fromJson(text, Origin.class);
+                String written = text;
+                DataFolder.readOnly(() -> gson.fromJson(written, Origin.class)); // published runs need no download
                 if (text.length() > LONGEST)
                     refused = "the experiment takes " + text.length() + " characters, and pictures hold " + LONGEST;
             } catch (RuntimeException reason) { // parts defined in a notebook, or missing data

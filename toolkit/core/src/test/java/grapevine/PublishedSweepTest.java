@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.fixtures.SmallTasks.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import grapevine.data.Csv;
 import grapevine.data.Digits;
 import grapevine.data.FirstExamples;
 import grapevine.data.HeldOut;
+import grapevine.data.Magic;
 import grapevine.data.Source;
 import grapevine.tasks.Quadratic;
 import java.io.IOException;
@@ -130,6 +132,33 @@ class PublishedSweepTest {
                 message);
         Files.writeString(table, rows(40));
         assertEquals(1, more.run(2).computed());
+    }
+
+    @Test
+    void aPictureOfPublishedRunsAsksForNoDownloadAndCanBeRepeatedWhereTheDataAre() throws IOException {
+        Path data = folder.resolve("data"), picture = folder.resolve("picture.svg");
+        Files.write(
+                Files.createDirectories(data.resolve("magic-gamma-telescope")).resolve("magic04.data"),
+                IntStream.range(0, 40)
+                        .mapToObj(k -> (Math.sin(k) + ",").repeat(10) + (k % 2 == 0 ? "g" : "h"))
+                        .toList());
+        Sweep sweep = Sweep.of(Experiment.ring(3).model("softmax"))
+                .setting("rays", new Magic(), e -> e)
+                .algorithm("gossip", e -> e)
+                .seeds(0);
+        try {
+            System.setProperty("grapevine.offline", "true");
+            System.setProperty("grapevine.datasets", data.toString());
+            double loss = sweep.run(2).publish(file()).mean("rays", "gossip", "loss");
+            System.setProperty("grapevine.datasets", folder.resolve("none").toString());
+            sweep.reuse(file()).run(2).chart().save(picture);
+            assertFalse(Files.readString(picture).contains("MAGIC"), "it holds the error of a download");
+            System.setProperty("grapevine.datasets", data.toString());
+            assertEquals(loss, Results.from(picture).mean("rays", "gossip", "loss"));
+        } finally {
+            System.clearProperty("grapevine.offline");
+            System.clearProperty("grapevine.datasets");
+        }
     }
 
     private static String rows(int count) {
