@@ -36,7 +36,8 @@
     <slf4j.version>2.0.17</slf4j.version>
     <asm.version>9.10.1</asm.version>
     <!-- Most tests are over before Java's second compiler pays off. -->
-    <late.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</late.compiler>
+    <test.jvm>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</test.jvm>
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencyManagement>
@@ -139,8 +140,7 @@
           <version>3.5.3</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
-            <forkCount>2</forkCount>
-            <argLine>${late.compiler}</argLine>
+            <argLine>${test.jvm}</argLine>
             <environmentVariables>
               <no_proxy>localhost,127.0.0.1,::1</no_proxy> <!-- the tests' own servers -->
             </environmentVariables>

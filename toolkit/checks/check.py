@@ -9,9 +9,9 @@ from pathlib import Path
 import linters
 from compatibility import compatible
 from release import Release
-from tools import HERE, Unavailable
+from sources import new_files
+from tools import HERE, NoHistory, Unavailable
 
-LINTED_SINCE = "0c45b72b744f072888d079e3238dbbe7e8dbe13e"  # the linters leave this commit's files alone
 LAST_RELEASE = "07a7cf109ff5ee91783812c1b342deaca762df10"  # its public API must not break; see RELEASING.md
 SKIPPED = 77  # the exit status of a check that cannot run here, as in Automake
 LINTERS = {
@@ -20,18 +20,19 @@ LINTERS = {
     "mypy": linters.mypy,
     "shellcheck": linters.shellcheck,
 }
+CHECKS = ["japicmp", *LINTERS]
 
 
 def check(root: Path, name: str) -> int:
-    """The exit status. In CI, a check that cannot run fails."""
+    """The exit status. In CI, a check that cannot run fails, unless it is the API check in a source archive."""
     try:
         if name == "japicmp":
             passed = compatible(Release(root, LAST_RELEASE).build(), root)
         else:
-            passed = LINTERS[name](root, Release(root, LINTED_SINCE).new_files())
+            passed = LINTERS[name](root, new_files(root))
     except Unavailable as reason:
-        print(f"lab: {name} {reason}")
-        return 1 if os.environ.get("CI") == "true" else SKIPPED
+        print(f"it {reason}")
+        return 1 if os.environ.get("CI") == "true" and not isinstance(reason, NoHistory) else SKIPPED
     return 0 if passed else 1
 
 

@@ -1,63 +1,82 @@
-"""The last lines of ./lab test: where the time went, what failed, and the counts. Usage: report.py ROOT FOLDER.
-
-FOLDER has the file `stages`, with lines "START NAME", and the file `outcomes`, with lines "STATUS COMMAND".
-"""
+"""What ./lab test prints: a line for each stage as it ends, then the failures, the skipped tests and the counts."""
 
 from __future__ import annotations
 
-import sys
-import time
+import textwrap
 from collections import Counter
+from collections.abc import Iterable, Sequence
 from pathlib import Path
-from xml.etree import ElementTree
 
-from check import SKIPPED
+from jobs import FinishedJob, Job
+from results import TestResult, results
 
-SLOWEST = 20
+EXPLAINED_FAILURES = 20
+LINES_OF_A_FAILURE = 40
+LONGEST_LINE = 400
 
 
-def report(root: Path, folder: Path, now: int) -> bool:
-    """Prints the report, and says whether some test ran and none failed."""
-    suites = [ElementTree.parse(file).getroot() for file in root.glob("toolkit/*/target/surefire-reports/TEST-*.xml")]
-    _print_times(suites, _numbered_lines(folder / "stages"), now)
-    results = [_result(case) for suite in suites for case in suite.iter("testcase")]
-    junit_failed = any(outcome == "failed" for outcome, _ in results)
-    for status, command in _numbered_lines(folder / "outcomes"):
-        # Maven counts only if it fails without a failed test: the compiler, the formatter, a crash.
-        if not command.startswith("maven ") or (status and not junit_failed):
-            results.append(({0: "passed", SKIPPED: "skipped"}.get(status, "failed"), command.replace(f"{root}/", "")))
-    if not results:
-        print("lab: no test has that name; '*LawsTest' finds all that end so")
-    for outcome, name in results:
-        if outcome == "failed":
-            print(f"failed: {name}")
-    counts = Counter(outcome for outcome, _ in results)
+class Report:
+    def __init__(self, jobs: Sequence[Job], root: Path) -> None:
+        self._open = Counter(job.stage for job in jobs)
+        self._root = root
+        self._done: list[tuple[FinishedJob, list[TestResult]]] = []
+
+    def add(self, finished: FinishedJob) -> None:
+        stage = finished.job.stage
+        self._done.append((finished, results(finished)))
+        self._open[stage] -= 1
+        if not self._open[stage]:
+            jobs = [job for job, _ in self._done if job.job.stage == stage]
+            tests = [test for job, found in self._done if job.job.stage == stage for test in found]
+            word = "FAILED" if any(test.outcome == "failed" for test in tests) else "ok"
+            seconds, cpu_seconds = sum(job.seconds for job in jobs), sum(job.cpu_seconds for job in jobs)
+            print(stage_line(word, stage, seconds, cpu_seconds, _counts(tests) if tests else ""), flush=True)
+
+    def end(self, seconds: float) -> bool:
+        """Prints the last lines, and says whether some test passed and none failed."""
+        print(stage_line("", "in all", seconds))
+        tests = [test for _, found in self._done for test in found]
+        failures = [(job.log, test) for job, found in self._done for test in found if test.outcome == "failed"]
+        for number, (log, test) in enumerate(failures):
+            print(f"\nfailed: {test.name}" if number <= EXPLAINED_FAILURES else f"failed: {test.name}")
+            if number < EXPLAINED_FAILURES:
+                print(textwrap.indent(f"{_shortened(test.reason)}\n(all output: {shown(log, self._root)})", "    "))
+        print()
+        _print_skipped(test for test in tests if test.outcome == "skipped")
+        if not tests:
+            print("lab: no test has that name; '*LawsTest' finds all that end so")
+        print(_counts(tests), flush=True)
+        return not failures and any(test.outcome == "passed" for test in tests)
+
+
+def stage_line(word: str, stage: str, seconds: float, cpu_seconds: float | None = None, counts: str = "") -> str:
+    cpu = "" if cpu_seconds is None else f"CPU {_clock(cpu_seconds):>5}"
+    return f"{word:7}{stage:17}{_clock(seconds):>6}  {cpu:9}  {counts}".rstrip()
+
+
+def shown(path: Path, root: Path) -> Path:
+    return path.relative_to(root) if root in path.parents else path
+
+
+def _clock(seconds: float) -> str:
+    return "{}:{:02}".format(*divmod(round(seconds), 60))
+
+
+def _counts(tests: Sequence[TestResult]) -> str:
+    counts = Counter(test.outcome for test in tests)
     skipped = f", {counts['skipped']} skipped" if counts["skipped"] else ""
-    print(f"{counts['passed']} passed, {counts['failed']} failed{skipped}")
-    return counts["passed"] > 0 and not counts["failed"]
+    return f"{counts['passed']} passed, {counts['failed']} failed{skipped}"
 
 
-def _print_times(suites: list[ElementTree.Element], stages: list[tuple[int, str]], now: int) -> None:
-    if suites:
-        print("Slowest test classes (several run at a time):")
-    for seconds, name in sorted(((float(s.attrib["time"]), s.attrib["name"]) for s in suites), reverse=True)[:SLOWEST]:
-        print(f"{seconds:6.0f} s    {name}")
-    print("Stages:")
-    for (start, name), (end, _) in zip(stages, [*stages[1:], (now, "")]):
-        print(f"{(end - start) / 60:6.1f} min  {name}")
-    print(f"{(now - stages[0][0]) / 60:6.1f} min  in all")
+def _shortened(text: str) -> str:
+    """Java says what went wrong in the first lines, Python in the last."""
+    lines, half = text.splitlines(), LINES_OF_A_FAILURE // 2
+    if len(lines) > LINES_OF_A_FAILURE:
+        lines = [*lines[:half], "...", *lines[-half:]]
+    return "\n".join(line if len(line) <= LONGEST_LINE else f"{line[:LONGEST_LINE]} ..." for line in lines)
 
 
-def _result(case: ElementTree.Element) -> tuple[str, str]:
-    tags = {child.tag for child in case}
-    outcome = "failed" if tags & {"failure", "error"} else "skipped" if "skipped" in tags else "passed"
-    return outcome, f"{case.get('classname')}#{case.get('name')}"
-
-
-def _numbered_lines(file: Path) -> list[tuple[int, str]]:
-    lines = (line.split(" ", 1) for line in file.read_text(encoding="utf-8").splitlines())
-    return [(int(number), text) for number, text in lines]
-
-
-if __name__ == "__main__":
-    sys.exit(not report(Path(sys.argv[1]), Path(sys.argv[2]), int(time.time())))
+def _print_skipped(tests: Iterable[TestResult]) -> None:
+    """The cases of one test that have the same reason share a line."""
+    for (name, reason), count in Counter((test.name.partition("(")[0], test.reason) for test in tests).items():
+        print(f"skipped: {name}{f' ({count} cases)' if count > 1 else ''}: {reason}")

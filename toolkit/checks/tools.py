@@ -9,10 +9,15 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 SHORT_JVM = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]  # for programs that end within seconds
+MAVEN = ["mvn", "-B", "-ntp", "--strict-checksums"]
 
 
 class Unavailable(Exception):
     """A check cannot run here; the message says what it needs."""
+
+
+class NoHistory(Unavailable):
+    """A check needs git's history, which a source archive does not have."""
 
 
 def passes(root: Path, *command: str | Path) -> bool:
@@ -29,9 +34,11 @@ def jdk(program: str) -> str:
 
 
 def maven(folder: Path, *arguments: str) -> None:
-    options = " ".join([*SHORT_JVM, os.environ.get("MAVEN_OPTS", "")])
-    command = ["mvn", "-B", "-q", "--strict-checksums", *arguments]
-    subprocess.run(command, cwd=folder, env={**os.environ, "MAVEN_OPTS": options}, check=True)
+    subprocess.run([*MAVEN, "-q", *arguments], cwd=folder, env={**os.environ, **maven_environment()}, check=True)
+
+
+def maven_environment() -> dict[str, str]:
+    return {"MAVEN_OPTS": " ".join([*SHORT_JVM, os.environ.get("MAVEN_OPTS", "")])}
 
 
 def libraries(module: Path) -> str:

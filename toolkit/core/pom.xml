@@ -11,6 +11,10 @@
   <artifactId>grapevine</artifactId>
   <name>Grapevine toolkit</name>
 
+  <properties>
+    <maven.test.skip>${skip.core.tests}</maven.test.skip> <!-- ./lab test sets it when it needs only the classes -->
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>ai.djl</groupId>

@@ -14,6 +14,8 @@
 
   <properties>
     <mima.version>2.4.45</mima.version>
+    <forkCount>1</forkCount> <!-- test classes share a kernel -->
+    <maven.test.skip>${skip.kernel.tests}</maven.test.skip> <!-- ./lab test sets it when it needs only the classes -->
   </properties>
 
   <dependencies>
@@ -71,8 +73,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>1</forkCount><!-- some tests measure how fast the kernel answers -->
-          <argLine>${late.compiler} --add-opens=jdk.jshell/jdk.jshell=ALL-UNNAMED</argLine>
+          <argLine>${test.jvm} --add-opens=jdk.jshell/jdk.jshell=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>

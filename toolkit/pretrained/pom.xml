@@ -12,6 +12,10 @@
   <name>Grapevine pretrained</name>
   <description>Pretrained models, language models, and models exported from PyTorch</description>
 
+  <properties>
+    <maven.test.skip>${skip.pretrained.tests}</maven.test.skip> <!-- ./lab test sets it when it needs only the classes -->
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>grapevine</groupId>

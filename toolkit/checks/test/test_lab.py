@@ -1,7 +1,7 @@
-"""./lab test itself, in a copy where Maven, Jupyter and the checkers are scripts that note their arguments."""
+"""./lab test itself, in a copy where Maven, the notebooks and the checkers are scripts that note their arguments."""
 
 import os
-import shlex
+import re
 import shutil
 import subprocess
 import sys
@@ -12,53 +12,110 @@ from . import ProjectTest
 
 SETUP = """
 need() { browser=chromium; }
-prepare() { :; }
+prepare() { [ "${command:-}" != run ] || { echo "notebook $notebook" >>"$root/calls"; [ "${notebook##*/}" != "$FAILING" ]; exit; }; }
 place() { :; }
 load_allocator() { :; }
-run_notebook() { echo "notebook $1"; }
+command=${1:-} notebook=${3:-}
 """
-MAVEN = """
-echo "mvn $* LAB_LONG=$LAB_LONG $JDK_JAVA_OPTIONS"
-mkdir -p toolkit/core/target/surefire-reports
-echo '<testsuite name="A" time="1"><testcase/></testsuite>' >toolkit/core/target/surefire-reports/TEST-A.xml
+MAVEN = """#!/bin/sh
+echo "mvn $* LAB_LONG=$LAB_LONG $JDK_JAVA_OPTIONS" >>calls
+echo "round 1/20"
+case $* in *"$FAILING"*) echo "[ERROR] Maven's reason"; exit 1 ;; esac
+for module in core studies; do
+  case $* in *"toolkit/$module -am"*surefire:test*)
+    mkdir -p toolkit/$module/target/surefire-reports
+    echo '<testsuite name="A" time="1"><testcase/></testsuite>' >toolkit/$module/target/surefire-reports/TEST-A.xml ;;
+  esac
+done
 """
-PYTHON = f"""
-case $1 in */report.py) shift; exec {shlex.join([sys.executable, str(HERE / "report.py")])} "$@" ;; esac
-echo "python $*"
-case $* in *"$FAILING"*) exit 1 ;; esac
+CHECK = """
+import os, sys
+SKIPPED, CHECKS = 77, ["japicmp", "ruff"]
+if __name__ == "__main__":
+    sys.exit(sys.argv[1] == os.environ["FAILING"])
+"""
+PYTHON_TEST = """
+import os, unittest
+class Case(unittest.TestCase):
+    def test_it(self):
+        self.assertNotEqual(__name__, os.environ["FAILING"])
 """
 
 
 class LabTest(ProjectTest):
-    def lab(self, *arguments, failing="nothing at all", status=0):
+    def setUp(self):
+        super().setUp()
         shutil.copy(HERE.parents[1] / "lab", self.root)
+        for script in HERE.glob("*.py"):
+            self.write(f"toolkit/checks/{script.name}", script.read_text("utf-8"))
+        self.write("toolkit/checks/check.py", CHECK)
+        self.write("toolkit/checks/test/__init__.py")
+        self.write("toolkit/checks/test/test_tool.py", PYTHON_TEST)
+        for name in "jupyterlab", "test_grading", "homework", "lab_commands", "pip_commands":
+            self.write(f"toolkit/kernel/src/test/python/{name}.py", PYTHON_TEST)
         self.write("toolkit/kernel/src/lab/tools.sh", SETUP)
         for name in "pom.xml", "toolkit/kernel/src/lab/kernel.sh":
             self.write(name)
+        for name in "core/src/test/java/a/ATest", "studies/src/test/java/b/ClaimsTest":
+            self.write(f"toolkit/{name}.java")
         for name in "quickstart", "a", "pretrained", "course/1-a", "papers/kl-a", "systems/a":
             self.write(f"notebooks/{name}.ipynb")
-        for name, script in ("mvn", MAVEN), ("python", PYTHON):
-            (self.root / self.write(f"build/python/bin/{name}", "#!/bin/sh" + script)).chmod(0o755)
-        environment = {**os.environ, "FAILING": failing}
+        for name, script in ("mvn", MAVEN), ("python", f'#!/bin/sh\nexec "{sys.executable}" "$@"'):
+            (self.root / self.write(f"build/python/bin/{name}", script)).chmod(0o755)
+
+    def lab(self, *arguments, failing="nothing at all", status=0):
+        """What it prints; self.calls is what it started."""
+        self.write("calls")
+        environment = {**os.environ, "FAILING": failing, "PATH": f"{self.root}/build/python/bin:{os.environ['PATH']}"}
         done = subprocess.run(["./lab", *arguments], cwd=self.root, env=environment, capture_output=True, text=True)
         self.assertEqual(status, done.returncode, done.stdout + done.stderr)
+        self.calls = (self.root / "calls").read_text("utf-8")
         return done.stdout + done.stderr
 
-    def test_options_choose_the_java_tests(self):
-        self.assertIn("-DexcludedGroups=slow,long LAB_LONG= ", self.lab("test", "--quick"))
-        self.assertRegex(self.lab("test", "A", "B#c"), "-DexcludedGroups= -Dtest=A,B#c .* LAB_LONG= ")
-        self.assertRegex(self.lab("test", "--long", "A"), "-DexcludedGroups= -Dtest=A .* LAB_LONG=yes")
-        self.assertRegex(self.lab("claims"), "-Dtest=ClaimsTest .* -Dgrapevine.record=true")
-        self.assertNotIn("verify", self.lab("test", "--checks"))
+    def test_the_whole_run_builds_once_and_prints_its_stages_but_not_their_output(self):
+        said = self.lab("test")
+        stages = "benchmarks browser checks commands core homework kernel notebooks pretrained set-up spark studies"
+        self.assertEqual(stages.split(), sorted(re.findall(r"^ok +(\S+)", said, re.MULTILINE)))
+        self.assertTrue(said.endswith("\n14 passed, 0 failed\n"), said)
+        self.assertNotIn("round 1/20", said)
+        self.assertIn("round 1/20", (self.root / "build/test-logs/core.log").read_text("utf-8"))
+        self.assertIn("1.0 s  A", (self.root / "build/test-logs/times.txt").read_text("utf-8"))
+        self.assertEqual((1, 6), (self.calls.count(" package "), self.calls.count("-DexcludedGroups=long ")))
+        self.assertEqual(3, self.calls.count(".ipynb"))
 
-    def test_only_the_long_run_has_all_notebooks(self):
-        self.assertEqual(3, self.lab("test").count(".ipynb"))
-        self.assertEqual(5, self.lab("test", "--long").count(".ipynb"))
+    def test_the_long_run_has_all_notebooks_and_tags(self):
+        self.lab("test", "--long")
+        self.assertEqual((5, 6), (self.calls.count(".ipynb"), self.calls.count("-DexcludedGroups= LAB_LONG=yes")))
+
+    def test_options_choose_the_tests(self):
+        self.lab("test", "--quick")
+        self.assertEqual(6, self.calls.count("-DexcludedGroups=slow,long "))
+        self.lab("test", "--checks")
+        self.assertNotIn("surefire", self.calls)
+        self.assertIn("\n4 passed", self.lab("test", "notebooks", "browser"))
+        self.lab("claims")
+        self.assertRegex(self.calls, "-Dtest=ClaimsTest .* LAB_LONG=yes .*-Dgrapevine.record=true")
+
+    def test_a_name_builds_and_runs_only_the_modules_that_have_it(self):
+        self.lab("test", "Claims*#c")
+        self.assertEqual(["toolkit/studies"] * 2, re.findall(r"-pl (\S+)", self.calls))
+        self.assertEqual(2, self.calls.count("-Dskip.core.tests=true"))
+        self.assertRegex(self.calls, r"-DexcludedGroups= -Dtest=Claims\*#c .* LAB_LONG= ")
+        self.lab("test", "a.ATest", "ClaimsTest")
+        self.assertIn("-pl toolkit/core,toolkit/studies ", self.calls)
 
     def test_any_part_that_fails_is_named_and_fails_the_run(self):
-        for part in "japicmp", "error-prone", "ruff", "mypy", "shellcheck", "homework", "jupyterlab.py", "lab_commands.py":
-            self.assertRegex(self.lab("test", failing=part, status=1), rf"failed: .*{part}.*\n\d+ passed, 1 failed\n")
+        for part, name in ("ruff", "ruff"), ("homework", "homework.Case.test_it"), ("1-a.ipynb", "course/1-a.ipynb"):
+            self.assertRegex(self.lab("test", failing=part, status=1), rf"(?s)failed: {name}\n.*\n13 passed, 1 failed\n\Z")
+        self.assertRegex(self.lab("test", failing="toolkit/spark -am", status=1), r"failed: spark\n +\[ERROR\] Maven's")
 
-    def test_an_unknown_or_misplaced_option_is_refused(self):
+    def test_no_test_runs_after_a_failed_build(self):
+        self.assertIn("Maven's reason", self.lab("test", "ATest", failing="test-compile", status=1))
+        self.assertNotIn("surefire", self.calls)
+
+    def test_an_unknown_or_misplaced_option_or_name_is_refused(self):
         self.assertIn("got --lnog", self.lab("test", "--lnog", status=1))
         self.assertIn("got A --long", self.lab("test", "A", "--long", status=1))
+        self.assertRegex(self.lab("test", "notebook", status=1), "stages core, .*; got notebook")
+        self.assertIn("no test has the name Typo", self.lab("test", "ATest", "Typo", status=1))
+        self.assertEqual("", self.calls)

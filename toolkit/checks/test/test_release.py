@@ -1,43 +1,42 @@
 import os
+import shutil
 import subprocess
+import unittest
 from unittest import mock
 
 from check import SKIPPED, check
-from release import Release
+from sources import new_files
 
 from . import ProjectTest, with_output
 
 
 class ReleaseTest(ProjectTest):
-    def git(self, *arguments):
-        settings = ["-c", "user.name=test", "-c", "user.email=", "-c", "commit.gpgSign=false"]
-        subprocess.run(["git", *settings, *arguments], cwd=self.root, check=True, capture_output=True)
-
-    def test_edited_moved_and_ignored_files_are_not_new_and_namesakes_are(self):
+    def test_edited_moved_and_generated_files_are_not_new_and_namesakes_are(self):
         java = "toolkit/core/src/main/java"
-        self.write(".gitignore", "build/")
-        self.write(f"{java}/a/Kept.java")
-        moved = self.write(f"{java}/a/Moved.java")
-        self.git("init")
-        self.git("add", ".")
-        self.git("commit", "-m", "Release")
-        (self.root / moved).unlink()
-        for name in f"{java}/a/Kept.java", f"{java}/a/internal/Moved.java", "build/made.py":
-            self.write(name, "edited")
-        new = [self.write(name) for name in ("a b.py", f"{java}/b/Kept.java", "toolkit/kernel/src/main/java/Moved.java")]
-        self.assertEqual(new, Release(self.root, "HEAD").new_files())
+        exempt = self.root / self.write(".lists/exempt.txt", f"# a comment\n{java}/a/Kept.java\n{java}/a/Moved.java\n")
+        for name in f"{java}/a/Kept.java", f"{java}/a/internal/Moved.java", "build/made.py", "v/pyvenv.cfg", "v/pip.py":
+            self.write(name)
+        names = ".ci/run", "a b.py", f"{java}/b/Kept.java", "toolkit/kernel/src/main/java/Moved.java"
+        self.assertEqual([self.write(name) for name in names], new_files(self.root, exempt))
 
-    def assert_skipped_except_in_ci(self, advice):
-        for name in "ruff", "japicmp":
-            for ci, expected in ("", SKIPPED), ("true", 1):
-                with mock.patch.dict(os.environ, CI=ci):
-                    status, output = with_output(check, self.root, name)
-                self.assertEqual(expected, status)
-                self.assertIn(advice, output)
+    def check(self, name, ci):
+        with mock.patch.dict(os.environ, CI=ci):
+            return with_output(check, self.root, name)
 
-    def test_a_source_archive_never_passes_a_check(self):
-        self.assert_skipped_except_in_ci("use a git clone")
+    def test_a_source_archive_is_linted_and_skips_only_the_api_check(self):
+        self.write("a.py", "import os\n")
+        status, output = self.check("ruff", ci="")
+        self.assertEqual(1, status)
+        self.assertIn("imported but unused", output)
+        for ci in "", "true":
+            status, output = self.check("japicmp", ci)
+            self.assertEqual(SKIPPED, status)
+            self.assertIn("use a git clone", output)
 
-    def test_a_clone_without_the_release_never_passes_a_check(self):
-        self.git("init")
-        self.assert_skipped_except_in_ci("git fetch --unshallow")
+    @unittest.skipUnless(shutil.which("git"), "it needs git")
+    def test_a_clone_without_the_release_skips_the_api_check_except_in_ci(self):
+        subprocess.run(["git", "init"], cwd=self.root, check=True, capture_output=True)
+        for ci, expected in ("", SKIPPED), ("true", 1):
+            status, output = self.check("japicmp", ci)
+            self.assertEqual(expected, status)
+            self.assertIn("git fetch --unshallow", output)

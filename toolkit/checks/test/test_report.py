@@ -1,34 +1,88 @@
-from report import report
+import sys
+
+import unittest_xml
+from jobs import FinishedJob, Job, run_jobs
+from report import Report
 
 from . import ProjectTest, with_output
 
+ABORTED = "<skipped>org.opentest4j.TestAbortedException: Assumption failed: no data\n at a.B</skipped>"
+PYTHON_TESTS = """
+import unittest
+class A(unittest.TestCase):
+    def test_right(self): pass
+    def test_wrong(self):
+        for k in 1, 2:
+            with self.subTest(k=k): self.assertEqual(1, k, "\\x1b[31mred")
+    @unittest.skip("no browser")
+    def test_absent(self): pass
+"""
+
 
 class ReportTest(ProjectTest):
-    def suite(self, name, seconds, *cases):
-        cases = "".join(f'<testcase classname="{name}" name="a">{case}</testcase>' for case in cases)
-        xml = f'<testsuite name="{name}" time="{seconds}">{cases}</testsuite>'
-        self.write(f"toolkit/core/target/surefire-reports/TEST-{name}.xml", xml)
+    def java(self, stage, status, *cases):
+        cases = "".join(f'<testcase classname="a.B" name="c(int)[{k}]">{case}</testcase>' for k, case in enumerate(cases))
+        self.write(f"{stage}/TEST-B.xml", f'<testsuite name="a.B" time="1">{cases}</testsuite>')
+        return self.finished(Job(stage, stage, [], self.root / stage), status, "[INFO] noise\n[ERROR] a crash")
 
-    def report(self, *outcomes):
-        self.write("stages", "100 build\n130 Java tests\n")
-        self.write("outcomes", "\n".join(outcomes))
-        passed, output = with_output(report, self.root, self.root, 250)
-        return passed, [" ".join(line.split()) for line in output.splitlines()]
+    def finished(self, job, status, log=""):
+        return FinishedJob(job, status, self.root / self.write(f"{job.name}.log", log), 30, 45)
 
-    def test_the_report_has_times_failures_and_counts(self):
-        self.suite("A", 9, "", "<error/>")
-        self.suite("B", 70.2, "<skipped/>", "<system-out/>")
-        passed, lines = self.report("1 maven verify", "0 homework", "1 check ruff", "77 check japicmp")
+    def report(self, *finished):
+        def printed():
+            report = Report([done.job for done in finished], self.root)
+            for done in finished:
+                report.add(done)
+            return report.end(100)
+
+        passed, output = with_output(printed)
+        return passed, [" ".join(line.split()) for line in output.splitlines() if line]
+
+    def test_the_report_has_stages_failures_reasons_for_skips_and_counts(self):
+        passed, lines = self.report(
+            self.java("core", 1, "", "<error>Wrong: 3</error>", ABORTED, ABORTED),
+            self.finished(Job("checks", "ruff", []), 0),
+            self.finished(Job("checks", "japicmp", []), 77, "it needs git"),
+        )
         self.assertFalse(passed)
-        self.assertEqual(["70 s B", "9 s A", "Stages:", "0.5 min build", "2.0 min Java tests", "2.5 min in all"], lines[1:7])
-        self.assertEqual(["failed: A#a", "failed: check ruff", "3 passed, 2 failed, 2 skipped"], lines[7:])
+        expected = """\
+FAILED core 0:30 CPU 0:45 1 passed, 1 failed, 2 skipped
+ok checks 1:00 CPU 1:30 1 passed, 0 failed, 1 skipped
+in all 1:40
+failed: B#c(int)[1]
+Wrong: 3
+(all output: core.log)
+skipped: B#c (2 cases): no data
+skipped: japicmp: it needs git
+2 passed, 1 failed, 3 skipped"""
+        self.assertEqual(expected.splitlines(), lines)
 
-    def test_a_failed_build_fails_though_all_tests_passed(self):
-        self.suite("A", 1, "")
-        self.assertTrue(self.report("0 maven verify")[0])
-        self.assertFalse(self.report("1 maven verify")[0])
+    def test_a_crash_fails_though_all_reported_tests_passed(self):
+        self.assertTrue(self.report(self.java("core", 0, ""))[0])
+        passed, lines = self.report(self.java("core", 1, ""))
+        self.assertFalse(passed)
+        self.assertEqual(["failed: core", "[ERROR] a crash"], lines[2:4])
+
+    def test_a_report_that_was_cut_off_fails(self):
+        self.assertFalse(self.report(self.java("core", 0, "", "<system-out>"))[0])
 
     def test_a_run_without_any_test_fails(self):
-        passed, lines = self.report("0 maven verify -Dtest=Typo")
+        passed, lines = self.report(self.finished(Job("build", "build", []), 0), self.java("core", 0))
         self.assertFalse(passed)
         self.assertIn("no test has that name", lines[-2])
+
+    def test_python_tests_are_counted_one_by_one_and_an_earlier_report_is_not(self):
+        self.java("python", 0, "")
+        command = [sys.executable, unittest_xml.__file__, self.write("mine.py", PYTHON_TESTS), "python"]
+        passed, lines = self.report(*run_jobs([Job("python", "mine", command, self.root / "python")], 1, self.root, self.root))
+        self.assertFalse(passed)
+        self.assertIn("failed: mine.A.test_wrong (k=2)", lines)
+        self.assertEqual(["skipped: mine.A.test_absent: no browser", "1 passed, 1 failed, 1 skipped"], lines[-2:])
+
+    def test_jobs_run_side_by_side_and_no_more_than_were_asked_for(self):
+        def job(name, script):
+            return Job("a", name, ["sh", "-c", script])
+
+        jobs = [job("waits", "until [ -e last ]; do sleep 0.01; done"), job("first", "sleep 0.1; touch first")]
+        jobs.append(job("last", "ls first; status=$?; touch last; exit $status"))
+        self.assertEqual([0, 0, 0], [done.status for done in run_jobs(jobs, 2, self.root, self.root)])

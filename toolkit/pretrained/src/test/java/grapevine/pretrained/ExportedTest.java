@@ -287,7 +287,7 @@ class ExportedTest {
 
     @Test
     void anotherEngineIsRefused() {
-        assumeTrue(Engines.available().contains("MXNet"));
+        assumeTrue(Engines.available().contains("MXNet"), "MXNet is not built for this machine");
         assertEquals(
                 new Exported(file("cnn")) + " needs engine(\"PyTorch\"), got MXNet",
                 refusal(() -> on(file("cnn")).engine("MXNet").run(1)));

@@ -1,0 +1,125 @@
+"""The jobs of ./lab test. Long ones come first, so that the short ones fill the cores at the end."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Sequence
+from dataclasses import dataclass
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+from check import CHECKS
+from jobs import Job
+from tools import HERE, MAVEN, SHORT_JVM, maven_environment
+
+MODULES = ["core", "kernel", "studies", "pretrained", "spark", "benchmarks"]
+PYTHON_TESTS = {
+    "browser": ["jupyterlab"],
+    "homework": ["test_grading", "homework"],
+    "commands": ["lab_commands", "pip_commands"],
+}
+DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb", "papers/kl-*.ipynb"]
+COSTLY_NOTEBOOK = "pretrained.ipynb"  # it downloads models, and computes for minutes
+BROWSER_NOTEBOOK = "quickstart.ipynb"
+
+
+class WrongName(Exception):
+    """A name on the command line chooses no test."""
+
+
+@dataclass(frozen=True)
+class Plan:
+    """Each method gives batches of jobs; a batch starts when the one before it has ended."""
+
+    root: Path
+    logs: Path
+    long: bool
+    at_a_time: int
+
+    def everything(self) -> list[list[Job]]:
+        core, kernel, *others = (self._java(module, "" if self.long else "long") for module in MODULES)
+        python = [self._python(stage, name) for stage, names in PYTHON_TESTS.items() for name in names]
+        return [[core, kernel, *python, *self.checks()[0], *others, *self._notebooks(), self._own_tests()]]
+
+    def checks(self) -> list[list[Job]]:
+        checks = [Job("checks", name, [sys.executable, HERE / "check.py", name]) for name in CHECKS]
+        return [[*checks, Job("checks", "spotless", [*MAVEN, "spotless:check"], environment=maven_environment())]]
+
+    def stages(self, names: Sequence[str]) -> list[list[Job]]:
+        (jobs,) = self.everything()
+        known = dict.fromkeys(job.stage for job in jobs)
+        for name in names:
+            if name not in known:
+                raise WrongName(f"test needs names of test classes, or of the stages {', '.join(known)}; got {name}")
+        return [[job for job in jobs if job.stage in names]]
+
+    def quick(self) -> list[list[Job]]:
+        return [[self._build(MODULES)], [self._java(module, "slow,long") for module in MODULES]]
+
+    def named(self, names: Sequence[str]) -> list[list[Job]]:
+        """The Java tests that Surefire's patterns choose, with long ones, in the modules that have them."""
+        patterns = ",".join(names)
+        modules = self._modules(patterns.split(","))
+        options = [f"-Dtest={patterns}", "-Dsurefire.failIfNoSpecifiedTests=false"]
+        return [[self._build(modules)], [self._java(module, "", *options) for module in modules]]
+
+    def _modules(self, patterns: Sequence[str]) -> list[str]:
+        chosen: set[str] = set()
+        for pattern in patterns:
+            if pattern and not pattern.startswith("!"):
+                found = {module for module in MODULES if self._has(module, pattern)}
+                if not found:
+                    raise WrongName(f"no test has the name {pattern}; '*LawsTest' finds all that end so")
+                chosen |= found
+        return [module for module in MODULES if module in chosen or not chosen]
+
+    def _has(self, module: str, pattern: str) -> bool:
+        name = pattern.partition("#")[0].partition("$")[0].removesuffix(".java").removesuffix(".class")
+        if not name or name.startswith("%regex["):
+            return True
+        folder = self.root / "toolkit" / module / "src/test/java"
+        wanted = "*/" + name.replace(".", "/").replace("**/", "*")
+        classes = (file.relative_to(folder).with_suffix("").as_posix() for file in folder.rglob("*.java"))
+        return any(fnmatchcase(f"/{found}", wanted) for found in classes)
+
+    def _build(self, modules: Sequence[str]) -> Job:
+        command = [*MAVEN, *_reactor(modules), "-T", "2", "test-compile", "-Dspotless.check.skip=true"]
+        return Job("build", "build", command, environment=maven_environment())
+
+    def _java(self, module: str, excluded_tags: str, *options: str) -> Job:
+        # Maven finds the classes of other modules only after their phase compile, in which it has nothing to do here.
+        built = [f"-D{step}.skip=true" for step in ("maven.main", "maven.resources", "mdep", "spotless.check")]
+        forks = max(1, self.at_a_time // 2) if module == "core" else 1
+        command = [*MAVEN, *_reactor([module]), "compile", "surefire:test", *built, f"-DforkCount={forks}"]
+        command += [f"-DexcludedGroups={excluded_tags}", *options]
+        if module != "core" and not self.long:  # they are over before Java's second compiler pays off
+            command.append(f"-Dtest.jvm={' '.join(SHORT_JVM)}")
+        reports = self.root / "toolkit" / module / "target/surefire-reports"
+        return Job(module, module, command, reports, maven_environment())
+
+    def _notebooks(self) -> list[Job]:
+        folder = self.root / "notebooks"
+        patterns = ["**/*.ipynb"] if self.long else DEFAULT_NOTEBOOKS
+        left_out = {".ipynb_checkpoints", BROWSER_NOTEBOOK, *([] if self.long else [COSTLY_NOTEBOOK])}
+        paths = sorted(path.relative_to(folder) for pattern in patterns for path in folder.glob(pattern))
+        return [
+            Job("notebooks", path.as_posix(), [self.root / "lab", "run", "--solved", folder / path])
+            for path in paths
+            if left_out.isdisjoint(path.parts)
+        ]
+
+    def _python(self, stage: str, name: str) -> Job:
+        return self._unittest(stage, name, self.root / "toolkit/kernel/src/test/python" / f"{name}.py")
+
+    def _own_tests(self) -> Job:
+        return self._unittest("checks", "test-tools", HERE / "test")
+
+    def _unittest(self, stage: str, name: str, tests: Path) -> Job:
+        reports = self.logs / name
+        return Job(stage, name, [sys.executable, HERE / "unittest_xml.py", tests, reports], reports)
+
+
+def _reactor(modules: Sequence[str]) -> list[str]:
+    """Maven's options for these modules with their tests, and for the modules that they use without."""
+    without_tests = [f"-Dskip.{module}.tests=true" for module in MODULES if module not in modules]
+    return ["-pl", ",".join(f"toolkit/{module}" for module in modules), "-am", *without_tests]

@@ -1,0 +1,70 @@
+"""Runs the tests for ./lab test, which has set up the tools: suite.py ROOT START SELECTION [NAME ...].
+
+START is when ./lab began, in seconds since 1970. SELECTION is everything, checks or stages, for which ./lab has built the
+project, or quick or named, which build what they need. LAB_LONG=yes in the environment chooses the long run.
+"""
+
+from __future__ import annotations
+
+import os
+import shutil
+import signal
+import sys
+import time
+from collections.abc import Sequence
+from pathlib import Path
+
+from jobs import FinishedJob, Job, run_jobs
+from plan import Plan, WrongName
+from report import Report, shown, stage_line
+from results import suites
+
+MOST_JOBS = 4  # at a time; each takes a gigabyte or two
+
+
+def main(root: Path, start: float, selection: str, names: Sequence[str]) -> bool:
+    """Whether some test passed and none failed."""
+    logs = root / "build" / "test-logs"
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+    plan = Plan(root, logs, os.environ.get("LAB_LONG") == "yes", min(cores, MOST_JOBS))
+    batches = _batches(plan, selection, names)
+    shutil.rmtree(logs, ignore_errors=True)
+    logs.mkdir(parents=True)
+    print(f"Stages run side by side. Their output goes to {shown(logs, root)}.")
+    builds = any(job.stage == "build" for job in batches[0])
+    print(stage_line("ok", "set-up" if builds else "set-up and build", time.time() - start), flush=True)
+    report = Report([job for batch in batches for job in batch], root)
+    finished: list[FinishedJob] = []
+    for batch in batches:
+        for job in run_jobs(batch, plan.at_a_time, root, logs):
+            finished.append(job)
+            report.add(job)
+        if any(job.status for job in finished if job.job.stage == "build"):
+            break
+    passed = report.end(time.time() - start)
+    if passed:
+        _write_times(finished, logs / "times.txt")
+    return passed
+
+
+def _batches(plan: Plan, selection: str, names: Sequence[str]) -> list[list[Job]]:
+    if names:
+        return {"stages": plan.stages, "named": plan.named}[selection](names)
+    return {"everything": plan.everything, "checks": plan.checks, "quick": plan.quick}[selection]()
+
+
+def _write_times(finished: Sequence[FinishedJob], file: Path) -> None:
+    """The seconds of each test class, and of each job that has none; the slowest come first."""
+    times = [(float(suite.attrib["time"]), suite.attrib["name"]) for job in finished for suite in suites(job)]
+    times += [(job.seconds, job.job.name) for job in finished if not job.job.reports]
+    file.write_text("".join(f"{seconds:7.1f} s  {name}\n" for seconds, name in sorted(times, reverse=True)), "utf-8")
+
+
+if __name__ == "__main__":
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    try:
+        sys.exit(not main(Path(sys.argv[1]), float(sys.argv[2]), sys.argv[3], sys.argv[4:]))
+    except WrongName as wrong:
+        sys.exit(f"lab: {wrong}")
+    except KeyboardInterrupt:
+        sys.exit(130)
