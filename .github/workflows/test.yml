@@ -17,7 +17,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # the static checks compare with a release
+          fetch-depth: 0 # the API check compares with a release
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
@@ -25,6 +25,11 @@ jobs:
           java-version: "17"
           cache: maven
       - run: ./lab test
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: test-logs
+          path: build/test-logs
 
   pip:
     name: pip on ${{ matrix.os }}
