@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.data.internal.io.Download;
 import grapevine.data.internal.io.Remote;
 import grapevine.fixtures.RawServer;
+import grapevine.fixtures.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class BrokenServerTest {
     void aConnectionMayBeCutAnywhere() throws Exception {
         byte[] content = Arrays.copyOf(CONTENT, 60);
         int length = RawServer.good(content, 0).length;
-        for (int cut = 0; cut < length; cut++) {
+        for (int cut = 0; cut < length; cut += TestSize.LONG ? 1 : 7) {
             byte[] said = Arrays.copyOf(RawServer.good(content, 0), cut);
             try (RawServer server = new RawServer((out, from) -> out.write(said), RawServer.good(content))) {
                 download(server.address(), RawServer.sum(content)).to(target);
@@ -63,11 +64,13 @@ class BrokenServerTest {
         Map<String, RawServer.Say> once = new LinkedHashMap<>();
         for (int status : new int[] {408, 429, 500, 502, 503, 504})
             once.put(status + " once", RawServer.text("HTTP/1.1 " + status + " Busy\r\nContent-Length: 0\r\n\r\n"));
-        once.put("no answer", (out, from) -> Thread.sleep(60_000));
-        once.put("a silent body", (out, from) -> {
-            out.write(Arrays.copyOf(RawServer.good(CONTENT, 0), 2000));
-            Thread.sleep(60_000);
-        });
+        if (TestSize.LONG) { // each uses up the patience of the download
+            once.put("no answer", (out, from) -> Thread.sleep(60_000));
+            once.put("a silent body", (out, from) -> {
+                out.write(Arrays.copyOf(RawServer.good(CONTENT, 0), 2000));
+                Thread.sleep(60_000);
+            });
+        }
         once.put("another protocol", RawServer.text("SSH-2.0-OpenSSH_9.6\r\n"));
         once.put("no length", RawServer.text(OK + "Content-Length: long\r\n\r\nabc"));
         once.put("a part that nobody asked for", RawServer.text(range("1000-1002/4000") + "abc"));

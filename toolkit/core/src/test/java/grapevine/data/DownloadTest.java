@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import grapevine.data.internal.io.Archive;
 import grapevine.data.internal.io.Download;
 import grapevine.data.internal.io.Remote;
+import grapevine.fixtures.NoRetryPauses;
 import grapevine.fixtures.SmallDataFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,12 +36,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Fetching from a server on this machine. */
 @Tag("slow")
+@ExtendWith(NoRetryPauses.class)
 class DownloadTest {
 
     @TempDir

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.io.Remote;
+import grapevine.fixtures.NoRetryPauses;
 import grapevine.fixtures.RawServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,9 +22,11 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trouble on this machine: disks that are full, folders that are none or may not be written. */
+@ExtendWith(NoRetryPauses.class)
 class FetchTroubleTest {
 
     private static final byte[] CONTENT = new byte[5000];

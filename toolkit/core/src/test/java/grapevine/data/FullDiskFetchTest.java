@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.io.Remote;
+import grapevine.data.internal.io.Retries;
 import grapevine.fixtures.FullDisk;
 import grapevine.fixtures.RawServer;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
@@ -51,6 +53,7 @@ class FullDiskFetchTest {
             disk = Path.of(arguments[0]);
             reason = FullDisk.reason(disk);
             System.setProperty("grapevine.datasets", disk.toString());
+            Retries.setFirstPause(Duration.ZERO);
             download();
             unpack("data.zip", zip());
             unpack("data.tar.gz", tar());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.io.Download;
 import grapevine.data.internal.io.Remote;
+import grapevine.fixtures.NoRetryPauses;
 import grapevine.fixtures.RawServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,11 +19,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers that never have the file, and what is said of them; none of them is waited for without end. */
 @Timeout(120)
 @Tag("slow")
+@ExtendWith(NoRetryPauses.class)
 class HopelessServerTest {
 
     private static final String OK = "HTTP/1.1 200 OK\r\n";

@@ -3,6 +3,7 @@ package grapevine.data;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.fixtures.NoRetryPauses;
 import grapevine.fixtures.RawServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,8 +13,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@ExtendWith(NoRetryPauses.class)
 class IdxDownloadTest {
     @Test
     void aFailedDownloadNamesAllFilesThatAreMissing(@TempDir Path folder) throws IOException {

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -166,7 +165,6 @@ class HubTest {
     }
 
     @Test
-    @Tag("long") // the pauses between attempts
     void a404ThatStaysInDoubtIsNeverRememberedOrSilent() {
         hub.stray("HEAD modules.json", 404, 404, 404, 404, 404, 404);
         assertContains(
@@ -270,7 +268,6 @@ class HubTest {
     }
 
     @Test
-    @Tag("long") // the pauses between attempts
     void endlessRedirectsAreGivenUp() {
         hub.fault = MockHub.Fault.REDIRECT_LOOP;
         assertContains(

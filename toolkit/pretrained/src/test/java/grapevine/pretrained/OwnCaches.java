@@ -1,8 +1,10 @@
 package grapevine.pretrained;
 
+import grapevine.data.internal.io.Retries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,13 +41,15 @@ final class OwnCaches implements BeforeEachCallback, AfterEachCallback {
     @Override
     public void afterEach(ExtensionContext context) throws IOException {
         changed.forEach(System::clearProperty);
+        Retries.setFirstPause(Retries.PAUSE);
         if (hub != null) hub.close();
         PathUtils.deleteDirectory(folder);
     }
 
-    /** Starts a hub, with an empty cache and without a token. */
+    /** Starts a hub, with an empty cache, without a token and without pauses between attempts. */
     MockHub startHub() throws IOException {
         hub = new MockHub();
+        Retries.setFirstPause(Duration.ZERO);
         HUB_VARIABLES.forEach(name -> set(name, ""));
         set("HF_HOME", home());
         set("HF_ENDPOINT", hub.address());

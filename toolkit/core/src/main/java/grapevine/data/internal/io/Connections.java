@@ -52,7 +52,7 @@ public final class Connections {
             try {
                 return headOnce(address, patience);
             } catch (Retries.ServerBusy busy) {
-                Retries.pause(address, busy, attempt, Retries.PAUSE);
+                Retries.pause(address, busy, attempt, Retries.firstPause());
             }
     }
 

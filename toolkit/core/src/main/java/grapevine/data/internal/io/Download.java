@@ -47,7 +47,7 @@ public final class Download {
      * @param announced whether its beginning and end are printed
      */
     public Download(Remote remote, Duration patience, Connections connections, boolean announced) {
-        this(remote, patience, Retries.PAUSE, connections, announced);
+        this(remote, patience, Retries.firstPause(), connections, announced);
     }
 
     /**

@@ -24,7 +24,19 @@ public final class Retries {
     private static final int REQUEST_TIMEOUT = 408, TOO_MANY_REQUESTS = 429, SERVER_ERRORS = 500;
     private static final Pattern RESET = Pattern.compile("\\br=0\\s*;\\s*t=(\\d{1,18})\\b"); // in RateLimit
 
+    private static volatile Duration firstPause = PAUSE;
+
     private Retries() {}
+
+    /** The pause before the second attempt: {@link #PAUSE}, unless a test has set another. */
+    public static Duration firstPause() {
+        return firstPause;
+    }
+
+    /** For tests, whose servers need no time to recover. A pause that a server asks for is still kept. */
+    public static void setFirstPause(Duration pause) {
+        firstPause = pause;
+    }
 
     /** An answer that says to come back later. */
     public static final class ServerBusy extends IOException {

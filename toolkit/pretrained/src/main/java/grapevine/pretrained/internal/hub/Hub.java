@@ -189,7 +189,7 @@ public final class Hub {
 
     private HttpResponse<Void> again(String at, String file, int attempt) throws IOException {
         try {
-            Thread.sleep(Retries.PAUSE.toMillis() << (attempt - 1));
+            Thread.sleep(Retries.firstPause().toMillis() << (attempt - 1));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
