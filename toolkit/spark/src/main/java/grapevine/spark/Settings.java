@@ -19,6 +19,8 @@ import org.apache.spark.api.java.JavaSparkContext;
 
 /** Starts Spark. System properties {@code spark.*} take precedence over what is set here. */
 final class Settings {
+    static final String IN_THIS_PROCESS = "local[1]";
+
     private static final String TESTING = "spark.testing", HOME = "spark.test.home";
     private static final String OPTIONS = "-XX:+UseSerialGC -XX:ActiveProcessorCount=1 -Dai.djl.offline=true"
             + " -DOPT_OUT_TRACKING=true -Dfile.encoding=UTF-8";
@@ -27,7 +29,7 @@ final class Settings {
     private Settings() {}
 
     static boolean isEmbedded(String master) {
-        return master.startsWith("local-cluster");
+        return master.startsWith("local-cluster") || master.equals(IN_THIS_PROCESS);
     }
 
     static JavaSparkContext start(String master) {

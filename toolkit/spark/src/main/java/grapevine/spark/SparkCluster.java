@@ -24,6 +24,11 @@ public final class SparkCluster implements Cluster {
 
     private final String master;
 
+    /** For tests: Spark does the runs one by one in this process, and starts no others. */
+    SparkCluster() {
+        master = Settings.IN_THIS_PROCESS;
+    }
+
     /** @param master its address, such as {@code spark://head:7077} */
     public SparkCluster(String master) {
         if (master.matches("local(\\[.*)?"))

@@ -2,6 +2,8 @@ package grapevine.spark;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Cluster;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 
-/** Sweeps on Spark's embedded cluster, whose executors are processes of their own. */
+/** Sweeps on a Spark in this process, and on its embedded cluster, whose executors are processes of their own. */
 @Tag("slow")
 class SparkClusterTest {
     private static final String EMBEDDED = "local-cluster[2,1,2048]";
@@ -36,15 +38,39 @@ class SparkClusterTest {
         return ProcessHandle.current().children().toList();
     }
 
+    @Test
+    void aSweepOnSparkIsTheSameAsHere() {
+        Cluster spark = new SparkCluster();
+        int[] answers = new int[1];
+        Results there = SWEEP.on((ready, answered) -> spark.run(ready, (k, answer) -> {
+                    if (answers[0]++ == 0 && OS.LINUX.isCurrentOs()) assertListensOnLoopbackAlone(1);
+                    answered.accept(k, answer);
+                }))
+                .run(20);
+        assertEquals(there.size(), answers[0], "Spark does each run once");
+        assertSameResults(SWEEP.run(20), there);
+    }
+
+    @Test
+    void theModuleIsFoundAndAsksForProcessesOfTheirOwn() {
+        assertInstanceOf(SparkCluster.class, Cluster.spark(EMBEDDED));
+        assertEquals(
+                "Cluster.spark(master) needs processes of their own, got local[1]; local-cluster[2,1,2048] starts two",
+                assertThrows(IllegalArgumentException.class, () -> Cluster.spark("local[1]"))
+                        .getMessage());
+    }
+
     /** The first answer ends a process, the fifth one the cell: an interrupt, after which the sweep goes on. */
     @Test
+    @Tag("long")
     void aSweepIsTheSameThoughAProcessIsKilledAndTheCellInterrupted() throws Exception {
         Cluster spark = Cluster.spark(EMBEDDED);
         List<ProcessHandle> killed = new ArrayList<>();
         int[] answers = new int[1];
         Results there = SWEEP.on((ready, answered) -> spark.run(ready, (k, answer) -> {
                     if (answers[0]++ == 0) {
-                        if (OS.LINUX.isCurrentOs()) assertListensOnLoopbackAlone();
+                        // the driver, the master, two workers and an executor
+                        if (OS.LINUX.isCurrentOs()) assertListensOnLoopbackAlone(6);
                         killed.addAll(executors());
                         assertTrue(killed.get(0).destroyForcibly()); // kill -9
                     }
@@ -57,17 +83,20 @@ class SparkClusterTest {
         killed.get(1).onExit().get(1, TimeUnit.MINUTES);
         there.run();
         assertEquals(there.size(), answers[0], "no run is done twice");
-        Results here = SWEEP.run(5000);
         assertEquals(2, killed.size());
+        assertSameResults(SWEEP.run(5000), there);
+    }
+
+    private static void assertSameResults(Results here, Results there) {
         assertEquals(here.size(), there.done());
         assertEquals(here.rates().toString(), there.rates().toString());
         assertEquals(here.failures().toString(), there.failures().toString());
         assertEquals(numbers(here), numbers(there));
     }
 
-    private static void assertListensOnLoopbackAlone() {
+    private static void assertListensOnLoopbackAlone(int sockets) {
         List<InetAddress> addresses = assertDoesNotThrow(ListeningSockets::addresses);
-        assertTrue(addresses.size() >= 6, "the driver, the master, two workers and an executor listen: " + addresses);
+        assertTrue(addresses.size() >= sockets, "at least " + sockets + " sockets listen: " + addresses);
         assertTrue(addresses.stream().allMatch(InetAddress::isLoopbackAddress), addresses.toString());
     }
 
