@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cut, oversized and foreign files get one sentence, and never end the JVM. */
 class DamagedModelsTest {
-    private static final int MUTATIONS = "yes".equals(System.getenv("LAB_LONG")) ? 1000 : 25;
+    private static final int MUTATIONS = "yes".equals(System.getenv("LAB_LONG")) ? 1000 : 12;
     private static final List<String> TEXTS =
             List.of("Where is  my card?", " Café 😀 ﬁ [SEP]<s>\0\uD800", "", "a ".repeat(40));
     private static final JsonArray VALUES = JsonParser.parseString(

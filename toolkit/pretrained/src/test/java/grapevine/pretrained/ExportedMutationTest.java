@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A changed file either computes a gradient or is refused in one line. The JVM survives both. */
 class ExportedMutationTest {
-    private static final int SCALE = "yes".equals(System.getenv("LAB_LONG")) ? 20 : 1;
+    private static final boolean LONG = "yes".equals(System.getenv("LAB_LONG"));
     private static final Map<String, Shape> INPUTS = Map.of(
             "cnn", new Shape(3, 1, 28, 28),
             "tied", new Shape(3, 1, 28, 28),
@@ -54,7 +54,7 @@ class ExportedMutationTest {
     void cutFilesAndChangedBytesAreRefusedOrHarmless() throws IOException {
         byte[] whole = Files.readAllBytes(ExportedFixtures.file("cnn"));
         SplittableRandom random = new SplittableRandom(1);
-        int trials = 200 * SCALE, refused = 0;
+        int trials = LONG ? 4000 : 80, refused = 0;
         for (int trial = 0; trial < trials; trial++) {
             byte[] changed = Arrays.copyOf(whole, trial % 4 == 0 ? random.nextInt(whole.length) : whole.length);
             for (int k = 0; k < trial % 4; k++) changed[random.nextInt(changed.length)] = (byte) random.nextInt();
@@ -68,7 +68,7 @@ class ExportedMutationTest {
     void changedGraphsAndTensorDescriptionsAreRefusedOrComputed(String name) {
         Map<String, byte[]> original = ExportedFixtures.entries(name);
         SplittableRandom random = new SplittableRandom(name.hashCode());
-        int trials = 28 * SCALE, refused = 0;
+        int trials = LONG ? 560 : 12, refused = 0;
         for (int trial = 0; trial < trials; trial++) {
             String entry = trial % 4 == 0 ? ExportedFixtures.WEIGHTS : ExportedFixtures.GRAPH;
             JsonObject json = JsonParser.parseString(new String(original.get(entry), UTF_8))

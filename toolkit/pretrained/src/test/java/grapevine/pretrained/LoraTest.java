@@ -25,6 +25,7 @@ import grapevine.inference.internal.safetensors.SafetensorsReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The references come from transformers and PEFT, by src/test/python/language_models.py. */
 class LoraTest {
+    private static final boolean LONG = "yes".equals(System.getenv("LAB_LONG"));
     private static final Path FIXTURES = Path.of("src/test/resources/language");
     private static final String TEXT = "the quick brown f"; // 17 tokens
 
@@ -211,17 +213,17 @@ class LoraTest {
     @Test
     void theOtherAxesWorkAsForAnyModel() {
         Experiment plain = gossip();
-        for (Experiment experiment : List.of(
-                plain,
+        List<Experiment> experiments = new ArrayList<>(List.of(
                 plain.dirichlet(0.5),
                 plain.centralized(),
                 plain.channel(c -> c.compress(new TopK(0.5))),
-                plain.gossipSgd(0.1).attack(1, new SignFlip()).consensus(new CoordinateMedian()),
-                plain.algorithm(new JustOneByte(0.02))))
+                plain.gossipSgd(0.1).attack(1, new SignFlip()).consensus(new CoordinateMedian())));
+        if (LONG) experiments.addAll(List.of(plain, plain.algorithm(new JustOneByte(0.02))));
+        for (Experiment experiment : experiments)
             try (Run run = experiment.evaluateEvery(100).run(0)) {
                 double before = run.value("loss");
                 assertTrue(
-                        run.run(10).value("loss") < before - 0.05,
+                        run.run(LONG ? 10 : 3).value("loss") < before - 0.05,
                         experiment + ": " + before + ", " + run.value("loss"));
             }
     }
@@ -241,13 +243,14 @@ class LoraTest {
 
     @Test
     void aSweepChoosesTheRateWithTheLowerPerplexity() {
+        int rounds = LONG ? 5 : 2;
         Results results = Sweep.of(gossip())
                 .setting("ring", e -> e)
                 .algorithm("adam", e -> e)
                 .rates(0.0003, 0.003, 0.03)
                 .seeds(0)
-                .run(5);
-        try (Run slow = gossip().euclideanAdam(0.003).run(5)) {
+                .run(rounds);
+        try (Run slow = gossip().euclideanAdam(0.003).run(rounds)) {
             assertTrue(results.rate("ring", "adam") >= 0.03);
             assertTrue(results.mean("ring", "adam", "perplexity") < slow.value("perplexity"));
         }

@@ -16,6 +16,7 @@ import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.Sweep;
 import grapevine.data.Csv;
+import grapevine.data.CsvTexts;
 import grapevine.data.TextSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -153,7 +154,7 @@ class StoredFeaturesTest {
     }
 
     @Test
-    void anExperimentPrintsAsJavaThatCompiles() throws IOException {
+    void anExperimentPrintsAsTheCallThatMakesIt() {
         Path table = caches.folder().resolve("questions.csv");
         Features texts = new Features(new Csv(table, "intent").texts("text"), NAME);
         String call = Experiment.ring(3).data(texts.standardised(false)).toString();
@@ -161,6 +162,17 @@ class StoredFeaturesTest {
                 "Experiment.ring(3).data(new Features(new CsvTexts(new Csv(Path.of(\"own.csv\"), \"intent\"), \"text\"),"
                         + " PretrainedModel.of(\"owner/model\", \"" + FIRST + "\")).standardised(false)).gossipSgd()",
                 call.replace(table.toString(), "own.csv"));
+        Features typed = new Features(new CsvTexts(new Csv(table, "intent"), "text"), PretrainedModel.of(NAME, FIRST));
+        assertEquals(
+                call,
+                Experiment.ring(3).data(typed.standardised(false)).gossipSgd().toString());
+    }
+
+    @Test
+    @Tag("long")
+    void anExperimentPrintsAsJavaThatCompiles() throws IOException {
+        Features texts = new Features(new Csv(caches.folder().resolve("questions.csv"), "intent").texts("text"), NAME);
+        String call = Experiment.ring(3).data(texts.standardised(false)).toString();
         Path source = Files.writeString(
                 caches.folder().resolve("Printed.java"),
                 "import grapevine.*; import grapevine.data.*; import grapevine.pretrained.*; import java.nio.file.Path;"
