@@ -36,7 +36,11 @@ final class Lanczos {
      * @param product v becomes A v
      */
     static OptionalDouble gap(int n, UnaryOperator<double[]> product) {
-        int steps = STEPS + (int) (CHEAP / n);
+        return gap(n, product, STEPS + (int) (CHEAP / n));
+    }
+
+    /** The same in at most so many steps. */
+    static OptionalDouble gap(int n, UnaryOperator<double[]> product, int steps) {
         double[] a = new double[steps], b = new double[steps], old = new double[n];
         double[] v = new SplittableRandom(1).doubles(n, -1, 1).toArray();
         divide(v, norm(v));

@@ -11,6 +11,7 @@ import grapevine.Sweep;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
 import grapevine.fixtures.SampleHistories;
+import grapevine.fixtures.TestSize;
 import grapevine.tasks.Agreement;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -23,6 +24,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 class LiveTest {
 
     private static final long MILLISECOND = 1_000_000;
+    private static final AtomicInteger MEASURED = new AtomicInteger();
 
     private final List<String> lines = new ArrayList<>();
     private long now;
@@ -78,6 +81,7 @@ class LiveTest {
     /** The right ends of the axes of all frames in which something is shown as it runs. */
     private static Set<Double> ends(Callable<?> running) throws Exception {
         Set<Double> ends = new TreeSet<>();
+        MEASURED.set(0);
         Live.showOn(() -> new Screen() {
             @Override
             public boolean wantsProgress() {
@@ -100,11 +104,13 @@ class LiveTest {
         return ends;
     }
 
-    /** Takes its time, so that there are several frames. */
+    /** Early in each run it takes longer than frames are apart, so that one is drawn; in the long run, several are. */
     private record Slow() implements Metric {
         @Override
         public Map<String, double[]> measure(Snapshot snapshot) {
-            LockSupport.parkNanos(20 * MILLISECOND);
+            long pause = MEASURED.incrementAndGet() % 60 == 5 ? 210 : TestSize.LONG ? 20 : 0;
+            long until = System.nanoTime() + pause * MILLISECOND;
+            while (System.nanoTime() < until) LockSupport.parkNanos(until - System.nanoTime());
             return Map.of();
         }
     }

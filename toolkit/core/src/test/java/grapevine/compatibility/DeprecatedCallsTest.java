@@ -8,11 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.types.DataType;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.algorithms.KlAdam;
@@ -28,16 +23,21 @@ import grapevine.fixtures.StandardError;
 import grapevine.graph.DataScaledWeights;
 import grapevine.schedules.InverseDecay;
 import grapevine.schedules.Warmup;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,10 +45,26 @@ import org.junit.jupiter.api.io.TempDir;
 /** Deprecated calls keep their meaning and stay out of sight. */
 @SuppressWarnings({"deprecation", "NonCanonicalType"}) // programs write Times.Constant
 class DeprecatedCallsTest {
-    private static final JavaClasses TOOLKIT = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("grapevine");
+    private static final List<Class<?>> TOOLKIT = new ArrayList<>();
     private final Experiment ring = Experiment.ring(4).consensusOnly();
+
+    /** Loads the classes of this module without initialising them. */
+    @BeforeAll
+    static void loadToolkit() throws Exception {
+        Path root = Path.of(Experiment.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        try (Stream<Path> files = Files.walk(root.resolve("grapevine"))) {
+            for (Path file : files.toList()) {
+                String name = root.relativize(file).toString().replace(File.separatorChar, '.');
+                if (name.endsWith(".class"))
+                    TOOLKIT.add(Class.forName(
+                            name.replaceFirst("\\.class$", ""), false, Experiment.class.getClassLoader()));
+            }
+        }
+    }
 
     @Test
     @Tag("slow")
@@ -183,8 +199,8 @@ class DeprecatedCallsTest {
     @Test
     void theCatalogueHasNoDeprecatedType() throws IOException {
         String page = Files.readString(Path.of("../../docs/what-there-is.md"));
-        for (JavaClass type : TOOLKIT)
-            if (type.isAnnotatedWith(Deprecated.class))
+        for (Class<?> type : TOOLKIT)
+            if (type.isAnnotationPresent(Deprecated.class))
                 assertFalse(
                         page.contains(type.getName()
                                         .replaceAll(".*\\.(Deprecated)?", "")
@@ -199,14 +215,15 @@ class DeprecatedCallsTest {
             assertTrue(
                     name.isEmpty()
                             || name.startsWith("#")
-                            || TOOLKIT.contain(name)
-                            || TOOLKIT.containPackage(name)
+                            || TOOLKIT.stream()
+                                    .map(Class::getName)
+                                    .anyMatch(known -> known.equals(name) || known.startsWith(name + "."))
                             || name.equals("grapevine.spark"),
                     name);
-        for (JavaClass type : TOOLKIT) {
-            boolean deprecated = type.isAnnotatedWith(Deprecated.class)
+        for (Class<?> type : TOOLKIT) {
+            boolean deprecated = type.isAnnotationPresent(Deprecated.class)
                     || type.getSimpleName().startsWith("Deprecated");
-            if (deprecated && type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
+            if (deprecated && type.getEnclosingClass() == null && Modifier.isPublic(type.getModifiers()))
                 assertTrue(hidden.contains(type.getName()), type.getName());
         }
     }

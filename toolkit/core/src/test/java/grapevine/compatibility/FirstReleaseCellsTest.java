@@ -27,10 +27,14 @@ class FirstReleaseCellsTest {
         return List.of(FirstRelease.read(name + ".jsh").split("// %%\n", -1));
     }
 
+    @Test
+    void theReadmeCompiles() throws IOException {
+        everyCellCompiles("readme");
+    }
+
     @ParameterizedTest
-    @ValueSource(
-            strings = {"readme", "performance", "nonlinear-gossip", "kl-barycentric-consensus", "async-gossip-langevin"
-            })
+    @ValueSource(strings = {"performance", "nonlinear-gossip", "kl-barycentric-consensus", "async-gossip-langevin"})
+    @Tag("long")
     void everyCellCompiles(String name) throws IOException {
         try (JShell shell = JShell.builder()
                 .executionEngine(new CompileOnly(), Map.of())

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.fixtures.TestSize;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.DoubleStream;
@@ -31,7 +32,8 @@ class FiniteTimeTest {
     }
 
     static Stream<Arguments> couplings() {
-        return graphs().flatMap(W -> DoubleStream.of(0.5, 0.6, 0.75, 0.9).mapToObj(p -> Arguments.of(W, p)));
+        return TestSize.oneForEach(
+                graphs().flatMap(W -> DoubleStream.of(0.5, 0.6, 0.75, 0.9).mapToObj(p -> Arguments.of(W, p))));
     }
 
     private static double[] drawn(int n, long seed) {
@@ -68,6 +70,7 @@ class FiniteTimeTest {
     @MethodSource("couplings")
     void clientsMeetBeforeTheirTimeAndVFallsAtLeastAsFastAsTold(MixingMatrix W, double p) {
         double[][] w = W.weights();
+        String name = W.toString();
         FiniteTime whole = new FiniteTime(W, p, 1);
         for (long seed = 0; seed < 3; seed++) {
             double[] x = drawn(w.length, seed);
@@ -76,7 +79,7 @@ class FiniteTimeTest {
             for (int k = 0; k <= 2000; k++) {
                 if (V(x) <= floor) met = Math.min(met, k * step);
                 else if (V(x) > 1e-16) // nearer, differences of clients are rounding errors
-                assertTrue(slope(w, p, x) <= whole.slope(V(x)) * (1 - 1e-6), W + ", V = " + V(x));
+                assertTrue(slope(w, p, x) <= whole.slope(V(x)) * (1 - 1e-6), name + ", V = " + V(x));
                 x = round(w, p, step, x);
             }
             assertTrue(met <= last, W + ": " + met + " of " + last);
@@ -88,6 +91,7 @@ class FiniteTimeTest {
     @MethodSource("couplings")
     void inRoundsVFallsAboveItsThresholdAndStaysBelowItsFloor(MixingMatrix W, double p) {
         double[][] w = W.weights();
+        String name = W.toString();
         for (double gamma : new double[] {1, 0.3, 0.05}) {
             FiniteTime theory = new FiniteTime(W, p, gamma);
             double[] x = drawn(w.length, 4);
@@ -97,9 +101,9 @@ class FiniteTimeTest {
             double most = 0;
             for (int t = 0; t < 1000; t++) {
                 double[] next = round(w, p, gamma, x);
-                if (V(x) > theory.threshold() * (1 + 1e-6)) assertTrue(V(next) < V(x), W + " above its threshold");
+                if (V(x) > theory.threshold() * (1 + 1e-6)) assertTrue(V(next) < V(x), name + " above its threshold");
                 below |= V(x) <= theory.floor();
-                if (below) assertTrue(V(next) <= theory.floor(), W + " leaves its floor");
+                if (below) assertTrue(V(next) <= theory.floor(), name + " leaves its floor");
                 if (t >= 500) most = Math.max(most, V(next));
                 x = next;
             }

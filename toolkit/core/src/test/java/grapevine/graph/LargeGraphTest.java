@@ -4,13 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import grapevine.fixtures.TestSize;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Theory of graphs too large for dense matrices; small ones are computed both ways. */
@@ -62,7 +65,7 @@ class LargeGraphTest {
         Topology graph = random(200, 2);
         double[] samples = IntStream.rangeClosed(1, 200).asDoubleStream().toArray();
         for (MixingMatrix W : List.of(
-                MixingMatrix.metropolis(random(500, 2)),
+                MixingMatrix.metropolis(random(TestSize.LONG ? 500 : 200, 2)),
                 MixingMatrix.dataScaled(graph, samples),
                 MixingMatrix.columnStochastic(Topology.directedExponential(200)),
                 MixingMatrix.metropolis(Topology.grid(10, 20)),
@@ -107,6 +110,18 @@ class LargeGraphTest {
     }
 
     @Test
+    void anIterationThatRunsOutOfStepsGivesNoGap() {
+        int n = 200;
+        UnaryOperator<double[]> diagonal = x -> IntStream.range(0, n)
+                .mapToDouble(i -> x[i] * Math.cos((i + 1.0) / n))
+                .toArray();
+        double gap = 1 - Math.cos(1.0 / n);
+        assertEquals(OptionalDouble.empty(), Lanczos.gap(n, diagonal, 50));
+        assertEquals(gap, Lanczos.gap(n, diagonal).orElseThrow(), 1e-3 * gap);
+    }
+
+    @Test
+    @Tag("long")
     void gapsTooSmallForIterationAreRefused() {
         Topology path = Topology.tree(20_000, 1);
         assertEquals(

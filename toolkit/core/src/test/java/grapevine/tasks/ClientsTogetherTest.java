@@ -25,6 +25,7 @@ import grapevine.core.Engines;
 import grapevine.core.Task;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestSize;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -58,7 +59,17 @@ class ClientsTogetherTest {
             "linear");
 
     static Stream<Arguments> models() {
-        return MODELS.stream().flatMap(model -> Stream.of("MXNet", "PyTorch").map(e -> Arguments.of(model, e)));
+        return modelsOn("MXNet", "PyTorch");
+    }
+
+    /** Where {@link #models()} gives a model one engine, this gives it the other. */
+    static Stream<Arguments> modelsOnTheOtherEngine() {
+        return modelsOn("PyTorch", "MXNet");
+    }
+
+    private static Stream<Arguments> modelsOn(String... engines) {
+        return TestSize.oneForEach(
+                MODELS.stream().flatMap(model -> Stream.of(engines).map(e -> Arguments.of(model, e))));
     }
 
     private static Dataset data(String model) {
@@ -150,7 +161,7 @@ class ClientsTogetherTest {
     }
 
     @ParameterizedTest
-    @MethodSource("models")
+    @MethodSource("modelsOnTheOtherEngine")
     void theNumberOfThreadsChangesNoBit(String model, String engine) {
         float[][] gradients = new float[3][];
         for (int threads = 1; threads <= 3; threads++) {
@@ -173,8 +184,9 @@ class ClientsTogetherTest {
                 Task fresh = task("convNet", engine);
                 NDManager manager = Engines.manager(engine)) {
             NDArray X = models(task, manager);
+            Batch all = batch(IntStream.range(0, CLIENTS).toArray());
             Thread.currentThread().interrupt();
-            assertThrows(CancellationException.class, () -> task.gradients(X, batch(0, 1, 2)));
+            assertThrows(CancellationException.class, () -> task.gradients(X, all));
             assertTrue(Thread.interrupted());
             assertArrayEquals(gradients(fresh, manager), gradients(task, manager));
         }

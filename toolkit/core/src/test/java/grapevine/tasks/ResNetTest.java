@@ -15,19 +15,26 @@ import grapevine.core.Engines;
 import grapevine.core.Layout;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestSize;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ResNetTest {
     private static final List<Integer> CIFAR = List.of(3, 32, 32);
+    private static final Map<String, Layout> LAYOUTS = new HashMap<>();
 
     /** Each kind of block within a stage and where the shape changes, narrow enough to be differentiated by hand. */
     private static Block narrow(String blocks) {
@@ -48,9 +55,26 @@ class ResNetTest {
         return manager.create(values, whole);
     }
 
+    /** Each is built once, since millions of weights are drawn for it. */
+    private static Layout layout(String model, int classes) {
+        return LAYOUTS.computeIfAbsent(model + " " + classes, key -> {
+            try (NDManager manager = Engines.manager(Engines.standard());
+                    Network network = network(manager, Models.named(model, CIFAR, classes), CIFAR, classes)) {
+                return network.layout();
+            }
+        });
+    }
+
+    static Stream<Arguments> textbook() {
+        return TestSize.oneForEach(Stream.of(
+                Arguments.of("resNet18", 100, 11220132),
+                Arguments.of("resNet18", 10, 11173962),
+                Arguments.of("resNet50", 100, 23705252),
+                Arguments.of("resNet50", 10, 23520842)));
+    }
+
     @ParameterizedTest
-    @CsvSource({"resNet18, 10, 11173962", "resNet18, 100, 11220132", "resNet50, 10, 23520842", "resNet50, 100, 23705252"
-    })
+    @MethodSource("textbook")
     void theParametersAreAsManyAsTheTextbookHas(String model, int classes, int parameters) {
         int[] blocks = model.equals("resNet18") ? new int[] {2, 2, 2, 2} : new int[] {3, 4, 6, 3};
         int expansion = model.equals("resNet18") ? 1 : 4;
@@ -66,10 +90,7 @@ class ResNetTest {
             }
         }
         assertEquals(parameters, sum + before * classes + classes);
-        try (NDManager manager = Engines.manager(Engines.standard());
-                Network network = network(manager, Models.named(model, CIFAR, classes), CIFAR, classes)) {
-            assertEquals(parameters, network.layout().size());
-        }
+        assertEquals(parameters, layout(model, classes).size());
     }
 
     /** The parameters of a convolution without bias and of its normalisation. */
@@ -77,8 +98,13 @@ class ResNetTest {
         return from * to * kernel * kernel + 2 * to;
     }
 
+    static Stream<Arguments> imageSizes() {
+        return TestSize.oneForEach(Stream.of(
+                Arguments.of(1, 28, 28), Arguments.of(3, 32, 32), Arguments.of(3, 24, 40), Arguments.of(3, 64, 64)));
+    }
+
     @ParameterizedTest
-    @CsvSource({"3, 32, 32", "1, 28, 28", "3, 64, 64", "3, 24, 40"})
+    @MethodSource("imageSizes")
     void imagesOfAnySizeGiveOneNumberPerClass(int channels, int height, int width) {
         List<Integer> image = List.of(channels, height, width);
         try (NDManager manager = Engines.manager("PyTorch");
@@ -92,15 +118,11 @@ class ResNetTest {
 
     @Test
     void layersAreOfTheKindThatTheirParametersAre() {
-        try (NDManager manager = Engines.manager("PyTorch");
-                Network network = network(manager, Models.named("resNet50", CIFAR, 10), CIFAR, 10)) {
-            List<Layout.Slice> slices = network.layout().slices();
-            // 53 convolutions (1 + 3 of each of 16 blocks + 4 projections) with two norm rows each, and the linear
-            // layer
-            assertEquals(53 + 1, count(slices, Layout.Kind.WEIGHT));
-            assertEquals(2 * 53, count(slices, Layout.Kind.NORM));
-            assertEquals(1, count(slices, Layout.Kind.BIAS));
-        }
+        List<Layout.Slice> slices = layout("resNet50", 10).slices();
+        // 53 convolutions (1 + 3 of each of 16 blocks + 4 projections) with two norm rows each, and the linear layer
+        assertEquals(53 + 1, count(slices, Layout.Kind.WEIGHT));
+        assertEquals(2 * 53, count(slices, Layout.Kind.NORM));
+        assertEquals(1, count(slices, Layout.Kind.BIAS));
     }
 
     private static long count(List<Layout.Slice> slices, Layout.Kind kind) {
@@ -130,12 +152,17 @@ class ResNetTest {
         }
     }
 
+    static Stream<Arguments> blocksAndEngines() {
+        return TestSize.oneForEach(Stream.of("basic", "bottleneck")
+                .flatMap(blocks -> Stream.of("MXNet", "PyTorch").map(engine -> Arguments.of(blocks, engine))));
+    }
+
     /**
      * Layer by layer along its own gradient g, where the loss rises by |g|. float32 gives the loss to 1e-7, so a step
      * of 5e-3 gives a slope of 0.01 to 1e-3; the curvature and the kinks of ReLU add a few percent.
      */
     @ParameterizedTest
-    @CsvSource({"basic, MXNet", "basic, PyTorch", "bottleneck, MXNet", "bottleneck, PyTorch"})
+    @MethodSource("blocksAndEngines")
     void theGradientOfEachLayerIsTheSlopeOfTheLoss(String blocks, String engine) {
         try (NDManager m = Engines.manager(engine);
                 Network network = network(m, narrow(blocks), List.of(3, 8, 8), 3)) {
