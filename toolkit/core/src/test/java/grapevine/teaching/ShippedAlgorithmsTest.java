@@ -9,14 +9,17 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Records;
+import grapevine.fixtures.TestSize;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Calls {@link Laws} as a user does, on each algorithm with its defaults. The package is scanned. */
+/** Calls {@link Laws} as a user does, on algorithms with their defaults. The package is scanned. */
 @Tag("slow")
 class ShippedAlgorithmsTest {
 
@@ -28,8 +31,15 @@ class ShippedAlgorithmsTest {
                         .map(JavaClass::reflect);
     }
 
+    /** Every fourth, and all in the long run. AlgorithmLawsTest tries the single laws on all of them. */
+    static Stream<Class<?>> sample() {
+        List<Class<?>> all =
+                shipped().sorted(Comparator.comparing(Class::getName)).toList();
+        return all.stream().filter(type -> TestSize.LONG || all.indexOf(type) % 4 == 0);
+    }
+
     @ParameterizedTest
-    @MethodSource("shipped")
+    @MethodSource("sample")
     void aShippedAlgorithmKeepsTheLawsThatItPromises(Class<?> type) throws ReflectiveOperationException {
         Algorithm<?> algorithm = (Algorithm<?>) type.getConstructor().newInstance();
         Laws laws = Laws.of(algorithm);
