@@ -95,20 +95,21 @@ class FiniteTimeTest {
         for (double gamma : new double[] {1, 0.3, 0.05}) {
             FiniteTime theory = new FiniteTime(W, p, gamma);
             double[] x = drawn(w.length, 4);
-            double scale = 2 * Math.sqrt(theory.floor() / V(x));
+            double floor = theory.floor(), threshold = theory.threshold();
+            double scale = 2 * Math.sqrt(floor / V(x));
             for (int i = 0; i < x.length; i++) x[i] *= scale; // V begins at four times the floor
             boolean below = false;
             double most = 0;
             for (int t = 0; t < 1000; t++) {
                 double[] next = round(w, p, gamma, x);
-                if (V(x) > theory.threshold() * (1 + 1e-6)) assertTrue(V(next) < V(x), name + " above its threshold");
-                below |= V(x) <= theory.floor();
-                if (below) assertTrue(V(next) <= theory.floor(), name + " leaves its floor");
+                if (V(x) > threshold * (1 + 1e-6)) assertTrue(V(next) < V(x), name + " above its threshold");
+                below |= V(x) <= floor;
+                if (below) assertTrue(V(next) <= floor, name + " leaves its floor");
                 if (t >= 500) most = Math.max(most, V(next));
                 x = next;
             }
             assertTrue(below, W + " stays above its floor, gamma " + gamma);
-            if (p < 0.9) assertTrue(most > theory.floor() * 1e-4, W + ": " + most + " of " + theory.floor());
+            if (p < 0.9) assertTrue(most > floor * 1e-4, W + ": " + most + " of " + floor);
         }
     }
 
