@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import grapevine.algorithms.Bristle;
 import grapevine.algorithms.FoolsGold;
+import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.Monna;
 import grapevine.algorithms.ParallelSgd;
 import grapevine.algorithms.SybilWall;
@@ -36,6 +37,7 @@ import grapevine.core.Promise;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.Topology;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -130,8 +132,8 @@ class ByzantineLawTest {
     }
 
     static Stream<Arguments> operators() {
-        return Stream.concat(OPERATORS.stream(), Stream.of(BUCKETS))
-                .flatMap(operator -> SmallTasks.ENGINES.stream().map(engine -> Arguments.of(operator, engine)));
+        return TestSize.oneForEach(Stream.concat(OPERATORS.stream(), Stream.of(BUCKETS))
+                .flatMap(operator -> SmallTasks.ENGINES.stream().map(engine -> Arguments.of(operator, engine))));
     }
 
     @ParameterizedTest
@@ -213,34 +215,50 @@ class ByzantineLawTest {
         return all.stream();
     }
 
+    /** Operators meet every attack in their own law, so here the attacks take turns; algorithms that defend meet all. */
+    static Stream<Arguments> attackedRuns() {
+        return Stream.concat(
+                TestSize.oneForEach(defences()
+                        .filter(ByzantineLawTest::defendsByOperator)
+                        .flatMap(ByzantineLawTest::underEachAttack)),
+                defences().filter(defence -> !defendsByOperator(defence)).flatMap(ByzantineLawTest::underEachAttack));
+    }
+
+    private static boolean defendsByOperator(Experiment defence) {
+        return defence.setup().algorithm() instanceof GossipSgd;
+    }
+
+    private static Stream<Arguments> underEachAttack(Experiment defence) {
+        return EXTREME.stream().map(attack -> Arguments.of(defence, attack));
+    }
+
     @ParameterizedTest
-    @MethodSource("defences")
-    void aDefendedRunLearnsUnderExtremeMessages(Experiment defence) {
+    @MethodSource("attackedRuns")
+    void aDefendedRunLearnsUnderExtremeMessages(Experiment defence, Attack attack) {
         Dataset blobs = new Dataset("blobs", List.of(3), List.of("a", "b", "c"), blobs(1), blobs(2));
-        long seed = 0; // chooses the attackers
-        for (Attack attack : EXTREME)
-            try (Run run = defence.data(blobs)
-                    .model("softmax")
-                    .attack(F, attack)
-                    .seed(seed++)
-                    .evaluateEvery(8)
-                    .run(8)) {
-                double largest = Arrays.stream(run.models())
-                        .flatMapToDouble(Arrays::stream)
-                        .map(Math::abs)
-                        .max()
-                        .orElseThrow();
-                assertTrue(
-                        run.accuracy() > 0.9 && largest < 10,
-                        defence + ", " + attack + ": accuracy " + run.accuracy() + ", largest weight " + largest);
-            }
+        long seed = EXTREME.indexOf(attack); // chooses the attackers
+        try (Run run = defence.data(blobs)
+                .model("softmax")
+                .attack(F, attack)
+                .seed(seed)
+                .evaluateEvery(8)
+                .run(8)) {
+            double largest = Arrays.stream(run.models())
+                    .flatMapToDouble(Arrays::stream)
+                    .map(Math::abs)
+                    .max()
+                    .orElseThrow();
+            assertTrue(
+                    run.accuracy() > 0.9 && largest < 10,
+                    defence + ", " + attack + ": accuracy " + run.accuracy() + ", largest weight " + largest);
+        }
     }
 
     @Test
     @Tag("long")
     void aDefendedRunAlsoLearnsOnAnIrregularGraphAndWithAServerForAll() {
         defencesOn(Topology.erdosRenyi(10, 0.85, 1), Topology.federated(7, 7))
-                .forEach(this::aDefendedRunLearnsUnderExtremeMessages);
+                .forEach(defence -> EXTREME.forEach(attack -> aDefendedRunLearnsUnderExtremeMessages(defence, attack)));
     }
 
     /** Three classes, each around one axis. */

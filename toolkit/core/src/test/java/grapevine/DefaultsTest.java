@@ -22,6 +22,7 @@ import grapevine.core.Measurement;
 import grapevine.data.DataFolder;
 import grapevine.data.Digits;
 import grapevine.data.Mnist;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.Topology;
 import grapevine.tasks.NormalisedMlp;
 import java.io.IOException;
@@ -51,6 +52,7 @@ class DefaultsTest {
     private static final double LEAD = 0.15; // in accuracy, over clients that train alone
     private static final Map<List<?>, Double> ALONE = new HashMap<>();
     private static final Digits DIGITS = new Digits(2000, 200, 0);
+    private static final String MLP = TestSize.LONG ? "mlp(64)" : "mlp(16)";
 
     /** Those that do not train one model of any kind from gradients; their claims test them on their own ground. */
     private static final Set<String> SPECIAL = Set.of(
@@ -205,7 +207,7 @@ class DefaultsTest {
     void algorithmsThatNeedASettingLearnFarMoreWithIt() {
         Algorithm<?> langevin = new GossipLangevin(30 * new GossipLangevin().learningRate()); // as on 60,000 examples
         for (Algorithm<?> algorithm : List.of(new CurriculumFedAvg(), new ParallelSgd(), langevin)) {
-            Experiment plain = skewed(algorithm).data(DIGITS);
+            Experiment plain = skewed(algorithm).data(DIGITS).model(MLP);
             double without = accuracy(plain, 100), with = accuracy(asDocumented(plain), 100);
             assertTrue(with > without + LEAD, plain + ": " + without + ", then " + with);
         }
@@ -224,7 +226,7 @@ class DefaultsTest {
 
     @Test
     void diLoCoOscillatesWithOneLocalStepAndNotWithMany() {
-        Experiment one = skewed(new DiLoCo()).data(DIGITS).evaluateEvery(20);
+        Experiment one = skewed(new DiLoCo()).data(DIGITS).model(MLP).evaluateEvery(20);
         double few = largestFall(one, 200), many = largestFall(asDocumented(one).evaluateEvery(1), 10);
         assertTrue(few > 0.05 && many < 0.02, few + ", then " + many);
     }

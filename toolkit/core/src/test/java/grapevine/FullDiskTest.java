@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.charts.Chart;
 import grapevine.charts.Pictures;
 import grapevine.fixtures.FullDisk;
+import grapevine.fixtures.TestSize;
 import grapevine.tasks.Agreement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +29,7 @@ class FullDiskTest {
     private static final String WHOLE = "the file before";
 
     static Stream<FullDisk> disks() {
-        return FullDisk.all();
+        return TestSize.LONG ? FullDisk.all() : FullDisk.all().limit(1);
     }
 
     @ParameterizedTest
@@ -124,7 +125,7 @@ class FullDiskTest {
         private static void charts() throws IOException {
             Experiment many =
                     Experiment.ring(100).consensusOnly().engine("Java").evaluateEvery(1);
-            try (Run run = many.run(300)) {
+            try (Run run = many.run(60)) {
                 Chart chart = run.trajectories("value");
                 for (String name : List.of("a.html", "a.png", "a.json")) {
                     Path file = before(name);

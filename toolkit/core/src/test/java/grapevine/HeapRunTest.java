@@ -10,6 +10,7 @@ import grapevine.algorithms.KlAdamLiteral;
 import grapevine.algorithms.NonlinearGossip;
 import grapevine.algorithms.PushSum;
 import grapevine.algorithms.QuasiGlobalMomentum;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.RandomEdges;
 import grapevine.tasks.Quadratic;
@@ -47,10 +48,11 @@ class HeapRunTest {
 
     @Test
     void allEnginesAgreeUpToRounding() {
+        int rounds = TestSize.LONG ? 30 : 6;
         for (Experiment experiment : experiments())
-            try (Run java = experiment.engine("java").run(30);
-                    Run torch = experiment.engine("PyTorch").run(30);
-                    Run mxnet = experiment.engine("MXNet").run(30)) {
+            try (Run java = experiment.engine("java").run(rounds);
+                    Run torch = experiment.engine("PyTorch").run(rounds);
+                    Run mxnet = experiment.engine("MXNet").run(rounds)) {
                 for (int i = 0; i < 4; i++) {
                     assertArrayEquals(torch.models()[i], java.models()[i], 1e-9, experiment.toString());
                     assertArrayEquals(mxnet.models()[i], java.models()[i], 1e-9, experiment.toString());

@@ -6,16 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.fixtures.BadValues;
 import grapevine.fixtures.GoodValues;
 import grapevine.fixtures.PublicCalls;
+import grapevine.fixtures.TestSize;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -32,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Every public call that takes something from the user is made with usual arguments, and again with each of them replaced by
  * what nobody should hand over. It is refused in the words of this toolkit, or what it gives runs for two rounds.
+ * The long run tries every bad value for every parameter; otherwise the values of a type take turns.
  */
 @Tag("slow")
 class HostileInputTest {
@@ -46,6 +52,8 @@ class HostileInputTest {
 
     private final List<String> faults = new ArrayList<>();
     private ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final Map<Type, Integer> turns = new HashMap<>();
+    private int listed;
     private int tried;
     private int refused;
 
@@ -59,7 +67,8 @@ class HostileInputTest {
         GoodValues usual = new GoodValues(folder);
         for (Class<?> door : PublicCalls.all()) for (Executable call : PublicCalls.calls(door)) walk(call, usual);
         assertEquals(List.of(), faults);
-        assertTrue(tried > 2500 && refused > tried / 2, refused + " of " + tried + " inputs were refused");
+        assertTrue(listed > 2500, listed + " inputs");
+        assertTrue(refused > tried / 2, refused + " of " + tried + " inputs were refused");
     }
 
     /** One parameter after the other, since the first bad one hides the rest. */
@@ -70,16 +79,31 @@ class HostileInputTest {
         Parameter[] parameters = call.getParameters();
         note(call, "as usual", fault(outcome(call, receiver, usual.arguments(call)), false));
         for (int k = 0; k < parameters.length; k++)
-            for (Object value : BadValues.values(parameters[k].getType(), parameters[k].getParameterizedType())) {
+            for (Object value : badValues(call, k, usual.arguments(call))) {
                 Object[] arguments = usual.arguments(call);
                 arguments[k] = value;
-                if (TwoRounds.lasts(call, arguments)) continue;
                 tried++;
                 Throwable outcome = outcome(call, receiver, arguments);
                 if (outcome != null) refused++;
                 String text = Arrays.deepToString(new Object[] {value});
                 note(call, parameters[k].getName() + " = " + text, fault(outcome, true));
             }
+    }
+
+    /** For parameter k: all in the long run, and otherwise null and the next value of its type. */
+    private List<Object> badValues(Executable call, int k, Object... arguments) {
+        Parameter parameter = call.getParameters()[k];
+        List<Object> values = new ArrayList<>();
+        for (Object value : BadValues.values(parameter.getType(), parameter.getParameterizedType())) {
+            arguments[k] = value;
+            if (!TwoRounds.lasts(call, arguments)) values.add(value);
+        }
+        listed += values.size();
+        List<Object> others = values.stream().filter(Objects::nonNull).toList();
+        if (TestSize.LONG || others.isEmpty()) return values;
+        values.removeIf(Objects::nonNull);
+        values.add(others.get(turns.merge(parameter.getParameterizedType(), 1, Integer::sum) % others.size()));
+        return values;
     }
 
     private void note(Executable call, String input, String fault) {

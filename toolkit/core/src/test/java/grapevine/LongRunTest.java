@@ -203,7 +203,7 @@ class LongRunTest {
         double[][] alone = models(first), after = models(second);
         ExecutorService threads = Executors.newFixedThreadPool(2);
         try {
-            for (int k = 0; k < 5; k++) {
+            for (int k = 0; k < (TestSize.LONG ? 5 : 1); k++) {
                 Future<double[][]> here = threads.submit(() -> models(first)),
                         there = threads.submit(() -> models(second));
                 assertArrayEquals(alone, here.get(), one);
@@ -241,7 +241,7 @@ class LongRunTest {
             return 0;
         });
         Experiment experiment = digits(engine).klAdam().evaluateEvery(1);
-        try (Run whole = experiment.run(30);
+        try (Run whole = experiment.evaluateEvery(30).run(30);
                 Run run = experiment.metric(arrays()).metric(interrupting).run(2)) {
             Thread.interrupted();
             while (run.rounds() < 30) {

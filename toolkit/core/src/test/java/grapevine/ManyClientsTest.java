@@ -15,6 +15,7 @@ import grapevine.core.Round;
 import grapevine.core.Snapshot;
 import grapevine.data.Digits;
 import grapevine.data.SharedExamples;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.tasks.Models;
@@ -67,11 +68,12 @@ class ManyClientsTest {
     }
 
     @Test
-    void aMillionClientsHaveWeights() {
-        MixingMatrix W = MixingMatrix.metropolis(Topology.torus(1000, 1000));
-        assertEquals(0.2, W.weight(0, 999_000), 1e-15);
+    void upToAMillionClientsHaveWeights() {
+        int side = TestSize.LONG ? 1000 : 300, n = side * side;
+        MixingMatrix W = MixingMatrix.metropolis(Topology.torus(side, side));
+        assertEquals(0.2, W.weight(0, n - side), 1e-15);
         assertEquals(0, W.weight(0, 2));
-        refused("weights() needs at most 10000 clients, got 1000000; weight(i, j) gives each", W::weights);
+        refused("weights() needs at most 10000 clients, got " + n + "; weight(i, j) gives each", W::weights);
     }
 
     /** From a thousand clients on, sums run over links instead of a full matrix. */

@@ -17,6 +17,7 @@ import grapevine.data.Iid;
 import grapevine.data.JpegNoise;
 import grapevine.data.Polyps;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.DataScaledWeights;
 import grapevine.tasks.Classification;
 import grapevine.tasks.Models;
@@ -74,7 +75,7 @@ class ModelsAndDataTest {
                 .dirichlet(0.1)
                 .klAdam()
                 .batch(4);
-        for (String engine : List.of("MXNet", "PyTorch"))
+        for (String engine : TestSize.LONG ? List.of("MXNet", "PyTorch") : List.of("PyTorch"))
             try (Run run = experiment.engine(engine).run(1).save(folder.resolve("run"));
                     Run resumed = Run.resume(folder.resolve("run"));
                     Run named = experiment.engine(engine).model("uNet").run(2)) {
@@ -216,6 +217,7 @@ class ModelsAndDataTest {
                     Experiment.ring(clients).partition(new ClassesPerClient(2))))
                 try (Run run = skewed.imbalance(new DirichletSizes(0.02))
                         .data(new Digits(200, 100, 0))
+                        .model("softmax")
                         .batch(8)
                         .mixing(new DataScaledWeights())
                         .klAdam()

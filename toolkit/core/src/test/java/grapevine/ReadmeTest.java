@@ -3,6 +3,7 @@ package grapevine;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.fixtures.NotebookCells;
+import grapevine.fixtures.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the pages for users say is so. */
 @Tag("slow")
@@ -22,17 +23,21 @@ class ReadmeTest {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
-    /** Files are written to a folder of the test, and two rounds show as much as fifty. */
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
+    /** {@code ManualTest} compiles all pages, so only the long run runs more than the README. */
+    static List<String> pages() {
+        if (!TestSize.LONG) return List.of("README.md");
+        return List.of(
                 "README.md",
                 "CONTRIBUTING.md",
                 "docs/experiments.md",
                 "docs/models.md",
                 "docs/sweeps.md",
-                "docs/figures.md"
-            })
+                "docs/figures.md");
+    }
+
+    /** Files are written to a folder of the test, and two rounds show as much as fifty. */
+    @ParameterizedTest
+    @MethodSource("pages")
     void theJavaOfAPageRunsAsItStands(String page, @TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("my.csv"), "x,y,label\n" + "1,2,a\n3,4,b\n".repeat(20));
         String text = Files.readString(ROOT.resolve(page))

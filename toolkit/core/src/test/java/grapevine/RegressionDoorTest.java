@@ -14,6 +14,7 @@ import grapevine.data.JpegNoise;
 import grapevine.data.LeastSquares;
 import grapevine.data.Samples;
 import grapevine.data.Sine;
+import grapevine.fixtures.TestSize;
 import grapevine.metrics.PosteriorPredictive;
 import grapevine.schedules.CosineDecay;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Numbers to be predicted, and dropout, through the front door. */
@@ -35,8 +37,12 @@ class RegressionDoorTest {
             .batch(16)
             .evaluateEvery(5);
 
+    static List<String> learningEngines() {
+        return TestSize.LONG ? List.of("MXNet", "PyTorch") : List.of("PyTorch");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @MethodSource("learningEngines")
     void aSineIsLearnedByTheStandardModelAndNotByALine(String engine) {
         Experiment sine = Experiment.ring(5)
                 .data(new Sine(2_000, 500, 0.1, 0))
@@ -46,7 +52,8 @@ class RegressionDoorTest {
                         .schedule(new CosineDecay(400))
                         .evaluateEvery(400)
                         .run(400);
-                Run line = sine.model("linear").gossipSgd(0.05).run(100)) {
+                Run line =
+                        sine.model("linear").gossipSgd(0.05).evaluateEvery(100).run(100)) {
             assertEquals(
                     List.of("rmse", "loss"),
                     network.history().metrics().stream().limit(2).toList());

@@ -39,6 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs that are saved and go on later. */
 @Tag("slow")
 class SavedExperimentTest {
+    private static final Experiment NARROW = SMALL.model("mlp(4)");
+
     @Test
     void dropoutIsTheSameInARunThatWasResumed(@TempDir Path folder) {
         Path file = folder.resolve("run");
@@ -81,22 +83,23 @@ class SavedExperimentTest {
     void everyShippedPartIsFoundAgainInASavedRun(@TempDir Path folder) {
         Path file = folder.resolve("run");
         List<Experiment> experiments = List.of(
-                SMALL.shards(2),
-                SMALL.partition(new ClassesPerClient(2)).algorithm(new KlAdam().geometry(Geometry.WASSERSTEIN2)),
-                SMALL.mixing(MixingMatrix.metropolis(Topology.ring(4)).lazy()),
-                SMALL.algorithm(new KlAdamLiteral()),
-                SMALL.algorithm(new GossipSgd().order(GossipSgd.Order.SIMULTANEOUS)),
-                SMALL.algorithm(new GradientTracking()),
-                SMALL.algorithm(new QuasiGlobalMomentum()),
-                SMALL.algorithm(new NonlinearGossip(0.6, 0.02).order(GossipSgd.Order.SIMULTANEOUS)),
+                NARROW.shards(2),
+                NARROW.partition(new ClassesPerClient(2)).algorithm(new KlAdam().geometry(Geometry.WASSERSTEIN2)),
+                NARROW.mixing(MixingMatrix.metropolis(Topology.ring(4)).lazy()),
+                NARROW.algorithm(new KlAdamLiteral()),
+                NARROW.algorithm(new GossipSgd().order(GossipSgd.Order.SIMULTANEOUS)),
+                NARROW.algorithm(new GradientTracking()),
+                NARROW.algorithm(new QuasiGlobalMomentum()),
+                NARROW.algorithm(new NonlinearGossip(0.6, 0.02).order(GossipSgd.Order.SIMULTANEOUS)),
                 Experiment.ring(4).consensusOnly().algorithm(new NonlinearGossip()),
                 Experiment.complete(2).task(Agreement.from(new double[][] {{1, 2}, {3, 4}})),
-                SMALL.mixing(new ColumnStochasticWeights()).algorithm(new PushSum()),
-                SMALL.klAdam().centralized(),
+                NARROW.mixing(new ColumnStochasticWeights()).algorithm(new PushSum()),
+                NARROW.klAdam().centralized(),
                 Experiment.on(Topology.directed(new int[][] {{0, 1}, {1, 2}, {2, 0}, {0, 2}}))
                         .data(new Digits(200, 100, 0))
+                        .model("mlp(4)")
                         .algorithm(new PushSum()),
-                SMALL.algorithm(new KlAdam(
+                NARROW.algorithm(new KlAdam(
                         0.1,
                         0.9,
                         0.99,
@@ -120,12 +123,13 @@ class SavedExperimentTest {
         List<Experiment> experiments = List.of(
                 Experiment.on(Topology.directedExponential(4))
                         .data(new Digits(200, 100, 0))
+                        .model("mlp(4)")
                         .batch(8)
                         .algorithm(new PushSum()),
-                SMALL.algorithm(new GradientTracking()),
-                SMALL.algorithm(new QuasiGlobalMomentum()),
-                SMALL.algorithm(new GossipSgd().order(GossipSgd.Order.COMBINE_THEN_ADAPT)),
-                SMALL.gossipSgd().centralized());
+                NARROW.algorithm(new GradientTracking()),
+                NARROW.algorithm(new QuasiGlobalMomentum()),
+                NARROW.algorithm(new GossipSgd().order(GossipSgd.Order.COMBINE_THEN_ADAPT)),
+                NARROW.gossipSgd().centralized());
         for (String engine : List.of("MXNet", "PyTorch"))
             for (Experiment experiment : experiments)
                 try (Run run = experiment

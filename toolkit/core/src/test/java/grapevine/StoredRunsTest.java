@@ -23,6 +23,7 @@ import grapevine.data.Csv;
 import grapevine.data.LibSvm;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.StoredFiles;
+import grapevine.fixtures.TestSize;
 import grapevine.tasks.Models;
 import grapevine.tasks.Quadratic;
 import grapevine.training.GradientClipping;
@@ -37,10 +38,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.DynamicTest;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs that releases saved open whole, and continue as they did there. */
 class StoredRunsTest {
@@ -70,18 +73,21 @@ class StoredRunsTest {
         };
     }
 
-    @TestFactory
-    List<DynamicTest> aRunOfAReleaseIsWholeAndContinuesAsItDidThere() throws IOException {
-        List<DynamicTest> tests = new ArrayList<>();
+    /** Each kind of run from one of the releases that saved it, and in the long run from all of them. */
+    static Stream<Arguments> storedRuns() throws IOException {
+        List<Arguments> runs = new ArrayList<>();
         for (String release : RELEASES)
             for (StoredFiles.Expected expected : StoredFiles.expected(release))
-                tests.add(DynamicTest.dynamicTest(release + " " + expected.name(), () -> check(release, expected)));
-        return tests;
+                runs.add(Arguments.of(expected.name(), release, expected));
+        return TestSize.oneForEach(runs.stream());
     }
 
-    private void check(String release, StoredFiles.Expected expected) throws IOException {
-        Path saved = file(release, expected.name() + ".run");
-        Experiment typed = typed(expected.name());
+    @ParameterizedTest
+    @MethodSource("storedRuns")
+    void aRunOfAReleaseIsWholeAndContinuesAsItDidThere(String name, String release, StoredFiles.Expected expected)
+            throws IOException {
+        Path saved = file(release, name + ".run");
+        Experiment typed = typed(name);
         try (Run run = Run.resume(typed, saved)) {
             assertEquals(expected.models(), Arrays.deepHashCode(run.models()));
             assertEquals(history(saved), history(save(run)));

@@ -17,6 +17,7 @@ import grapevine.core.Records;
 import grapevine.core.Schedule;
 import grapevine.core.Task;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Participants;
 import grapevine.graph.ServerWeights;
@@ -33,6 +34,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -130,6 +132,12 @@ class AlgorithmLawsTest {
 
     static Stream<Algorithm<?>> exact() {
         return promising(Promise.AGREEMENT);
+    }
+
+    /** For laws that take thousands of rounds: the first of each class, and its variants only in the long run. */
+    static Stream<Algorithm<?>> oneOfEachClass(Stream<Algorithm<?>> algorithms) {
+        Set<Class<?>> seen = new HashSet<>();
+        return algorithms.filter(algorithm -> TestSize.LONG || seen.add(algorithm.getClass()));
     }
 
     private static Algorithm<?> made(JavaClass type) {
@@ -236,24 +244,27 @@ class AlgorithmLawsTest {
                 SmallTasks.models(plain, 1)[0], SmallTasks.models(other, 1)[0], "client 0 heard from four links away");
     }
 
+    static Stream<Arguments> onEngines() {
+        return TestSize.oneForEach(algorithms()
+                .flatMap(algorithm -> SmallTasks.ENGINES.stream().map(engine -> Arguments.of(algorithm, engine))));
+    }
+
     @ParameterizedTest
-    @MethodSource("algorithms")
-    void anInterruptedAndResumedRunEqualsAnUninterruptedOne(Algorithm<?> algorithm, @TempDir Path folder)
+    @MethodSource("onEngines")
+    void anInterruptedAndResumedRunEqualsAnUninterruptedOne(Algorithm<?> algorithm, String engine, @TempDir Path folder)
             throws IOException {
-        for (String engine : SmallTasks.ENGINES) {
-            Plan plan = SmallTasks.on(engine, SmallTasks.plan(algorithm, RING, differing(), 2, new InverseDecay(10)));
-            Path file = folder.resolve("run");
-            try (Simulation<?> first = Simulation.of(plan)) {
-                first.run(7, t -> {});
-                first.checkpoint(JsonNull.INSTANCE).write(file);
-            }
-            try (Simulation<?> second = Simulation.of(plan)) {
-                second.restore(Checkpoint.read(file));
-                second.run(8, t -> {});
-                assertArrayEquals(SmallTasks.models(plan, 15), second.models(), engine);
-                assertEquals(15, second.round());
-                assertEquals(messages(plan, 15), second.latest().messages());
-            }
+        Plan plan = SmallTasks.on(engine, SmallTasks.plan(algorithm, RING, differing(), 2, new InverseDecay(10)));
+        Path file = folder.resolve("run");
+        try (Simulation<?> first = Simulation.of(plan)) {
+            first.run(7, t -> {});
+            first.checkpoint(JsonNull.INSTANCE).write(file);
+        }
+        try (Simulation<?> second = Simulation.of(plan)) {
+            second.restore(Checkpoint.read(file));
+            second.run(8, t -> {});
+            assertArrayEquals(SmallTasks.models(plan, 15), second.models(), engine);
+            assertEquals(15, second.round());
+            assertEquals(messages(plan, 15), second.latest().messages());
         }
     }
 
@@ -279,9 +290,10 @@ class AlgorithmLawsTest {
     @MethodSource("algorithms")
     void everyEngineComputesTheSame(Algorithm<?> algorithm) {
         Plan plan = SmallTasks.plan(algorithm, RING, differing(), 2, new InverseDecay(10));
-        double[][] java = SmallTasks.models(plan, 12);
+        int rounds = TestSize.LONG ? 12 : 4;
+        double[][] java = SmallTasks.models(plan, rounds);
         for (String engine : List.of("MXNet", "PyTorch")) {
-            double[][] there = SmallTasks.models(SmallTasks.on(engine, plan), 12);
+            double[][] there = SmallTasks.models(SmallTasks.on(engine, plan), rounds);
             for (int i = 0; i < N; i++) assertArrayEquals(java[i], there[i], 1e-9, engine);
         }
     }

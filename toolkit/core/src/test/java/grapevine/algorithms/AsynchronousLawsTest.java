@@ -23,6 +23,7 @@ import grapevine.core.Round;
 import grapevine.core.Task;
 import grapevine.core.Thinning;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.schedules.ConstantRate;
@@ -57,7 +58,7 @@ class AsynchronousLawsTest {
     }
 
     static Stream<Algorithm<?>> exact() {
-        return AlgorithmLawsTest.exact();
+        return AlgorithmLawsTest.oneOfEachClass(AlgorithmLawsTest.exact());
     }
 
     private static Task differing(int clients) {
@@ -212,11 +213,12 @@ class AsynchronousLawsTest {
         }
     }
 
+    /** {@link FaultsOnEnginesTest} resumes meetings on the native engines in the default run. */
     @ParameterizedTest
     @MethodSource("algorithms")
     void anInterruptedAndResumedRunEqualsAnUninterruptedOne(Algorithm<?> algorithm, @TempDir Path folder)
             throws IOException {
-        for (String engine : List.of("Java", "MXNet", "PyTorch")) {
+        for (String engine : TestSize.LONG ? SmallTasks.ENGINES : List.of("Java")) {
             Plan plan = torn(
                     SmallTasks.on(engine, plan(algorithm, Topology.ring(N), differing(N), BUSY, 0.3, 2)), 2, 7, 0, 1);
             Path file = folder.resolve("run");

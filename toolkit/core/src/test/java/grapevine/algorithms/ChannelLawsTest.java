@@ -183,10 +183,11 @@ class ChannelLawsTest {
     @ParameterizedTest
     @MethodSource("algorithms")
     void messagesAreThoseOfTheLinksThatAreThere(Algorithm<?> algorithm) {
-        long whole = messages(plan(algorithm, RING, differing(), SmallTasks.Network.PERFECT, ONCE), 200);
-        long half = messages(plan(algorithm, RING, differing(), channel(new RandomEdges(0.5), 0, 0), ONCE), 200);
-        assertEquals(0.5, half / (double) whole, 0.05); // 1,600 draws: a standard deviation is 0.0125
-        long lost = messages(plan(algorithm, RING, differing(), channel(null, 0, 0.5), ONCE), 200);
+        int rounds = TestSize.LONG ? 200 : 80;
+        long whole = messages(plan(algorithm, RING, differing(), SmallTasks.Network.PERFECT, ONCE), rounds);
+        long half = messages(plan(algorithm, RING, differing(), channel(new RandomEdges(0.5), 0, 0), ONCE), rounds);
+        assertEquals(0.5, half / (double) whole, 0.05); // a standard deviation is 0.02 in 80 rounds, 0.0125 in 200
+        long lost = messages(plan(algorithm, RING, differing(), channel(null, 0, 0.5), ONCE), rounds);
         assertEquals(whole, lost, "lost messages were sent");
     }
 

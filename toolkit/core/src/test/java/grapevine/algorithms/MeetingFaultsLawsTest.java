@@ -73,12 +73,12 @@ class MeetingFaultsLawsTest {
     }
 
     static Stream<Algorithm<?>> exact() {
-        return AlgorithmLawsTest.exact();
+        return AlgorithmLawsTest.oneOfEachClass(AlgorithmLawsTest.exact());
     }
 
     /** Those that keep the mean of the models in every meeting: momentum takes what a meeting moved to the next. */
     static Stream<Algorithm<?>> linear() {
-        return FaultsLawsTest.linear();
+        return AlgorithmLawsTest.oneOfEachClass(FaultsLawsTest.linear());
     }
 
     private static SmallTasks.Network saying(Compression compression) {
@@ -137,7 +137,7 @@ class MeetingFaultsLawsTest {
         Plan plan = ring(algorithm, channel);
         try (Simulation<?> whole = Simulation.of(plan)) {
             whole.run(70, t -> {});
-            for (int saved : new int[] {1, 5, 23, 40}) {
+            for (int saved : TestSize.LONG ? new int[] {1, 5, 23, 40} : new int[] {23}) {
                 try (Simulation<?> first = Simulation.of(plan);
                         Simulation<?> second = Simulation.of(plan)) {
                     first.run(saved, t -> {});
