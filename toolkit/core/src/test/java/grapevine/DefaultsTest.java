@@ -52,7 +52,6 @@ class DefaultsTest {
     private static final double LEAD = 0.15; // in accuracy, over clients that train alone
     private static final Map<List<?>, Double> ALONE = new HashMap<>();
     private static final Digits DIGITS = new Digits(2000, 200, 0);
-    private static final String MLP = TestSize.LONG ? "mlp(64)" : "mlp(16)";
 
     /** Those that do not train one model of any kind from gradients; their claims test them on their own ground. */
     private static final Set<String> SPECIAL = Set.of(
@@ -207,7 +206,7 @@ class DefaultsTest {
     void algorithmsThatNeedASettingLearnFarMoreWithIt() {
         Algorithm<?> langevin = new GossipLangevin(30 * new GossipLangevin().learningRate()); // as on 60,000 examples
         for (Algorithm<?> algorithm : List.of(new CurriculumFedAvg(), new ParallelSgd(), langevin)) {
-            Experiment plain = skewed(algorithm).data(DIGITS).model(MLP);
+            Experiment plain = skewed(algorithm).data(DIGITS);
             double without = accuracy(plain, 100), with = accuracy(asDocumented(plain), 100);
             assertTrue(with > without + LEAD, plain + ": " + without + ", then " + with);
         }
@@ -226,7 +225,10 @@ class DefaultsTest {
 
     @Test
     void diLoCoOscillatesWithOneLocalStepAndNotWithMany() {
-        Experiment one = skewed(new DiLoCo()).data(DIGITS).model(MLP).evaluateEvery(20);
+        Experiment one = skewed(new DiLoCo())
+                .data(DIGITS)
+                .model(TestSize.LONG ? "mlp(64)" : "mlp(16)")
+                .evaluateEvery(20);
         double few = largestFall(one, 200), many = largestFall(asDocumented(one).evaluateEvery(1), 10);
         assertTrue(few > 0.05 && many < 0.02, few + ", then " + many);
     }

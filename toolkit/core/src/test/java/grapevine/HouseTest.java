@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -39,9 +41,13 @@ import org.junit.jupiter.api.Test;
 
 /** Who may import whom, and what cells import. */
 class HouseTest {
-    private static final JavaClasses HOUSE = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("grapevine");
+    private static final JavaClasses HOUSE = ArchConfiguration.withThreadLocalScope(configuration -> {
+        // The rules need only the names of the libraries' classes.
+        configuration.setResolveMissingDependenciesFromClassPath(false);
+        return new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages("grapevine");
+    });
     private static final String[] JAVA = {"java..", "javax.."};
 
     @Test
@@ -329,18 +335,19 @@ class HouseTest {
         allowed[0] = "grapevine." + name + "..";
         System.arraycopy(others, 0, allowed, 1, others.length);
         System.arraycopy(JAVA, 0, allowed, 1 + others.length, JAVA.length);
+        DescribedPredicate<JavaClass> packages = JavaClass.Predicates.resideInAnyPackage(allowed);
         return classes()
                 .that()
                 .resideInAPackage("grapevine." + name + "..")
                 .should()
-                .onlyDependOnClassesThat(com.tngtech.archunit.base.DescribedPredicate.describe(
-                        "live in " + String.join(", ", allowed), type -> livesIn(type, allowed)));
+                .onlyDependOnClassesThat(DescribedPredicate.describe(
+                        "live in " + String.join(", ", allowed), type -> livesIn(type, packages)));
     }
 
-    private static boolean livesIn(JavaClass type, String... packages) {
+    private static boolean livesIn(JavaClass type, DescribedPredicate<JavaClass> packages) {
         return type.getBaseComponentType().isPrimitive()
                 || type.getPackageName().equals("grapevine.internal.stored") // any record may be stored
                 || type.getPackageName().equals("grapevine.internal.names")
-                || JavaClass.Predicates.resideInAnyPackage(packages).test(type.getBaseComponentType());
+                || packages.test(type.getBaseComponentType());
     }
 }

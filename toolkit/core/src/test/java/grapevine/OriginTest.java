@@ -20,6 +20,7 @@ import grapevine.data.Digits;
 import grapevine.data.LibSvm;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.NotebookCells;
+import grapevine.fixtures.TestSize;
 import grapevine.internal.Version;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,7 +111,7 @@ class OriginTest {
                 .setting("skewed", e -> e.dirichlet(0.1))
                 .algorithm("SGD", e -> e.gossipSgd())
                 .algorithm("KL", e -> e.klAdam())
-                .seeds(3, 4);
+                .seeds(TestSize.LONG ? new long[] {3, 4} : new long[] {3});
         Results tuned = sweep.rates(0.01, 0.1).lowest("loss").run(2),
                 chosen = sweep.ratesOf(tuned).run(2);
         for (Results results :

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Numbers to be predicted, and dropout, through the front door. */
 @Tag("slow")
@@ -37,12 +36,12 @@ class RegressionDoorTest {
             .batch(16)
             .evaluateEvery(5);
 
-    static List<String> learningEngines() {
+    static List<String> engines() {
         return TestSize.LONG ? List.of("MXNet", "PyTorch") : List.of("PyTorch");
     }
 
     @ParameterizedTest
-    @MethodSource("learningEngines")
+    @MethodSource("engines")
     void aSineIsLearnedByTheStandardModelAndNotByALine(String engine) {
         Experiment sine = Experiment.ring(5)
                 .data(new Sine(2_000, 500, 0.1, 0))
@@ -102,7 +101,7 @@ class RegressionDoorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @MethodSource("engines")
     void aSavedRunGoesOnBitForBitAlsoWithDropout(String engine, @TempDir Path folder) {
         Path file = folder.resolve("run");
         Experiment dropout = Experiment.ring(3)

@@ -14,6 +14,7 @@ import grapevine.core.Metric;
 import grapevine.core.UserCache;
 import grapevine.core.Verdict;
 import grapevine.data.Csv;
+import grapevine.fixtures.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,9 +133,10 @@ class ReproductionTest {
 
     @Test
     void sweepsShareRunsAndOtherScalesLeaveTheFolderAlone() {
-        new Reproduction(folder, Scale.QUICK).run("table-1", sweep, 2);
-        new Reproduction(folder, Scale.PAPER).run("table-1", sweep, 4);
-        paper.fresh().run("table-1", sweep, 2);
+        Sweep few = TestSize.LONG ? sweep : sweep.rates(0.1).seeds(0);
+        new Reproduction(folder, Scale.QUICK).run("table-1", few, 2);
+        new Reproduction(folder, Scale.PAPER).run("table-1", few, 4);
+        paper.fresh().run("table-1", few, 2);
         assertFalse(Files.exists(folder));
         paper.run("table-1", sweep, 2);
         assertEquals(2, paper.run("table-2", sweep.seeds(0, 1, 2, 3), 2).computed());
@@ -143,6 +145,7 @@ class ReproductionTest {
 
     @Test
     void ratesThatWereTunedForAnotherMetricAreTunedAgain() {
+        if (!TestSize.LONG) sweep = sweep.seeds(0);
         Results byLoss = paper.run("loss", sweep.lowest("loss"), 2);
         assertEquals(
                 sweep.run(2).rates().toString(),
@@ -191,7 +194,8 @@ class ReproductionTest {
         Path out = root.resolve("figures");
         Reproduction writing = paper.figuresTo(out);
         writing.figure(
-                "Figure S1", paper.run("table-1", sweep.rates(0.1), 2).chart().title("α & β"));
+                "Figure S1",
+                paper.run("table-1", sweep.rates(0.1).seeds(0), 2).chart().title("α & β"));
         writing.figure("Figure 2", "Samples", Pictures.none().row("one", List.of(new float[4]), List.of(1, 2, 2)));
         writing.table("Table 1", "5 %", Table.create(StringColumn.create("a_b", "\\input{x}")));
         for (String figure : List.of("figure-s1.pdf", "figure-2.pdf"))

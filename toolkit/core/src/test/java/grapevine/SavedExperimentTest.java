@@ -22,6 +22,7 @@ import grapevine.data.ClassesPerClient;
 import grapevine.data.Digits;
 import grapevine.data.DirichletSizes;
 import grapevine.fixtures.ForgedRuns;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.DataScaledWeights;
 import grapevine.graph.MixingMatrix;
@@ -60,7 +61,7 @@ class SavedExperimentTest {
     @Test
     void aSavedRunGoesOnBitForBit(@TempDir Path folder) {
         Path file = folder.resolve("deep/er/ring.run");
-        for (String engine : List.of("MXNet", "PyTorch")) {
+        for (String engine : TestSize.LONG ? List.of("MXNet", "PyTorch") : List.of("PyTorch")) {
             Experiment experiment = SMALL.dirichlet(0.5)
                     .imbalance(new DirichletSizes(2))
                     .mixing(new DataScaledWeights())
