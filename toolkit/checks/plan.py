@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sys
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -10,7 +11,7 @@ from pathlib import Path
 
 from check import CHECKS
 from jobs import Job
-from tools import HERE, MAVEN, SHORT_JVM, maven_environment
+from tools import FIRST_COMPILER, HERE, MAVEN, SHORT_JVM, maven_environment
 
 MODULES = ["core", "kernel", "studies", "pretrained", "spark", "benchmarks"]
 PYTHON_TESTS = {
@@ -39,7 +40,7 @@ class Plan:
     def everything(self) -> list[list[Job]]:
         core, kernel, *others = (self._java(module, "" if self.long else "long") for module in MODULES)
         python = [self._python(stage, name) for stage, names in PYTHON_TESTS.items() for name in names]
-        return [[core, kernel, *python, *self.checks()[0], *others, *self._notebooks(), self._own_tests()]]
+        return [[core, kernel, *python, *self.checks()[0], *others, self._own_tests(), *self._notebooks()]]
 
     def checks(self) -> list[list[Job]]:
         checks = [Job("checks", name, [sys.executable, HERE / "check.py", name]) for name in CHECKS]
@@ -92,7 +93,7 @@ class Plan:
         forks = max(1, self.at_a_time // 2) if module == "core" else 1
         command = [*MAVEN, *_reactor([module]), "compile", "surefire:test", *built, f"-DforkCount={forks}"]
         command += [f"-DexcludedGroups={excluded_tags}", *options]
-        if module != "core" and not self.long:  # they are over before Java's second compiler pays off
+        if "long" in excluded_tags:
             command.append(f"-Dtest.jvm={' '.join(SHORT_JVM)}")
         reports = self.root / "toolkit" / module / "target/surefire-reports"
         return Job(module, module, command, reports, maven_environment())
@@ -101,9 +102,12 @@ class Plan:
         folder = self.root / "notebooks"
         patterns = ["**/*.ipynb"] if self.long else DEFAULT_NOTEBOOKS
         left_out = {".ipynb_checkpoints", BROWSER_NOTEBOOK, *([] if self.long else [COSTLY_NOTEBOOK])}
-        paths = sorted(path.relative_to(folder) for pattern in patterns for path in folder.glob(pattern))
+        found = (path.relative_to(folder) for pattern in patterns for path in folder.glob(pattern))
+        paths = sorted(found, key=lambda path: (path.parts[0] == "course", path))  # the lessons are short
+        options = " ".join([*FIRST_COMPILER, os.environ.get("JDK_JAVA_OPTIONS", "")])
+        environment = {} if self.long else {"JDK_JAVA_OPTIONS": options}
         return [
-            Job("notebooks", path.as_posix(), [self.root / "lab", "run", "--solved", folder / path])
+            Job("notebooks", path.as_posix(), [self.root / "lab", "run", "--solved", folder / path], None, environment)
             for path in paths
             if left_out.isdisjoint(path.parts)
         ]

@@ -8,7 +8,8 @@ import subprocess
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-SHORT_JVM = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]  # for programs that end within seconds
+FIRST_COMPILER = ["-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"]
+SHORT_JVM = [*FIRST_COMPILER, "-XX:+UseSerialGC"]  # for programs that end before Java's second compiler pays off
 MAVEN = ["mvn", "-B", "-ntp", "--strict-checksums"]
 
 
