@@ -16,6 +16,7 @@ import grapevine.core.Layout;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.fixtures.TestSize;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -251,6 +252,18 @@ class ResNetTest {
             assertEquals(after[0], after[1], 1e-6);
             assertTrue(after[0] < 0.7 * before, before + " to " + after[0]);
         }
+    }
+
+    @Test
+    void eachStageButTheFirstHalvesTheImageAndDoublesTheChannels() {
+        List<Block> layers = Models.named("resNet18", CIFAR, 10).getChildren().values();
+        Shape[] shapes = {new Shape(1, 3, 32, 32)};
+        List<Shape> seen = new ArrayList<>();
+        for (Block layer : layers.subList(0, layers.size() - 3)) { // those before the pooling
+            shapes = layer.getOutputShapes(shapes);
+            if (!seen.contains(shapes[0])) seen.add(shapes[0]);
+        }
+        assertEquals("[(1, 64, 32, 32), (1, 128, 16, 16), (1, 256, 8, 8), (1, 512, 4, 4)]", seen.toString());
     }
 
     @Test
