@@ -6,12 +6,14 @@ project, or quick or named, which build what they need. LAB_LONG=yes in the envi
 
 from __future__ import annotations
 
+import fcntl
 import os
 import shutil
 import signal
 import sys
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 
 from jobs import FinishedJob, Job, run_jobs
@@ -53,6 +55,17 @@ def _batches(plan: Plan, selection: str, names: Sequence[str]) -> list[list[Job]
     return {"everything": plan.everything, "checks": plan.checks, "quick": plan.quick}[selection]()
 
 
+@contextmanager
+def _only_run(root: Path) -> Iterator[None]:
+    """Two runs in one folder would replace each other's logs and reports."""
+    with (root / "build" / "test.lock").open("w") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            sys.exit("lab: another ./lab test is running in this folder; wait for its end, or use a copy of the folder")
+        yield
+
+
 def _write_times(finished: Sequence[FinishedJob], file: Path) -> None:
     """The seconds of each test class, and of each job that has none; the slowest come first."""
     times = [(float(suite.attrib["time"]), suite.attrib["name"]) for job in finished for suite in suites(job)]
@@ -63,7 +76,8 @@ def _write_times(finished: Sequence[FinishedJob], file: Path) -> None:
 if __name__ == "__main__":
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     try:
-        sys.exit(not main(Path(sys.argv[1]), float(sys.argv[2]), sys.argv[3], sys.argv[4:]))
+        with _only_run(Path(sys.argv[1])):
+            sys.exit(not main(Path(sys.argv[1]), float(sys.argv[2]), sys.argv[3], sys.argv[4:]))
     except WrongName as wrong:
         sys.exit(f"lab: {wrong}")
     except KeyboardInterrupt:

@@ -1,5 +1,6 @@
 """./lab test itself, in a copy where Maven, the notebooks and the checkers are scripts that note their arguments."""
 
+import fcntl
 import os
 import re
 import shutil
@@ -112,6 +113,12 @@ class LabTest(ProjectTest):
     def test_no_test_runs_after_a_failed_build(self):
         self.assertIn("Maven's reason", self.lab("test", "ATest", failing="test-compile", status=1))
         self.assertNotIn("surefire", self.calls)
+
+    def test_a_second_run_in_the_same_folder_is_refused(self):
+        with (self.root / "build/test.lock").open("w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            self.assertIn("another ./lab test is running", self.lab("test", "ATest", status=1))
+        self.assertEqual("", self.calls)
 
     def test_an_unknown_or_misplaced_option_or_name_is_refused(self):
         self.assertIn("got --lnog", self.lab("test", "--lnog", status=1))
