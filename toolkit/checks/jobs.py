@@ -26,7 +26,8 @@ class FinishedJob:
     job: Job
     status: int
     log: Path
-    seconds: float
+    start: float  # by time.monotonic()
+    end: float
     cpu_seconds: float  # with those of the processes that it waited for
 
 
@@ -45,7 +46,7 @@ def run_jobs(jobs: Sequence[Job], at_a_time: int, root: Path, logs: Path) -> Ite
             if pid in running:  # others were inherited, as by the first process of a container
                 job, process, log, start = running.pop(pid)
                 process.returncode = os.waitstatus_to_exitcode(status)
-                yield FinishedJob(job, process.returncode, log, time.monotonic() - start, usage.ru_utime + usage.ru_stime)
+                yield FinishedJob(job, process.returncode, log, start, time.monotonic(), usage.ru_utime + usage.ru_stime)
     finally:
         for _, process, _, _ in running.values():
             process.terminate()

@@ -70,7 +70,8 @@ class Plan:
             if pattern and not pattern.startswith("!"):
                 found = {module for module in MODULES if self._has(module, pattern)}
                 if not found:
-                    raise WrongName(f"no test has the name {pattern}; '*LawsTest' finds all that end so")
+                    remedy = "name stages in a call of their own" if pattern.islower() else "a * stands for any letters"
+                    raise WrongName(f"no test class has the name {pattern}; {remedy}")
                 chosen |= found
         return [module for module in MODULES if module in chosen or not chosen]
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import fnmatch
+import re
 import textwrap
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -29,11 +31,12 @@ class Report:
             jobs = [job for job, _ in self._done if job.job.stage == stage]
             tests = [test for job, found in self._done if job.job.stage == stage for test in found]
             word = "FAILED" if any(test.outcome == "failed" for test in tests) else "ok"
-            seconds, cpu_seconds = sum(job.seconds for job in jobs), sum(job.cpu_seconds for job in jobs)
+            seconds = finished.end - min(job.start for job in jobs)
+            cpu_seconds = sum(job.cpu_seconds for job in jobs)
             print(stage_line(word, stage, seconds, cpu_seconds, _counts(tests) if tests else ""), flush=True)
 
-    def end(self, seconds: float) -> bool:
-        """Prints the last lines, and says whether some test passed and none failed."""
+    def end(self, seconds: float, names: Sequence[str] = ()) -> bool:
+        """Prints the last lines, and says whether some test passed, none failed, and each of these names ran one."""
         print(stage_line("", "in all", seconds))
         tests = [test for _, found in self._done for test in found]
         failures = [(job.log, test) for job, found in self._done for test in found if test.outcome == "failed"]
@@ -43,10 +46,13 @@ class Report:
                 print(textwrap.indent(f"{_shortened(test.reason)}\n(all output: {shown(log, self._root)})", "    "))
         print()
         _print_skipped(test for test in tests if test.outcome == "skipped")
-        if not tests:
-            print("lab: no test has that name; '*LawsTest' finds all that end so")
+        unmatched = [] if failures else _unmatched(names, tests)
+        for name in unmatched:
+            print(f"lab: no test method has the name {name}; a * stands for any letters")
+        if not tests and not unmatched:
+            print("lab: no test ran")
         print(_counts(tests), flush=True)
-        return not failures and any(test.outcome == "passed" for test in tests)
+        return not failures and not unmatched and any(test.outcome == "passed" for test in tests)
 
 
 def stage_line(word: str, stage: str, seconds: float, cpu_seconds: float | None = None, counts: str = "") -> str:
@@ -56,6 +62,18 @@ def stage_line(word: str, stage: str, seconds: float, cpu_seconds: float | None 
 
 def shown(path: Path, root: Path) -> Path:
     return path.relative_to(root) if root in path.parents else path
+
+
+def _unmatched(names: Sequence[str], tests: Sequence[TestResult]) -> list[str]:
+    """The patterns Class#method that chose no test. Surefire ignores them."""
+    ran = {re.split(r"[(\[{]", test.name)[0] for test in tests}
+    unmatched = []
+    for pattern in ",".join(names).split(","):
+        owner, _, methods = pattern.partition("#")
+        if methods and not pattern.startswith(("!", "%regex[")):
+            simple = re.split(r"[./]", owner.removesuffix(".java").removesuffix(".class"))[-1]
+            unmatched += [f"{owner}#{method}" for method in methods.split("+") if not fnmatch.filter(ran, f"{simple}*#{method}")]
+    return unmatched
 
 
 def _clock(seconds: float) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from itertools import takewhile
 from xml.etree import ElementTree
 
 from check import SKIPPED
@@ -50,7 +51,8 @@ def _result(case: ElementTree.Element) -> TestResult:
 
 
 def _excerpt(finished: FinishedJob) -> str:
-    """Maven's first warnings and errors, or else the end of the log."""
+    """Maven's first warnings and errors, each once and without its general advice, or else the end of the log."""
     lines = finished.log.read_text("utf-8", errors="replace").strip().splitlines()
     errors = [line for line in lines if "[ERROR]" in line or "[WARNING]" in line]
+    errors = list(dict.fromkeys(takewhile(lambda line: "To see the full stack trace" not in line, errors)))
     return "\n".join(errors[:LINES_OF_A_LOG] or lines[-LINES_OF_A_LOG:])

@@ -32,7 +32,7 @@ def main(root: Path, start: float, selection: str, names: Sequence[str]) -> bool
     batches = _batches(plan, selection, names)
     shutil.rmtree(logs, ignore_errors=True)
     logs.mkdir(parents=True)
-    print(f"Stages run side by side. Their output goes to {shown(logs, root)}.")
+    print(f"Stages run side by side; times are in minutes. Their output goes to {shown(logs, root)}.")
     builds = any(job.stage == "build" for job in batches[0])
     print(stage_line("ok", "set-up" if builds else "set-up and build", time.time() - start), flush=True)
     report = Report([job for batch in batches for job in batch], root)
@@ -43,7 +43,7 @@ def main(root: Path, start: float, selection: str, names: Sequence[str]) -> bool
             report.add(job)
         if any(job.status for job in finished if job.job.stage == "build"):
             break
-    passed = report.end(time.time() - start)
+    passed = report.end(time.time() - start, names if selection == "named" else ())
     if passed:
         _write_times(finished, logs / "times.txt")
     return passed
@@ -69,7 +69,7 @@ def _only_run(root: Path) -> Iterator[None]:
 def _write_times(finished: Sequence[FinishedJob], file: Path) -> None:
     """The seconds of each test class, and of each job that has none; the slowest come first."""
     times = [(float(suite.attrib["time"]), suite.attrib["name"]) for job in finished for suite in suites(job)]
-    times += [(job.seconds, job.job.name) for job in finished if not job.job.reports]
+    times += [(job.end - job.start, job.job.name) for job in finished if not job.job.reports]
     file.write_text("".join(f"{seconds:7.1f} s  {name}\n" for seconds, name in sorted(times, reverse=True)), "utf-8")
 
 
@@ -81,4 +81,5 @@ if __name__ == "__main__":
     except WrongName as wrong:
         sys.exit(f"lab: {wrong}")
     except KeyboardInterrupt:
+        print("\nlab: the tests were interrupted", file=sys.stderr)
         sys.exit(130)

@@ -25,7 +25,7 @@ case $* in *"$FAILING"*) echo "[ERROR] Maven's reason"; exit 1 ;; esac
 for module in core studies; do
   case $* in *"toolkit/$module -am"*surefire:test*)
     mkdir -p toolkit/$module/target/surefire-reports
-    echo '<testsuite name="A" time="1"><testcase/></testsuite>' >toolkit/$module/target/surefire-reports/TEST-A.xml ;;
+    echo '<testsuite name="A" time="1"><testcase classname="b.ClaimsTest" name="c"/></testsuite>' >toolkit/$module/target/surefire-reports/TEST-A.xml ;;
   esac
 done
 """
@@ -124,5 +124,5 @@ class LabTest(ProjectTest):
         self.assertIn("got --lnog", self.lab("test", "--lnog", status=1))
         self.assertIn("got A --long", self.lab("test", "A", "--long", status=1))
         self.assertRegex(self.lab("test", "notebook", status=1), "stages core, .*; got notebook")
-        self.assertIn("no test has the name Typo", self.lab("test", "ATest", "Typo", status=1))
+        self.assertIn("no test class has the name Typo", self.lab("test", "ATest", "Typo", status=1))
         self.assertEqual("", self.calls)

@@ -26,14 +26,14 @@ class ReportTest(ProjectTest):
         return self.finished(Job(stage, stage, [], self.root / stage), status, "[INFO] noise\n[ERROR] a crash")
 
     def finished(self, job, status, log=""):
-        return FinishedJob(job, status, self.root / self.write(f"{job.name}.log", log), 30, 45)
+        return FinishedJob(job, status, self.root / self.write(f"{job.name}.log", log), 10, 40, 45)
 
-    def report(self, *finished):
+    def report(self, *finished, names=()):
         def printed():
             report = Report([done.job for done in finished], self.root)
             for done in finished:
                 report.add(done)
-            return report.end(100)
+            return report.end(100, names)
 
         passed, output = with_output(printed)
         return passed, [" ".join(line.split()) for line in output.splitlines() if line]
@@ -47,7 +47,7 @@ class ReportTest(ProjectTest):
         self.assertFalse(passed)
         expected = """\
 FAILED core 0:30 CPU 0:45 1 passed, 1 failed, 2 skipped
-ok checks 1:00 CPU 1:30 1 passed, 0 failed, 1 skipped
+ok checks 0:30 CPU 1:30 1 passed, 0 failed, 1 skipped
 in all 1:40
 failed: B#c(int)[1]
 Wrong: 3
@@ -69,7 +69,13 @@ skipped: japicmp: it needs git
     def test_a_run_without_any_test_fails(self):
         passed, lines = self.report(self.finished(Job("build", "build", []), 0), self.java("core", 0))
         self.assertFalse(passed)
-        self.assertIn("no test has that name", lines[-2])
+        self.assertIn("no test ran", lines[-2])
+
+    def test_a_mistyped_method_fails_though_other_tests_passed(self):
+        self.assertTrue(self.report(self.java("core", 0, ""), names=["a.B#c,B", "*#c*", "!B#d"])[0])
+        passed, lines = self.report(self.java("core", 0, ""), names=["B#c+d", "A#c"])
+        self.assertFalse(passed)
+        self.assertEqual(["B#d;", "A#c;"], [line.split()[7] for line in lines if "no test method" in line])
 
     def test_python_tests_are_counted_one_by_one_and_an_earlier_report_is_not(self):
         self.java("python", 0, "")

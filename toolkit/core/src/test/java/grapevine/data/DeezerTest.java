@@ -44,7 +44,9 @@ class DeezerTest {
     @Test
     @Tag("long")
     void theRealFilesHaveThePublishedCounts() {
-        assumeTrue(DataFolder.find(EDGES).isPresent() && DataFolder.find(GENRES).isPresent(), "no Deezer files");
+        assumeTrue(
+                DataFolder.find(EDGES).isPresent() && DataFolder.find(GENRES).isPresent(),
+                "the data folder has no Deezer; GRAPEVINE_DATASETS names that folder");
         Map<String, List<String>> friends = new Deezer().friends(), likes = new Deezer().likes();
         assertEquals(41_773, friends.size());
         assertEquals(friends.keySet(), likes.keySet());

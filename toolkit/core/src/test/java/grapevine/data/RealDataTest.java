@@ -138,7 +138,9 @@ class RealDataTest {
     }
 
     private static void assume(String file) {
-        assumeTrue(DataFolder.find(file).isPresent(), "the data folder has no " + file);
+        assumeTrue(
+                DataFolder.find(file).isPresent(),
+                "the data folder has no " + file + "; GRAPEVINE_DATASETS names that folder");
     }
 
     private static int[] first(Samples samples) {
