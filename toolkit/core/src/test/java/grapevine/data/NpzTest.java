@@ -3,6 +3,7 @@ package grapevine.data;
 import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.formats.NpzFile;
@@ -84,6 +85,16 @@ class NpzTest {
                             .load()
                             .checksum());
         }
+    }
+
+    @Test
+    void anArchiveThatEndsBeforeItsCommentIsCalledDamaged() throws IOException {
+        byte[] bytes = Files.readAllBytes(ARRAYS.resolve("keras.npz"));
+        bytes[bytes.length - 2] = 9; // the length of the comment
+        Path file = Files.write(folder.resolve("cut.npz"), bytes);
+        String message = assertThrows(IllegalArgumentException.class, () -> new Npz(file).load())
+                .getMessage();
+        assertTrue(message.contains("got a damaged one"), message);
     }
 
     @Test

@@ -2,6 +2,7 @@ package grapevine.pretrained;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
@@ -61,6 +62,16 @@ class ExportedMutationTest {
             if (isRefused(Files.write(folder.resolve("model.pt2"), changed), "cnn", trial)) refused++;
         }
         assertTrue(refused > trials / 2 && refused < trials, refused + " refused");
+    }
+
+    @Test
+    void anArchiveThatEndsBeforeItsCommentIsCalledDamaged() throws IOException {
+        byte[] bytes = Files.readAllBytes(ExportedFixtures.file("cnn"));
+        bytes[bytes.length - 2] = 9; // the length of the comment
+        Path file = Files.write(folder.resolve("cut.pt2"), bytes);
+        String message = assertThrows(IllegalArgumentException.class, () -> new Exported(file).get())
+                .getMessage();
+        assertTrue(message.contains("it is cut off or damaged"), message);
     }
 
     @ParameterizedTest

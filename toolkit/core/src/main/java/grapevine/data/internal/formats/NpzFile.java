@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
 import grapevine.data.internal.io.Reading;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -54,7 +55,7 @@ public final class NpzFile {
                     .filter(name -> name.endsWith(ENDING))
                     .map(name -> name.substring(0, name.length() - ENDING.length()))
                     .toList();
-        } catch (ZipException e) {
+        } catch (ZipException | EOFException e) {
             throw damaged(e);
         } catch (IOException e) {
             throw Reading.unreadable(file, e);

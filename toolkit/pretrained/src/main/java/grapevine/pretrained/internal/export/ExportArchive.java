@@ -3,6 +3,7 @@ package grapevine.pretrained.internal.export;
 import static grapevine.core.Records.require;
 
 import grapevine.pretrained.internal.files.Json;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ final class ExportArchive implements AutoCloseable {
         require(first == 'P', "it is not a zip archive; " + EXPORT);
         try {
             return new ZipFile(file.toFile());
-        } catch (ZipException e) {
+        } catch (ZipException | EOFException e) {
             throw new IllegalArgumentException("it is cut off or damaged", e);
         }
     }
