@@ -20,20 +20,27 @@ final class MixLoops {
                 LOOPS, k -> Loop.of(body -> write(body, k / (2 * TERMS) == 1, k / TERMS % 2 == 1, k % TERMS + 1)));
     }
 
-    private MixLoops() {}
+    private final float[][][] weights; // the scalars of each pass
+    private final boolean squares;
 
-    /** sum = sum_k w[k] terms[k], or sum_k w[k] (terms[k] - mean)^2 if the mean is not null. */
-    static void sum(Matrix[] terms, double[] w, Matrix mean, Matrix sum) {
+    /** For a term with each of these weights. */
+    MixLoops(double[] w, boolean squares) {
+        this.squares = squares;
+        weights = new float[(w.length + TERMS - 1) / TERMS][][];
+        Arrays.setAll(weights, pass -> new float[Math.min(TERMS, w.length - pass * TERMS)][]);
+        for (int k = 0; k < w.length; k++) weights[k / TERMS][k % TERMS] = new float[] {(float) w[k]};
+    }
+
+    /** sum = sum_k w[k] terms[k], or sum_k w[k] (terms[k] - mean)^2; the mean is needed only for squares. */
+    void sum(Matrix[] terms, Matrix mean, Matrix sum) {
         if (terms.length == 0) sum.clear();
-        for (int from = 0; from < terms.length; from += TERMS) {
-            int count = Math.min(TERMS, terms.length - from);
+        for (int pass = 0; pass < weights.length; pass++) {
+            int count = weights[pass].length;
             Matrix[] operands = new Matrix[FIRST_TERM + count];
             operands[SUM] = sum;
-            operands[MEAN] = mean == null ? sum : mean;
-            System.arraycopy(terms, from, operands, FIRST_TERM, count);
-            float[][] weights = new float[count][];
-            for (int k = 0; k < count; k++) weights[k] = new float[] {(float) w[from + k]};
-            LOOPS[(mean == null ? 0 : 2 * TERMS) + (from == 0 ? 0 : TERMS) + count - 1].run(weights, 0, operands);
+            operands[MEAN] = squares ? mean : sum;
+            System.arraycopy(terms, pass * TERMS, operands, FIRST_TERM, count);
+            LOOPS[(squares ? 2 * TERMS : 0) + (pass == 0 ? 0 : TERMS) + count - 1].run(weights[pass], 0, operands);
         }
     }
 

@@ -8,7 +8,6 @@ import grapevine.machine.internal.fusion.StripPlan.Stage;
 import grapevine.machine.internal.kernels.Arena;
 import grapevine.machine.internal.kernels.Loop;
 import grapevine.machine.internal.kernels.Matrix;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
@@ -21,13 +20,13 @@ final class StripProgram {
     private static final int WIDEST = 4096, NARROWEST = 512, LINE = 16; // columns
     private static final int ROWS = 16; // of a job, unless a mix needs all
     private static final int CACHED = 1 << 17; // numbers in all buffers of a thread
-    private static final float[] ZEROS = new float[WIDEST];
 
     private final StripPlan plan;
     private final int rows, columns, width;
     private final Loop[] loops; // of each stage; null if it has only mixes or reads
     private final float[][][] scalars; // of each stage
     private final Matrix[][] inputs, outputs; // the rows of each instruction that has some
+    private final MixLoops[][] mixes; // the same for each mix
     private volatile boolean notFinite; // some number of some result
 
     private StripProgram(Collection<Node> wanted, int rows, int columns) {
@@ -43,6 +42,8 @@ final class StripProgram {
         }
         inputs = new Matrix[plan.order.size()][];
         outputs = new Matrix[plan.order.size()][];
+        mixes = new MixLoops[plan.order.size()][];
+        for (Stage stage : plan.stages) for (Instruction mix : stage.mixes) mixes[mix.position] = rowsOf(mix);
         int buffered = 1;
         for (Instruction each : plan.order) buffered += bufferedRows(each);
         int widest = Math.max(NARROWEST, Math.min(WIDEST, CACHED / buffered));
@@ -79,6 +80,13 @@ final class StripProgram {
         for (Instruction output : plan.outputs) output.node.computed(results.get(output.output), !notFinite);
     }
 
+    private MixLoops[] rowsOf(Instruction mix) {
+        MixLoops[] sums = new MixLoops[bufferedRows(mix)];
+        for (int row = 0; row < sums.length; row++)
+            sums[row] = new MixLoops(mix.node.weights.numbers[row], mix.b != null);
+        return sums;
+    }
+
     private int bufferedRows(Instruction each) {
         if (!each.buffered()) return 0;
         return each.equalRows() ? 1 : rows;
@@ -110,14 +118,14 @@ final class StripProgram {
             for (int s = 0; s < loops.length; s++) {
                 Stage stage = plan.stages.get(s);
                 for (Instruction mix : stage.mixes) for (int row = 0; row < bufferedRows(mix); row++) mix(mix, row);
+                Matrix[] operands = new Matrix[1 + stage.operands.size()];
+                operands[0] = zeros;
                 for (int row = fromRow; loops[s] != null && row < toRow; row++) {
-                    Matrix[] operands = new Matrix[1 + stage.operands.size()];
-                    operands[0] = zeros;
                     for (int k = 1; k < operands.length; k++) operands[k] = row(stage.operands.get(k - 1), row);
                     loops[s].run(scalars[s], row, operands);
                 }
             }
-            if (!Arrays.equals(zeros.toArray(), 0, count, ZEROS, 0, count)) notFinite = true;
+            if (!zeros.isZero()) notFinite = true;
         }
 
         private void mix(Instruction each, int row) {
@@ -126,7 +134,7 @@ final class StripProgram {
             Operand sent = StripPlan.source(each.a);
             for (int k = 0; k < terms.length; k++) terms[k] = row(sent, senders[k]);
             Matrix mean = each.b == null ? null : row(StripPlan.source(each.b), row);
-            MixLoops.sum(terms, each.node.weights.numbers[row], mean, buffers[each.position][row]);
+            mixes[each.position][row].sum(terms, mean, buffers[each.position][row]);
         }
 
         private Matrix row(Operand operand, int row) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +24,7 @@ final class LoopCompiler {
     private static final int CALLS = 500, EMPTY_CALLS = 20; // of an attempt; the compiler waits for many calls
     private static final int QUICK_ATTEMPTS = 6, ATTEMPTS = 50; // the last comes after three minutes
     private static final int ROWS = 2, MOST_VECTORS = 24;
+    private static final int NANOS_PER_BYTE = 3; // of rest; a burst of garbage would make Java enlarge its heap
 
     private static final ScheduledExecutorService THREAD = Executors.newSingleThreadScheduledExecutor(work -> {
         Thread thread = new Thread(work, "grapevine-loop-compiler");
@@ -30,6 +32,7 @@ final class LoopCompiler {
         return thread;
     });
 
+    private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final VectorLoop loop;
     private final Consumer<VectorLoop> user;
     private final Matrix[] scratch;
@@ -69,11 +72,13 @@ final class LoopCompiler {
             user.accept(loop);
             return;
         }
+        long before = allocated();
         for (int call = 0; call < CALLS; call++) {
             Matrix[] operands = operands(call % 16 == 0 ? MOST_VECTORS : call % 4, call % 3);
             loop.run(1 + call % 5 / 4, operands, scalars, 0);
             for (int k = 0; k < EMPTY_CALLS; k++) loop.run(0, operands, scalars, 0);
         }
+        LockSupport.parkNanos((allocated() - before) * NANOS_PER_BYTE); // no other loop's attempt comes between
         long pause = number < QUICK_ATTEMPTS ? 0 : (long) (10 * Math.pow(1.2, number - QUICK_ATTEMPTS));
         if (number < ATTEMPTS) later(pause, () -> attempt(number + 1));
     }
@@ -91,11 +96,15 @@ final class LoopCompiler {
     }
 
     private long allocation(Matrix[] operands) {
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = threads.getCurrentThreadAllocatedBytes();
-        if (before < 0) throw new UnsupportedOperationException("allocations are not counted");
+        long before = allocated();
         loop.run(1, operands, scalars, 0);
-        return threads.getCurrentThreadAllocatedBytes() - before;
+        return allocated() - before;
+    }
+
+    private long allocated() {
+        long bytes = threads.getCurrentThreadAllocatedBytes();
+        if (bytes < 0) throw new UnsupportedOperationException("allocations are not counted");
+        return bytes;
     }
 
     private interface Work {

@@ -156,6 +156,13 @@ public final class Matrix {
         return this;
     }
 
+    /** Whether all numbers are zero; they must lie in memory without gaps. */
+    public boolean isZero() {
+        int end = reshape(1).offset + size(), bits = 0;
+        for (int at = offset; at < end; at++) bits |= memory.bytes.getInt(at * Float.BYTES);
+        return bits << 1 == 0; // without the sign
+    }
+
     /** A copy of all numbers; they must lie in memory without gaps. */
     public float[] toArray() {
         float[] numbers = new float[size()];

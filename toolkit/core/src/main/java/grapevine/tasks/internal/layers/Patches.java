@@ -70,33 +70,45 @@ public record Patches(int channels, Axis vertical, Axis horizontal) {
     /** Fills a matrix with the windows of the output rows from this one on, and returns it. */
     Matrix unfold(Matrix images, int firstRow, Matrix unfolded) {
         if (vertical.padding > 0 || horizontal.padding > 0) unfolded.clear();
-        pair(
-                images.columns(),
-                firstRow,
-                unfolded,
-                (pixel, window, count) -> images.copyTo(pixel, unfolded, window, count));
+        int b = images.columns(), down = pixelStep(b), line = windowStep(b);
+        pair(b, firstRow, unfolded, (pixel, window, lines, count) -> {
+            for (int y = 0; y < lines; y++) images.copyTo(pixel + y * down, unfolded, window + y * line, count);
+        });
         return unfolded;
     }
 
     /** The transpose of {@link #unfold}: adds the windows to images that began as zeros. */
     void fold(Matrix unfolded, int firstRow, Matrix images) {
-        Runs add = (pixel, window, count) -> {
-            Matrix pixels = images.view(pixel, 1, count);
-            BranchSum.ADD.run(pixels, unfolded.view(window, 1, count), pixels);
+        int b = images.columns(), down = pixelStep(b), line = windowStep(b);
+        Runs add = (pixel, window, lines, count) -> {
+            Matrix pixels = images.view(pixel, lines, count, down);
+            BranchSum.ADD.run(pixels, unfolded.view(window, lines, count, line), pixels);
         };
-        Runs copy = (pixel, window, count) -> unfolded.copyTo(window, images, pixel, count);
-        pair(images.columns(), firstRow, unfolded, overlap() ? add : copy);
+        Runs copy = (pixel, window, lines, count) -> {
+            for (int y = 0; y < lines; y++) unfolded.copyTo(window + y * line, images, pixel + y * down, count);
+        };
+        pair(b, firstRow, unfolded, overlap() ? add : copy);
+    }
+
+    /** How far apart in b images the windows of two output rows are. */
+    private int pixelStep(int b) {
+        return vertical.stride * horizontal.size * b;
+    }
+
+    /** The same in their unfolded matrix. */
+    private int windowStep(int b) {
+        return horizontal.outputs() * b;
     }
 
     /** Gets places and not views, since the garbage of so many would make Java enlarge its heap. */
     private interface Runs {
-        /** Numbers in a row that begin at these offsets into the images and into the unfolded matrix. */
-        void visit(int pixel, int window, int count);
+        /** Lines of numbers, one for each output row, from these offsets into the images and the unfolded matrix. */
+        void visit(int pixel, int window, int lines, int count);
     }
 
     /** Visits all that b images and their unfolded matrix have in common. */
     private void pair(int b, int firstRow, Matrix unfolded, Runs runs) {
-        int line = horizontal.outputs() * b, imageLine = horizontal.size * b;
+        int line = windowStep(b), imageLine = horizontal.size * b;
         int endRow = firstRow + unfolded.columns() / line;
         for (int i = 0; i < vertical.kernel; i++)
             for (int j = 0; j < horizontal.kernel; j++) {
@@ -104,14 +116,14 @@ public record Patches(int channels, Axis vertical, Axis horizontal) {
                 int bottom = Math.min(endRow, vertical.firstFrom(vertical.size, i));
                 int right = Math.min(horizontal.outputs(), horizontal.firstFrom(horizontal.size, j));
                 int together = horizontal.stride == 1 ? right - left : 1; // pixels that follow each other in both
-                for (int c = 0; c < channels; c++) {
+                for (int c = 0; c < channels && top < bottom; c++) {
                     int row = unfolded.start((c * vertical.kernel + i) * horizontal.kernel + j);
-                    for (int y = top; y < bottom; y++)
-                        for (int x = left; x < right; x += together)
-                            runs.visit(
-                                    (c * vertical.size + vertical.pixel(y, i)) * imageLine + horizontal.pixel(x, j) * b,
-                                    row + (y - firstRow) * line + x * b,
-                                    together * b);
+                    for (int x = left; x < right; x += together)
+                        runs.visit(
+                                (c * vertical.size + vertical.pixel(top, i)) * imageLine + horizontal.pixel(x, j) * b,
+                                row + (top - firstRow) * line + x * b,
+                                bottom - top,
+                                together * b);
                 }
             }
     }

@@ -1,6 +1,7 @@
 package grapevine.machine.internal.kernels;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,6 +39,14 @@ class LoopTest {
         loop.run(new float[][] {{9, 2, -1}}, 1, x, matrix(1, 0, 5), sums); // 2 (1, -3) and -(3, -1)
         assertArrayEquals(new float[] {2, 0, 0, 1}, x.toArray());
         assertArrayEquals(new float[] {-1, -5}, sums.toArray());
+    }
+
+    @Test
+    void aViewIsZeroIfItsOwnNumbersAreZeroOfEitherSign() {
+        Matrix row = matrix(1, 1, 0, -0f, Float.NaN, 0, Float.MIN_VALUE);
+        assertTrue(row.columnRange(1, 2).isZero());
+        assertFalse(row.columnRange(1, 3).isZero());
+        assertFalse(row.columnRange(4, 2).isZero());
     }
 
     @Test
