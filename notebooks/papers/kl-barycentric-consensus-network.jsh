@@ -12,7 +12,7 @@ if (photos.load().train().size() != 50_000)
 
 int rounds = 4_000;
 double shared = 0.005;
-double[] sgdRates = {0.05, 0.1, 0.2}, adamRates = {0.00125, 0.0025, 0.005};
+double[] sgdRates = {0.2, 0.4, 0.8}, adamRates = {0.0025, 0.005, 0.01};
 var ring = Experiment.ring(8).model("patchResNet").schedule(new CosineDecay(rounds)).evaluateEvery(200);
 
 var methods = new LinkedHashMap<String, UnaryOperator<Experiment>>();

@@ -22,6 +22,7 @@ import java.util.function.BiFunction;
 import java.util.function.DoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A table of experiments, with a row per setting and a column per algorithm. Each cell is run with several seeds and,
@@ -51,7 +52,7 @@ public final class Sweep {
      *
      * @param rates the grid of learning rates; empty: algorithms keep their own
      * @param goal the metric by which rates are chosen; null: the main metric
-     * @param tuned the results whose learning rates are reused; null: none
+     * @param tuned the results whose learning rates are reused
      * @param pair the two hyperparameters of a {@link Sweep#grid}; else empty
      * @param file where runs are saved; null: nowhere
      * @param cluster the machines that do the runs; null: this one
@@ -67,7 +68,7 @@ public final class Sweep {
             long[] seeds,
             long tuningSeed,
             Goal goal,
-            Results tuned,
+            List<Results> tuned,
             List<String> pair,
             Path file,
             Cluster cluster,
@@ -90,7 +91,7 @@ public final class Sweep {
                 new long[] {0, 1, 2},
                 1000,
                 null,
-                null,
+                List.of(),
                 List.of(),
                 null,
                 null,
@@ -195,7 +196,7 @@ public final class Sweep {
                 "rates(grid) needs at least one learning rate, got none");
         for (double rate : grid)
             require(rate > 0 && Double.isFinite(rate), "rates(grid) needs learning rates > 0, got " + rate);
-        return with("tuned", null)
+        return with("tuned", List.of())
                 .with("rates", Arrays.stream(grid).sorted().distinct().toArray());
     }
 
@@ -204,7 +205,18 @@ public final class Sweep {
      * keep their own.
      */
     public Sweep ratesOf(Results other) {
-        return with("tuned", Arguments.required("ratesOf", other)).with("rates", new double[0]);
+        return ratesOf(other, new Results[0]);
+    }
+
+    /**
+     * The same from several sweeps, such as one with a grid for SGD and one with a grid for Adam. A cell gets the rate of
+     * the first that chose one for it.
+     */
+    public Sweep ratesOf(Results first, Results... more) {
+        List<Results> all = Stream.concat(Stream.of(first), Stream.of(Arguments.required("ratesOf", more)))
+                .map(results -> Arguments.required("ratesOf", results))
+                .toList();
+        return with("tuned", all).with("rates", new double[0]);
     }
 
     /** The seeds for the reported mean and standard deviation. */
@@ -373,7 +385,11 @@ public final class Sweep {
 
     /** The learning rate that another sweep chose for a cell; NaN if there is none. */
     double tunedElsewhere(String setting, String algorithm) {
-        return parts.tuned == null ? Double.NaN : parts.tuned.rateOrNone(setting, algorithm);
+        return parts.tuned.stream()
+                .mapToDouble(results -> results.rateOrNone(setting, algorithm))
+                .filter(rate -> !Double.isNaN(rate))
+                .findFirst()
+                .orElse(Double.NaN);
     }
 
     /** The metric by which learning rates are chosen; by default the main one. */

@@ -67,6 +67,17 @@ class SweepTuningTest {
     }
 
     @Test
+    void aCellGetsTheRateOfTheFirstSweepThatChoseOneForIt() {
+        Sweep sgd = Sweep.of(bowl()).algorithm("SGD", e -> e.gossipSgd()).seeds(0);
+        Sweep both = sgd.algorithm("Adam", e -> e.euclideanAdam());
+        Results after = both.ratesOf(
+                        both.run(1), sgd.rates(0.25).run(1), both.rates(0.5).run(1))
+                .run(1);
+        assertEquals(0.25, after.rate("", "SGD"));
+        assertEquals(0.5, after.rate("", "Adam"));
+    }
+
+    @Test
     void whatDivergesIsSaidAndNeitherAveragedNorChosen() {
         // (1 - 1e200)^2 is beyond the largest double
         Results results = Sweep.of(bowl())
