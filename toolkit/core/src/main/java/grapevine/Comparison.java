@@ -7,11 +7,14 @@ import grapevine.charts.Live;
 import grapevine.charts.Tables;
 import grapevine.core.History;
 import grapevine.core.NotFinite;
+import grapevine.core.StoppingRule;
+import grapevine.core.Subject;
 import grapevine.internal.Arguments;
 import grapevine.internal.report.ThinnedHistory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -49,16 +52,55 @@ public final class Comparison implements AutoCloseable, Drawable {
         List<String> labels = labels(experiments);
         Map<String, Run> runs = new LinkedHashMap<>();
         for (int k = 0; k < experiments.length; k++) {
-            String first = labels.get(k), label = first;
-            for (int again = 2; runs.containsKey(label); again++) label = first + " (" + again + ")";
             try {
-                runs.put(label, Run.of(experiments[k], true));
+                runs.put(unused(labels.get(k), runs), Run.of(experiments[k], true));
             } catch (RuntimeException refused) {
                 runs.values().forEach(Run::close);
                 throw refused;
             }
         }
         return new Comparison(Collections.unmodifiableMap(runs));
+    }
+
+    private static String unused(String wanted, Map<String, Run> runs) {
+        String label = wanted;
+        for (int again = 2; runs.containsKey(label); again++) label = wanted + " (" + again + ")";
+        return label;
+    }
+
+    /** Runs that exist already. A fork is labelled by those of its changes that no run before it has. */
+    static Comparison of(Run... given) {
+        for (Run run : given) Arguments.required("compare", run);
+        if (Arrays.stream(given).distinct().count() < given.length)
+            throw new IllegalArgumentException("compare(others) needs different runs, got one twice");
+        Saving.requireOwnFiles(
+                "compare(others)",
+                Arrays.stream(given).map(run -> run.experiment().setup().checkpointEvery()));
+        Map<String, Run> runs = new LinkedHashMap<>();
+        List<String> labels = labels(Arrays.stream(given).map(Run::experiment).toArray(Experiment[]::new));
+        boolean related = Arrays.stream(given).anyMatch(run -> !run.lineage().isEmpty())
+                && Arrays.stream(given)
+                                .map(run -> run.lineage().firstCall(run.experiment()))
+                                .distinct()
+                                .count()
+                        == 1;
+        for (Run run : given)
+            runs.put(unused(related ? ownChanges(run, runs.values()) : labels.get(runs.size()), runs), run);
+        return new Comparison(Collections.unmodifiableMap(runs));
+    }
+
+    private static String ownChanges(Run run, Collection<Run> earlier) {
+        List<Subject.Change> changes = run.lineage().changes();
+        int shared = changes.size() - 1; // its last change is named in any case
+        while (shared > 0 && !beginsAny(changes.subList(0, shared), earlier)) shared--;
+        return changes.isEmpty()
+                ? "unchanged"
+                : changes.stream().skip(shared).map(Object::toString).collect(Collectors.joining("; "));
+    }
+
+    private static boolean beginsAny(List<Subject.Change> changes, Collection<Run> runs) {
+        return runs.stream()
+                .anyMatch(run -> Collections.indexOfSubList(run.lineage().changes(), changes) == 0);
     }
 
     /** Labels each experiment by the settings in which it differs from the others, or else by its algorithm. */
@@ -96,6 +138,7 @@ public final class Comparison implements AutoCloseable, Drawable {
     /** Repeats the runs shown in a PNG, PDF or SVG of a comparison; see {@link Run#from}. */
     public static Comparison from(Path picture) {
         Origin origin = Origin.from(Comparison.class, picture);
+        if (origin.runs().stream().anyMatch(part -> part.forks() != null)) return forksFrom(origin);
         Comparison again = of(Origin.experiments(origin.runs()).toArray(Experiment[]::new))
                 .names(origin.runs().stream().map(Origin.Part::name).toArray(String[]::new));
         Iterator<Origin.Part> parts = origin.runs().iterator();
@@ -106,6 +149,29 @@ public final class Comparison implements AutoCloseable, Drawable {
         again.shown(Live.start("", all), end, (run, progress) -> run.run(rounds.get(run), progress));
         origin.compare(again.parts());
         return again;
+    }
+
+    private static Comparison forksFrom(Origin origin) {
+        Live live = Live.start(
+                "", origin.runs().stream().mapToInt(Origin.Part::rounds).sum());
+        Map<String, Run> runs = new LinkedHashMap<>();
+        Comparison again = new Comparison(Collections.unmodifiableMap(runs));
+        try {
+            for (Origin.Part part : origin.runs()) {
+                int before = again.rounds();
+                IntConsumer progress = round -> live.update(before + round, part.name(), () -> null);
+                runs.put(part.name(), Replay.quietly(part.lineage(), part.experiment(), part.rounds(), progress));
+            }
+        } finally {
+            Map<String, History> newest = again.histories(Run::newest);
+            live.finish(again.rounds(), "", () -> newest.isEmpty() ? null : chart(newest, 0));
+        }
+        origin.compare(again.parts());
+        return again;
+    }
+
+    private int rounds() {
+        return runs.values().stream().mapToInt(Run::rounds).sum();
     }
 
     /** Runs each experiment for this many more rounds, >= 0, one experiment after the other. */
@@ -121,6 +187,21 @@ public final class Comparison implements AutoCloseable, Drawable {
     public Comparison until(double time) {
         Run.requireTime(time);
         return shown(Live.open("", 0), 0, (run, progress) -> run.until(time, progress));
+    }
+
+    /** Runs each experiment until a rule stops it, and says where; see {@link Run#until(StoppingRule)}. */
+    public Comparison until(StoppingRule rule) {
+        for (Run run : runs.values()) run.watch(rule);
+        Map<Run, String> reports = new HashMap<>();
+        shown(Live.open("", 0), 0, (run, progress) -> {
+            Stopping watching = run.watch(rule);
+            boolean stopped = run.until(watching, progress);
+            if (!Thread.currentThread().isInterrupted()) reports.put(run, watching.report(stopped));
+        });
+        runs.forEach((label, run) -> {
+            if (reports.containsKey(run)) System.err.println(label + ": " + reports.get(run));
+        });
+        return this;
     }
 
     /** Runs each experiment as long as its clients have sent at most this many bytes: a comparison at equal cost. */
@@ -216,7 +297,13 @@ public final class Comparison implements AutoCloseable, Drawable {
 
     /** Plots a metric of all runs against {@code rounds, messages, bytes, seconds, time} or, as dots, another one. */
     public Chart chart(String metric, String axis) {
-        return Curves.of(histories(Run::history), metric, axis).from(Origin.text(Comparison.class, parts(), null));
+        Map<String, History> histories = histories(Run::history);
+        boolean forks = runs.values().stream().anyMatch(run -> !run.lineage().isEmpty()); // they may add metrics
+        if (forks
+                && histories.values().stream()
+                        .anyMatch(history -> history.metrics().contains(metric)))
+            histories.values().removeIf(history -> !history.metrics().contains(metric));
+        return Curves.of(histories, metric, axis).from(Origin.text(Comparison.class, parts(), null));
     }
 
     private List<Origin.Part> parts() {

@@ -19,6 +19,7 @@ import grapevine.core.Engines;
 import grapevine.core.Metric;
 import grapevine.core.Records;
 import grapevine.core.Schedule;
+import grapevine.core.StoppingRule;
 import grapevine.core.Task;
 import grapevine.core.Thinning;
 import grapevine.core.TrainingOption;
@@ -250,6 +251,16 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     }
 
     /**
+     * Holds out this share of the training examples, in (0, 1), and measures the clients' models on them: {@code
+     * validationLoss}, {@code validationAccuracy} and so on. They are for choices such as {@code until(new
+     * EarlyStopping(50))}, after which the test scores are still honest.
+     */
+    public Experiment validation(double share) {
+        Records.require(share > 0 && share < 1, "validation(share) needs 0 < share < 1, got " + share);
+        return with("validation", share);
+    }
+
+    /**
      * A model by name: {@code softmax, mlp(64), mlp(128, 64), convNet, leNet, patchResNet, resNet8, resNet18, resNet50}; for data
      * with masks {@code uNet, uNet(8, 16)}; for numeric targets {@code linear} or any of the first group but
      * {@code softmax}; and the variational autoencoders {@code vae, vae(512, 256, 2), convVae, convVae(32, 64, 32)}.
@@ -447,6 +458,12 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     /** Runs until this virtual time, >= 0, and finishes the round in which it is reached. */
     public Run until(double time) {
         return Run.of(this, time > 0).until(time);
+    }
+
+    /** Runs until a rule stops it, such as {@code new MetricAbove("accuracy", 0.9)}; see {@link Run#until(StoppingRule)}. */
+    public Run until(StoppingRule rule) {
+        Arguments.required("until", rule);
+        return Run.of(this, true).until(rule);
     }
 
     /** Resumes a saved run of this experiment, even if the experiment uses classes defined in a notebook. */

@@ -27,7 +27,7 @@ final class ExperimentText {
     }
 
     /** The shortest call that sets the value. */
-    private static String call(Choice choice, Setup whole) {
+    static String call(Choice choice, Setup whole) {
         String axis = choice.axis();
         Object value = choice.value(), usual = choice.usual();
         if (value instanceof Topology graph) return graph(graph);
@@ -54,7 +54,7 @@ final class ExperimentText {
     }
 
     /** Such as {@code (c -> c}, with the first letter of the axis. */
-    private static String lambda(String axis) {
+    static String lambda(String axis) {
         return "(" + axis.charAt(0) + " -> " + axis.charAt(0);
     }
 

@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import ai.djl.nn.Block;
 import grapevine.charts.Pictures;
 import grapevine.core.Engines;
+import grapevine.core.Metric;
 import grapevine.core.RandomStreams;
 import grapevine.core.Task;
 import grapevine.data.Corruption;
@@ -16,6 +17,7 @@ import grapevine.data.Partition;
 import grapevine.data.Poisoning;
 import grapevine.data.Samples;
 import grapevine.data.Source;
+import grapevine.data.internal.sampling.HoldOut;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.WarmStart;
@@ -34,7 +36,9 @@ import grapevine.tasks.Vae;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.SourceEncoder;
+import grapevine.tasks.internal.ValidationScores;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -49,6 +53,7 @@ import java.util.stream.IntStream;
  * @param model null: the default for the data
  * @param startFrom null: a random initial model
  * @param localStatistics whether each client has its own statistics of batch normalisation
+ * @param validation the share of the training examples that no client trains on; 0: none
  */
 @Persistent("saved runs, pictures, sweep keys and job files")
 record FromData(
@@ -58,7 +63,8 @@ record FromData(
         Corruption corruption,
         Model model,
         @Added StartingWeights startFrom,
-        @Added("false") boolean localStatistics)
+        @Added("false") boolean localStatistics,
+        @Added("0") double validation)
         implements Learning {
 
     private static final int IMAGES = 12;
@@ -73,7 +79,7 @@ record FromData(
 
     /** Synthetic digits, split at random. */
     FromData() {
-        this(new Digits(), new Iid(), null, null, null, null, false);
+        this(new Digits(), new Iid(), null, null, null, null, false, 0);
     }
 
     @Override
@@ -256,7 +262,45 @@ record FromData(
 
     /** The positions of each client's training examples; all of them for one client if pooled. */
     List<int[]> shares(int clients, boolean pooled, RandomStreams streams) {
-        return pooled ? List.of(partition.pooled(dataset(streams).train().size())) : split(clients, streams);
+        if (!pooled) return split(clients, streams);
+        return withoutValidation(
+                List.of(partition.pooled(dataset(streams).train().size())), streams);
+    }
+
+    @Override
+    public List<Metric> metrics(RandomStreams streams) {
+        if (validation == 0) return List.of();
+        return List.of(new ValidationScores(
+                dataset(streams).train().at(validated(streams).stream().toArray())));
+    }
+
+    /** The positions of the validation examples. They do not depend on how the others are dealt. */
+    private BitSet validated(RandomStreams streams) {
+        Samples train = dataset(streams).train();
+        int size = train.size(), most = (int) Math.ceil(validation * size);
+        long seed = streams.of("validation").nextLong();
+        BitSet held = new BitSet(size), dealt = new BitSet(size);
+        Arrays.stream(HoldOut.positions(train.features(), train.width(), size, most, seed)
+                        .get(0))
+                .forEach(held::set);
+        Arrays.stream(partition.pooled(size)).forEach(dealt::set);
+        held.and(dealt);
+        require(!held.isEmpty(), "validation(share) needs examples that it can hold out, got none of " + size);
+        return held;
+    }
+
+    private List<int[]> withoutValidation(List<int[]> shares, RandomStreams streams) {
+        if (validation == 0) return shares;
+        BitSet held = validated(streams);
+        List<int[]> rest = shares.stream()
+                .map(share -> Arrays.stream(share).filter(k -> !held.get(k)).toArray())
+                .toList();
+        for (int i = 0; i < rest.size(); i++)
+            require(
+                    rest.get(i).length > 0,
+                    "validation(share) needs to leave each client a training example, got none for client " + i
+                            + ", which has " + shares.get(i).length + "; choose a smaller share");
+        return rest;
     }
 
     private List<int[]> split(int clients, RandomStreams streams) {
@@ -277,7 +321,7 @@ record FromData(
                 "partition(partition) needs to give each of " + clients + " clients at least one of the positions 0 .. "
                         + (groups.length - 1) + ", got "
                         + (shares == null ? null : shares.size() + " shares that do not"));
-        return shares;
+        return withoutValidation(shares, streams);
     }
 
     /** Some training images of each client. */

@@ -1,9 +1,11 @@
 package grapevine;
 
+import grapevine.core.Metric;
 import grapevine.core.RandomStreams;
 import grapevine.core.Task;
 import grapevine.internal.report.ChanceLevel;
 import grapevine.simulation.Attackers;
+import java.util.List;
 
 /** What the clients learn from: data split among them, or the user's own task. */
 sealed interface Learning permits FromData, OwnTask {
@@ -20,6 +22,11 @@ sealed interface Learning permits FromData, OwnTask {
     /** What an answer that ignores the input scores on the test examples of this seed; null if there are no data. */
     default ChanceLevel chance(long seed) {
         return null;
+    }
+
+    /** What runs measure because of these settings, beyond the task's own scores. */
+    default List<Metric> metrics(RandomStreams streams) {
+        return List.of();
     }
 
     /** N_i, the number of training samples of each client. */

@@ -16,6 +16,7 @@ import grapevine.data.DataFolder;
 import grapevine.internal.Arguments;
 import grapevine.internal.Version;
 import grapevine.internal.report.FinalNumbers;
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
 import java.io.IOException;
@@ -65,12 +66,30 @@ record Origin(
      * @param name its label in the picture
      * @param data the checksum of its data
      * @param last the final mean of each metric; empty if they are not known
+     * @param experiment after the last fork
+     * @param forks null: none
      */
-    record Part(String name, int rounds, String data, Map<String, Double> last, Experiment experiment) {
+    record Part(
+            String name,
+            int rounds,
+            String data,
+            Map<String, Double> last,
+            Experiment experiment,
+            @Added Lineage forks) {
+        /** A run without forks. */
+        Part(String name, int rounds, String data, Map<String, Double> last, Experiment experiment) {
+            this(name, rounds, data, last, experiment, null);
+        }
+
+        Lineage lineage() {
+            return forks == null ? Lineage.NONE : forks;
+        }
+
         /** Drops {@code checkpointEvery}, which does not affect the numbers. */
         Part {
             experiment = Experiment.of(experiment.setup().unsaved());
             if (last == null) last = Map.of();
+            if (forks != null && forks.isEmpty()) forks = null;
             last.values().forEach(Objects::requireNonNull);
         }
     }
@@ -119,17 +138,17 @@ record Origin(
                     part.get("last"),
                     TypeToken.getParameterized(Map.class, String.class, Double.class)
                             .getType());
-            return new Part(
-                    part.get("name").getAsString(),
-                    part.get("rounds").getAsInt(),
-                    checksum,
-                    last,
-                    Experiment.of(setup));
+            int rounds = part.get("rounds").getAsInt();
+            Lineage forks = Lineage.read(part.get("forks"), setup, rounds);
+            forks.forks().forEach(fork -> fork.before().get()); // all are needed
+            return new Part(part.get("name").getAsString(), rounds, checksum, last, Experiment.of(setup), forks);
         };
+        JsonSerializer<Lineage> writeForks = (forks, type, context) -> forks.json();
         return new GsonBuilder()
                 .serializeSpecialFloatingPointValues()
                 .disableHtmlEscaping()
                 .registerTypeAdapter(Experiment.class, write)
+                .registerTypeAdapter(Lineage.class, writeForks)
                 .registerTypeAdapter(Part.class, read)
                 .create();
     }
@@ -153,6 +172,13 @@ record Origin(
     private static String call(List<Part> runs, SweepParts sweep) {
         int rounds = runs.stream().mapToInt(Part::rounds).max().orElse(0);
         if (sweep != null) return sweep.describe(runs.get(0).experiment().toString()) + ", " + rounds + " rounds";
+        if (runs.stream().anyMatch(run -> run.forks() != null)) {
+            List<String> each = runs.stream()
+                    .map(run -> run.lineage().code(run.experiment(), run.rounds()))
+                    .toList();
+            String others = String.join(", ", each.subList(1, each.size()));
+            return each.get(0) + (others.isEmpty() ? "" : ".compare(" + others + ")");
+        }
         String all = runs.stream().map(run -> run.experiment().toString()).collect(Collectors.joining(", "));
         return (runs.size() == 1 ? all : "Experiment.compare(" + all + ")") + ".run(" + rounds + ")";
     }

@@ -20,8 +20,11 @@ import grapevine.core.Classifier;
 import grapevine.core.History;
 import grapevine.core.Metric;
 import grapevine.core.NotFinite;
+import grapevine.core.Records;
 import grapevine.core.Snapshot;
+import grapevine.core.StoppingRule;
 import grapevine.core.Task;
+import grapevine.core.internal.ReceivedMessage;
 import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
@@ -55,18 +58,22 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tech.tablesaw.api.Table;
 
 /**
- * A run of an experiment, which can be continued, charted, saved and resumed.
+ * A run of an experiment, which can be continued, forked, charted, saved and resumed.
  *
  * <pre>{@code
  *   var run = Experiment.ring(8).dirichlet(0.1).klAdam().run(50);
  *   run.run(50);                         // goes on to round 100
  *   run.chart("consensusDistance");
  *   run.save(Path.of("ring.run"));
+ *   var slower = run.fork(e -> e.learningRate(0.003));
+ *   run.compare(slower).run(50);         // both go on, in one chart
  * }</pre>
  *
  * <p>After an interrupt or a failure, the run is as it was after its last complete round, and {@code run(rounds)}
@@ -79,29 +86,36 @@ public final class Run implements AutoCloseable, Drawable {
     private static final int RELIABILITY_BINS = 10;
     private static final int MANY = 10_000; // clients that take more than a second to prepare
     private static final List<String> SCORES = List.of("accuracy", "dice");
+    private static final String FORKS = "forks", ALGORITHM_START = "algorithmStart"; // in saved runs
     private static final AtomicReference<Run> FAILED = new AtomicReference<>();
 
     private final Experiment experiment;
+    private final Lineage lineage;
     private final Simulation<?> loop;
     private final String data;
     private final String device;
     private final Supplier<ModelDescription> describe; // null for a task
     private final FailedTraining failedTraining;
+    private final MessageInspection messages = new MessageInspection(this);
     private boolean begunInFormat3;
     private boolean warned; // of the failed training that still lasts
+    private Stopping stopping; // of the last call with a rule; null: none
 
     /**
      * @param initialModel null: the task's own start, which also serves a run that is about to be restored
      * @param rounds whether it is about to do rounds, for which it then needs the memory
      */
-    private Run(Experiment experiment, float[] initialModel, boolean rounds) {
+    private Run(Experiment experiment, Lineage lineage, float[] initialModel, boolean rounds) {
         this.experiment = experiment;
+        this.lineage = lineage;
         int clients = experiment.setup().topology().clients();
         if (clients > MANY) System.out.printf(Locale.ROOT, "Preparing %,d clients%n", clients);
         this.data = experiment.setup().learning().checksum();
         this.failedTraining =
                 experiment.setup().failedTraining(experiment.setup().seed());
         Plan plan = experiment.setup().plan();
+        if (!lineage.isEmpty())
+            plan = Records.with(plan, "subject", Records.with(plan.subject(), "changes", lineage.changes()));
         this.loop = rounds ? Simulation.forRounds(plan, initialModel) : Simulation.of(plan, initialModel);
         this.device =
                 Devices.name(Devices.of(Engine.getEngine(experiment.setup().runsOn())));
@@ -120,7 +134,7 @@ public final class Run implements AutoCloseable, Drawable {
     /** Creates a run without starting it. After an unexpected failure, {@link #failed()} returns no older run. */
     static Run of(Experiment experiment, boolean rounds) {
         try {
-            return new Run(experiment, experiment.setup().initialModel(), rounds);
+            return new Run(experiment, Lineage.NONE, experiment.setup().initialModel(), rounds);
         } catch (IllegalArgumentException refused) {
             throw refused;
         } catch (RuntimeException | Error lost) {
@@ -149,6 +163,109 @@ public final class Run implements AutoCloseable, Drawable {
     public synchronized Run untilBytes(double bytes) {
         requireBytes(bytes);
         return shown(Live.open("", loop.round()), 0, progress -> untilBytes(bytes, progress));
+    }
+
+    /**
+     * Runs until a rule stops it: {@code new MetricAbove("accuracy", 0.9)}, {@code new MetricBelow("loss", 0.3)} or
+     * {@code new EarlyStopping(50)}. It says where it ended, also if that was at the rule's most rounds.
+     *
+     * @throws IllegalArgumentException if the run does not measure the rule's metric
+     */
+    public synchronized Run until(StoppingRule rule) {
+        Stopping watching = watch(rule);
+        boolean[] stopped = {false};
+        shown(Live.open("", loop.round()), 0, progress -> stopped[0] = until(watching, progress));
+        if (!Thread.currentThread().isInterrupted()) System.err.println(watching.report(stopped[0]));
+        return this;
+    }
+
+    /** Starts to watch a rule; if it is the last one again, that keeps its best round. */
+    synchronized Stopping watch(StoppingRule rule) {
+        if (stopping != null && stopping.rule.equals(rule)) return stopping;
+        Stopping next = new Stopping(Arguments.required("until", rule), this);
+        if (stopping != null) stopping.close();
+        stopping = next;
+        return stopping;
+    }
+
+    synchronized boolean until(Stopping watching, IntConsumer afterRound) {
+        boolean[] stopped = {false};
+        running(afterRound, told -> stopped[0] = loop.until(watching::stops, watching.rule.maxRounds(), told));
+        return stopped[0];
+    }
+
+    /**
+     * A copy of the run as it was at the best measurement of {@code until(new EarlyStopping(patience))}. Its {@link
+     * #model()} is the best model. Saving this run does not save that one.
+     */
+    public synchronized Run best() {
+        if (stopping == null || stopping.best() == null)
+            throw new IllegalStateException("best() needs a run that has watched for its best round, got one that has"
+                    + " not; call until(new EarlyStopping(patience))");
+        return stopping.best().copyTo(null);
+    }
+
+    /**
+     * A new run that goes on from this round under a changed experiment, such as {@code e -> e.learningRate(0.03)}. This
+     * run stays as it is, and {@code fork(e -> e)} goes on as it would, bit for bit.
+     *
+     * <p>Anything may change but the number of clients, their data and model, the seed, the engine, and whether rounds
+     * are asynchronous. Another algorithm keeps the models and starts with a new state. Schedules and availability count
+     * their rounds from the start of the first run. The fork does not write to this run's {@code checkpointEvery} file.
+     *
+     * @throws IllegalArgumentException if the run cannot go on with the change
+     */
+    public synchronized Run fork(UnaryOperator<Experiment> change) {
+        Experiment next = Arguments.required("fork", change).apply(unsaved());
+        require(next != null, "fork(change) needs a change that gives an experiment, got null");
+        return forkTo(next, System.err::println);
+    }
+
+    private Experiment unsaved() {
+        return Experiment.of(experiment.setup().unsaved());
+    }
+
+    /** @param notes gets a sentence for each thing that the fork cannot carry over */
+    synchronized Run forkTo(Experiment next, Consumer<String> notes) {
+        ForkRules.check(experiment.setup(), next.setup());
+        Setup before = experiment.setup().unsaved(), after = next.setup().unsaved();
+        boolean changed = !before.equals(after);
+        Run fork = new Run(next, changed ? lineage.then(rounds(), before, after) : lineage, null, false);
+        try {
+            fork.begunInFormat3 = begunInFormat3;
+            fork.loop.forked(fork.lineage::network, 0);
+            List<String> lost = fork.loop.continueFrom(loop);
+            if (changed) fork.loop.markFork(loop);
+            lost.forEach(notes);
+            return fork;
+        } catch (RuntimeException | Error refused) {
+            fork.close();
+            throw refused;
+        }
+    }
+
+    /** A copy of this run: an earlier copy that is overwritten, or a new one if that is null. */
+    synchronized Run copyTo(Run earlier) {
+        if (earlier == null) return forkTo(unsaved(), note -> {});
+        earlier.loop.continueFrom(loop);
+        return earlier;
+    }
+
+    /**
+     * This run and others side by side, such as its forks; charts draw their common past once. The comparison holds the
+     * runs themselves, so its {@code run(rounds)} continues them.
+     */
+    public Comparison compare(Run... others) {
+        return Comparison.of(Stream.concat(Stream.of(this), Stream.of(Arguments.required("compare", others)))
+                .toArray(Run[]::new));
+    }
+
+    Simulation<?> loop() {
+        return loop;
+    }
+
+    Lineage lineage() {
+        return lineage;
     }
 
     private Run shown(Live live, int end, Consumer<IntConsumer> running) {
@@ -216,6 +333,7 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** Saves the run when due, and keeps it if it fails. Saving errors are thrown even after an interrupt. */
     private void running(IntConsumer afterRound, Consumer<IntConsumer> running) {
+        messages.close();
         Saving saving = experiment.setup().checkpointEvery();
         RuntimeException[] unsaved = {null};
         try {
@@ -288,7 +406,7 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     private String label() {
-        return DataFiles.withoutFolders(experiment.toString(), experiment.setup());
+        return DataFiles.withoutFolders(lineage.isEmpty() ? experiment.toString() : toString(), experiment.setup());
     }
 
     static void requireTime(double time) {
@@ -312,7 +430,7 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** Measures a metric once, now, without adding it to the history: one row per client. */
     public synchronized Table measure(Metric metric) {
-        return Tables.measured(loop.measure(Arguments.required("measure", metric)));
+        return ClientTable.numbered(Tables.measured(loop.measure(Arguments.required("measure", metric))), loop);
     }
 
     /** The current mean accuracy of the clients' models on the test examples, in [0, 1]. */
@@ -323,6 +441,53 @@ public final class Run implements AutoCloseable, Drawable {
     /** X, shape (n, d): row i is the model of client i. */
     public synchronized double[][] models() {
         return loop.models();
+    }
+
+    /** The arrays and numbers of the algorithm's state: their names, shapes and sizes. */
+    public synchronized Table state() {
+        return loop.state(RunTables::state);
+    }
+
+    /** A copy of one array of the {@link #state()}, such as {@code tracker}: usually a row for each client. */
+    public synchronized double[][] state(String name) {
+        Arguments.required("state", name);
+        return loop.state(parts -> RunTables.component(parts, name));
+    }
+
+    /** A row for each client: its examples and neighbours, whether it attacks or is absent, and its current scores. */
+    public synchronized Table clients() {
+        return ClientTable.of(experiment.setup(), loop);
+    }
+
+    /**
+     * The messages that a client received in the last round, after compression, attacks and faults: a row for each array
+     * of each message. With a server they are those that reached the server.
+     *
+     * <p>Runs keep no messages until they are asked for some. So the first call repeats the run on a copy, which takes as
+     * long as the run did; after further rounds the answer is there at once. Nothing is counted twice.
+     */
+    public synchronized Table received(int client) {
+        String title = "received by client " + client + " in round " + rounds();
+        return RunTables.messages(title, messages("received(client)", client));
+    }
+
+    /** The numbers of what a client {@linkplain #received(int) received} from a sender, a row for each array. */
+    public synchronized double[][] received(int client, int sender) {
+        requireClient("received(client, sender)", sender);
+        return messages("received(client, sender)", client).stream()
+                .filter(message -> message.sender() == sender)
+                .flatMap(message -> message.parts().stream())
+                .toArray(double[][]::new);
+    }
+
+    private List<ReceivedMessage> messages(String call, int client) {
+        requireClient(call, client);
+        return messages.received(call, client);
+    }
+
+    private void requireClient(String call, int client) {
+        int n = experiment.setup().graph().clients();
+        require(client >= 0 && client < n, call + " needs a client in 0 .. " + (n - 1) + ", got " + client);
     }
 
     /**
@@ -434,8 +599,7 @@ public final class Run implements AutoCloseable, Drawable {
 
     private ClassificationReport report(String call, int client) {
         requireHonest(call);
-        int n = experiment.setup().graph().clients();
-        require(client >= 0 && client < n, call + " needs a client in 0 .. " + (n - 1) + ", got " + client);
+        requireClient(call, client);
         return report(call, now -> now.usedBy(client, now.models().get(client).expandDims(0)));
     }
 
@@ -470,12 +634,12 @@ public final class Run implements AutoCloseable, Drawable {
     public synchronized Pictures pictures(int images) {
         requireImages("pictures(images)", images, Integer.MAX_VALUE);
         Task task = loop.task();
-        if (task instanceof Segmentation masks) return clients("dice").masks(masks, images);
-        if (task instanceof Autoencoder vae) return clients("negativeElbo").again(vae, images);
+        if (task instanceof Segmentation masks) return pictured("dice").masks(masks, images);
+        if (task instanceof Autoencoder vae) return pictured("negativeElbo").again(vae, images);
         require(
                 task instanceof Classification seen && seen.data().shape().size() == 3,
                 "pictures(images) needs data with images, got " + experiment);
-        return clients("accuracy").mistakes((Classification) task, images);
+        return pictured("accuracy").mistakes((Classification) task, images);
     }
 
     /**
@@ -486,7 +650,7 @@ public final class Run implements AutoCloseable, Drawable {
     public synchronized Pictures samples(int images) {
         Autoencoder task = autoencoder("samples(images)");
         requireImages("samples(images)", images, MOST_SAMPLES);
-        return clients("negativeElbo").samples(task, images);
+        return pictured("negativeElbo").samples(task, images);
     }
 
     /**
@@ -502,7 +666,7 @@ public final class Run implements AutoCloseable, Drawable {
                 "latentGrid(images) needs 2 latent dimensions, got " + task.latent()
                         + "; model(\"vae(512, 256, 2)\") has as many, and samples(images) shows any number");
         requireImages("latentGrid(images)", images, MOST_PER_SIDE);
-        return clients("negativeElbo").plane(task, images);
+        return pictured("negativeElbo").plane(task, images);
     }
 
     private Autoencoder autoencoder(String call) {
@@ -522,7 +686,7 @@ public final class Run implements AutoCloseable, Drawable {
         require(experiment.setup().attackers() == null, call + " needs a run of honest clients, got " + experiment);
     }
 
-    private ClientPictures clients(String score) {
+    private ClientPictures pictured(String score) {
         double[][] models = loop.models(Run::used);
         double[] tested = loop.latest().values().get(score);
         return new ClientPictures(
@@ -548,7 +712,8 @@ public final class Run implements AutoCloseable, Drawable {
     synchronized Origin.Part part(String name) {
         History history = newest();
         boolean measured = !history.rows().isEmpty() && history.last().round() == rounds();
-        return new Origin.Part(name, rounds(), data, measured ? FinalNumbers.of(history.last()) : null, experiment);
+        Map<String, Double> last = measured ? FinalNumbers.of(history.last()) : null;
+        return new Origin.Part(name, rounds(), data, last, experiment, lineage);
     }
 
     /**
@@ -559,7 +724,7 @@ public final class Run implements AutoCloseable, Drawable {
     public static Run from(Path picture) {
         Origin origin = Origin.from(Run.class, picture);
         Origin.Part stored = origin.runs().get(0);
-        Run again = stored.experiment().run(stored.rounds());
+        Run again = Replay.upTo(stored.lineage(), stored.experiment(), stored.rounds(), Run::run);
         origin.compare(List.of(again.part("")));
         return again;
     }
@@ -569,6 +734,7 @@ public final class Run implements AutoCloseable, Drawable {
         return loop.round();
     }
 
+    /** The experiment; of a forked run, that after the last fork. */
     public Experiment experiment() {
         return experiment;
     }
@@ -590,8 +756,12 @@ public final class Run implements AutoCloseable, Drawable {
     private void write(Path path) throws IOException {
         boolean interrupted = Thread.interrupted(); // engines may refuse to copy arrays in an interrupted thread
         try {
-            loop.checkpoint(Saved.write(experiment.setup(), path, data, begunInFormat3))
-                    .write(path);
+            JsonObject json = Saved.write(experiment.setup(), path, data, begunInFormat3);
+            if (!lineage.isEmpty()) {
+                json.add(FORKS, lineage.json());
+                json.addProperty(ALGORITHM_START, loop.algorithmStart());
+            }
+            loop.checkpoint(json).write(path);
         } finally {
             if (interrupted) Thread.currentThread().interrupt();
         }
@@ -614,10 +784,18 @@ public final class Run implements AutoCloseable, Drawable {
         } catch (IOException e) {
             throw new UncheckedIOException("resume(path) needs a file that can be read, got " + saved + ": " + e, e);
         }
-        Run run = new Run(experiment(checkpoint, typed, saved), null, false);
+        Experiment experiment = reading(
+                saved,
+                () -> Experiment.of(Saved.resumed(
+                        checkpoint.experiment().getAsJsonObject(), saved, typed == null ? null : typed.setup())));
+        JsonObject json = checkpoint.experiment().getAsJsonObject();
+        Lineage lineage = reading(saved, () -> Lineage.read(json.get(FORKS), experiment.setup(), checkpoint.round()));
+        Run run = new Run(experiment, lineage, null, false);
         try {
+            if (!lineage.isEmpty())
+                run.loop.forked(lineage::network, json.get(ALGORITHM_START).getAsInt());
             run.loop.restore(checkpoint);
-            run.begunInFormat3 = Format3Defaults.applyTo(checkpoint.experiment().getAsJsonObject());
+            run.begunInFormat3 = Format3Defaults.applyTo(json);
             return run;
         } catch (RuntimeException refused) {
             run.close();
@@ -627,10 +805,9 @@ public final class Run implements AutoCloseable, Drawable {
         }
     }
 
-    private static Experiment experiment(Checkpoint checkpoint, Experiment typed, Path saved) {
+    private static <T> T reading(Path saved, Supplier<T> read) {
         try {
-            JsonObject before = checkpoint.experiment().getAsJsonObject();
-            return Experiment.of(Saved.resumed(before, saved, typed == null ? null : typed.setup()));
+            return read.get();
         } catch (IllegalArgumentException | UncheckedIOException refused) { // the latter names a missing data file
             throw refused;
         } catch (RuntimeException nonsense) {
@@ -642,12 +819,15 @@ public final class Run implements AutoCloseable, Drawable {
     @Override
     public synchronized void close() {
         FAILED.compareAndSet(this, null);
+        if (stopping != null) stopping.close();
+        messages.close();
         loop.close();
     }
 
-    /** The experiment and the number of rounds done. */
+    /** The experiment and the number of rounds done; for a forked run, the calls that make it. */
     @Override
     public String toString() {
+        if (!lineage.isEmpty()) return lineage.code(experiment, rounds());
         return experiment + " after " + rounds() + (rounds() == 1 ? " round" : " rounds");
     }
 }

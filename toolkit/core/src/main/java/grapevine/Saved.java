@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -99,7 +100,7 @@ final class Saved {
         return defaults;
     }
 
-    private static String call(JsonObject json) {
+    static String call(JsonObject json) {
         return json.get("call").getAsString();
     }
 
@@ -213,7 +214,19 @@ final class Saved {
      * @param data finds the data files and their reader, before any data are loaded
      */
     static Setup read(JsonObject json, Path file, UnaryOperator<Setup> data) {
-        Setup setup = (Setup) value(json.get("chosen"), Setup.class, "experiment");
+        return read(json, file, data, null);
+    }
+
+    /** Reads the setup that a fork changed; it has the data of a later one, and may share its own parts. */
+    static Setup readBeforeFork(JsonObject json, Setup later) {
+        JsonObject same = json.deepCopy();
+        same.getAsJsonObject("chosen").add("learning", element(later.learning()));
+        same.getAsJsonObject("defaults").remove("model");
+        return read(same, null, stored -> stored, later);
+    }
+
+    private static Setup read(JsonObject json, Path file, UnaryOperator<Setup> data, Setup like) {
+        Setup setup = (Setup) value(json.get("chosen"), Setup.class, "experiment", like);
         if (setup == null) throw new IllegalArgumentException(unknown("null", "experiment"));
         JsonElement every = json.get(EVERY);
         boolean saves = every != null && !every.isJsonNull();
@@ -223,7 +236,11 @@ final class Saved {
         setup = data.apply(setup);
         JsonObject defaults = json.getAsJsonObject("defaults");
         for (String axis : defaults.keySet()) {
-            Object before = value(defaults.get(axis), type(axis), axis);
+            Object before = value(
+                    defaults.get(axis),
+                    type(axis),
+                    axis,
+                    like == null ? null : defaults(setup).get(axis));
             if (before == null) throw new IllegalArgumentException(unknown("null", axis));
             if (!Objects.equals(before, defaults(setup).get(axis))) setup = setup.with(axis, before);
         }
@@ -268,19 +285,24 @@ final class Saved {
         return json;
     }
 
-    private static Object value(JsonElement json, Type type, String what) {
+    /** @param like a value in the same place, whose own parts and classes may stand for those that the JSON names */
+    private static Object value(JsonElement json, Type type, String what, Object like) {
         Class<?> raw = TypeToken.get(type).getRawType();
+        if (like != null && element(like).equals(json)) return like;
         if (raw == Optional.class)
-            return Optional.ofNullable(value(json, ((ParameterizedType) type).getActualTypeArguments()[0], what));
+            return Optional.ofNullable(value(json, ((ParameterizedType) type).getActualTypeArguments()[0], what, null));
         if (json == null || json.isJsonNull()) return null;
         if (json.isJsonObject() && json.getAsJsonObject().has(UNNAMED))
             throw foreign(json.getAsJsonObject().get(UNNAMED).getAsString(), what);
-        if (json.isJsonObject() && json.getAsJsonObject().has(NAME)) return made(json.getAsJsonObject(), raw, what);
+        if (json.isJsonObject() && json.getAsJsonObject().has(NAME))
+            return made(json.getAsJsonObject(), raw, what, like);
         if (raw == Path.class) return Path.of(json.getAsString());
         if (json.isJsonArray() && raw == List.class) {
             Type part = ((ParameterizedType) type).getActualTypeArguments()[0];
-            return json.getAsJsonArray().asList().stream()
-                    .map(element -> value(element, part, what))
+            List<?> known = like instanceof List<?> list ? list : List.of();
+            return IntStream.range(0, json.getAsJsonArray().size())
+                    .mapToObj(k ->
+                            value(json.getAsJsonArray().get(k), part, what, k < known.size() ? known.get(k) : null))
                     .toList();
         }
         if (!plain(raw) && json.isJsonPrimitive()) throw foreign(json.getAsString(), what); // a notebook's own enum
@@ -296,12 +318,16 @@ final class Saved {
         return element.isPrimitive() || number || type == Boolean.class || type == String.class || type.isEnum();
     }
 
-    private static Record made(JsonObject json, Class<?> expected, String what) {
+    private static Record made(JsonObject json, Class<?> expected, String what, Object like) {
         String made = json.get(NAME).getAsString();
-        if (json.has(TYPED)) throw foreign(made, what);
-        Class<? extends Record> type = shipped(made, expected, what);
-        List<String> names =
-                json.keySet().stream().filter(name -> !name.equals(NAME)).toList();
+        Record alike =
+                like instanceof Record known && Text.name(known.getClass()).equals(made) ? known : null;
+        if (json.has(TYPED) && alike == null) throw foreign(made, what);
+        Class<? extends Record> type = json.has(TYPED) ? alike.getClass() : shipped(made, expected, what);
+        Map<String, Object> known = alike == null ? Map.of() : Records.components(alike);
+        List<String> names = json.keySet().stream()
+                .filter(name -> !name.equals(NAME) && !name.equals(TYPED))
+                .toList();
         StoredComponents.unknown(type, names).ifPresent(name -> {
             throw new IllegalArgumentException(unknown(made + "." + name, what));
         });
@@ -309,7 +335,7 @@ final class Saved {
         for (RecordComponent component : type.getRecordComponents()) {
             String name = component.getName();
             if (!json.has(name) && StoredComponents.isAdded(type, name)) continue;
-            Object part = value(json.get(name), component.getGenericType(), name);
+            Object part = value(json.get(name), component.getGenericType(), name, known.get(name));
             boolean fits = part == null
                     ? !component.getType().isPrimitive()
                     : MethodType.methodType(component.getType())

@@ -37,6 +37,7 @@ import grapevine.metrics.MeanModelScores;
 import grapevine.metrics.SynchronisationIndex;
 import grapevine.simulation.Attackers;
 import grapevine.simulation.Mixing;
+import grapevine.simulation.NetworkSettings;
 import grapevine.simulation.Observation;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Training;
@@ -357,6 +358,10 @@ record Setup(
         if (!away.isEmpty()) refuse(needs + "clients that are always there", away);
     }
 
+    NetworkSettings network() {
+        return new NetworkSettings(exchanges(), centralized ? new Channel() : channel);
+    }
+
     Attackers attackers() {
         return centralized ? null : attack;
     }
@@ -372,6 +377,7 @@ record Setup(
     Plan plan() {
         check(); // before native memory is allocated
         List<Metric> metrics = new ArrayList<>(STANDARD_METRICS);
+        metrics.addAll(learning.metrics(streams()));
         metrics.addAll(observation.metric());
         var task = learning.task(topology.clients(), centralized, streams(), runsOn(), attackers());
         boolean owned = learning instanceof FromData;

@@ -19,7 +19,8 @@ import java.util.stream.DoubleStream;
  *
  * <p>The curve is the mean over clients. If the metric has a number per client, a band reaches from the lowest to the
  * highest; with four or more curves, thin lines replace the bands. Metrics that spread over decades, such as the
- * consensus distance, have a logarithmic axis, which leaves out zeros.
+ * consensus distance, have a logarithmic axis, which leaves out zeros. Of forked runs, the common past is drawn once,
+ * and dotted lines mark the changes.
  */
 public final class Curves {
 
@@ -70,18 +71,22 @@ public final class Curves {
         Quantity.Unit unit = Quantity.unit(axis, last);
         List<Look> looks = Look.of(runs);
         List<Series> curves = new ArrayList<>();
-        runs.forEach((name, history) -> curves.add(new Series(
-                name,
-                looks.get(curves.size()),
-                measured(history, metric).stream()
-                        .filter(row -> !log || row.on(axis) > 0)
-                        .map(row -> new Series.Point(
-                                row.on(axis) / unit.size(), row.values().get(metric)))
-                        .toList())));
+        Branches.ownRows(runs, metric)
+                .forEach((name, rows) -> curves.add(new Series(
+                        name,
+                        looks.get(curves.size()),
+                        rows.stream()
+                                .filter(row -> !log || row.on(axis) > 0)
+                                .map(row -> new Series.Point(
+                                        row.on(axis) / unit.size(), row.values().get(metric)))
+                                .toList())));
         String title = Quantity.words(metric) + " over " + Quantity.over(axis);
         Plot plot = new Plot(title, runs.values(), Theme.height(runs.size()));
         plot.layout.put("hovermode", "x");
-        draw(plot, runs.values(), curves, metric, chosen);
+        Range height = draw(plot, runs.values(), curves, metric, chosen);
+        String marks = Branches.mark(plot, runs, row -> row.on(axis) / unit.size(), height);
+        String bands = Words.subtitle(plot.layout);
+        Words.subtitle(plot.layout, bands.isEmpty() || marks.isEmpty() ? bands + marks : bands + "; " + marks);
         double[] places = curves.stream()
                 .flatMap(curve -> curve.points().stream())
                 .mapToDouble(Series.Point::x)
@@ -92,8 +97,8 @@ public final class Curves {
         return Chart.of(plot.figure);
     }
 
-    /** Draws the curves with their bands, and the axis beside them. */
-    private static void draw(Plot plot, Collection<History> runs, List<Series> curves, String metric, Band chosen) {
+    /** Draws the curves with their bands, and the axis beside them, whose range it returns. */
+    private static Range draw(Plot plot, Collection<History> runs, List<Series> curves, String metric, Band chosen) {
         List<Series.Point> points =
                 curves.stream().flatMap(curve -> curve.points().stream()).toList();
         Band band = chosen != null ? chosen : Band.of(curves.size(), points);
@@ -109,6 +114,7 @@ public final class Curves {
         }
         height.write(plot.axis("y", Quantity.words(metric)));
         if (surrounded) Words.subtitle(plot.layout, band.describe(runs, points));
+        return height;
     }
 
     /** The rounds at which the metric was measured; the others must not leave gaps in its curve. */

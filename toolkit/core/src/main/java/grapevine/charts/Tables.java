@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import grapevine.charts.internal.csv.NumberFormats;
 import grapevine.charts.internal.csv.SpreadsheetCsv;
 import grapevine.charts.internal.render.Paper;
 import grapevine.core.History;
@@ -7,12 +8,9 @@ import grapevine.core.Measurement;
 import grapevine.core.Records;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.text.DecimalFormat;
-import java.text.DecimalFormatSymbols;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
@@ -20,10 +18,8 @@ import java.util.stream.IntStream;
 import tech.tablesaw.api.DoubleColumn;
 import tech.tablesaw.api.IntColumn;
 import tech.tablesaw.api.LongColumn;
-import tech.tablesaw.api.NumberColumn;
 import tech.tablesaw.api.StringColumn;
 import tech.tablesaw.api.Table;
-import tech.tablesaw.columns.Column;
 
 /**
  * Runs as tables, and tables as CSV files.
@@ -33,7 +29,6 @@ import tech.tablesaw.columns.Column;
  * nothing was measured.
  */
 public final class Tables {
-    private static final int MOST_DIGITS = 340; // after the point: all that a double can have
 
     private Tables() {}
 
@@ -68,7 +63,7 @@ public final class Tables {
                         numbers(metric + "_min", rows, row -> row.min(metric)),
                         numbers(metric + "_max", rows, row -> row.max(metric)));
         }
-        return printable(table);
+        return NumberFormats.plain(table);
     }
 
     private static DoubleColumn numbers(String name, List<Measurement> rows, ToDoubleFunction<Measurement> number) {
@@ -85,16 +80,7 @@ public final class Tables {
                     .toArray();
             table.addColumns(DoubleColumn.create(metric, each));
         });
-        return printable(rows == 1 ? table.removeColumns("client") : table);
-    }
-
-    /** The same table, which prints its numbers in the same way in every locale. */
-    private static Table printable(Table table) {
-        DecimalFormat format = new DecimalFormat("0", DecimalFormatSymbols.getInstance(Locale.ROOT));
-        format.setMaximumFractionDigits(MOST_DIGITS);
-        for (Column<?> column : table.columns())
-            if (column instanceof NumberColumn<?, ?> numbers) numbers.setPrintFormatter(format, "");
-        return table;
+        return NumberFormats.plain(rows == 1 ? table.removeColumns("client") : table);
     }
 
     /**

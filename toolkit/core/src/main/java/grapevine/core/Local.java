@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  */
 public interface Local {
 
-    /** The number of rounds done before this one, t = 0, 1, 2, ... */
+    /** The number of rounds done before this one, t = 0, 1, 2, ...; if a fork chose the algorithm, since that fork. */
     int t();
 
     /** The virtual time when a pairwise exchange ends or a synchronous round begins. */

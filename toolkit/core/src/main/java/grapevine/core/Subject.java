@@ -1,5 +1,6 @@
 package grapevine.core;
 
+import grapevine.internal.stored.Added;
 import java.util.List;
 
 /**
@@ -8,8 +9,22 @@ import java.util.List;
  * @param method the algorithm, such as {@code KlAdam}; empty if unknown
  * @param setting everything else, the most important first, such as {@code digits, ring(8), Dirichlet(0.1)}
  * @param overSeeds whether each metric has a number per seed, as in the average of a sweep, instead of one per client
+ * @param changes what forks have changed, the oldest first
  */
-public record Subject(String method, List<String> setting, boolean overSeeds) {
+public record Subject(String method, List<String> setting, boolean overSeeds, @Added("[]") List<Change> changes) {
+
+    /**
+     * A change in the middle of a run.
+     *
+     * @param round the number of rounds done before it
+     * @param label such as {@code learningRate(0.03)}
+     */
+    public record Change(int round, String label) {
+        @Override
+        public String toString() {
+            return label + " after round " + round;
+        }
+    }
 
     /** An unknown run. */
     public static final Subject NONE = new Subject("", List.of());
@@ -19,8 +34,14 @@ public record Subject(String method, List<String> setting, boolean overSeeds) {
         this(method, setting, false);
     }
 
-    /** Keeps its own copy of the setting. */
+    /** A run or a sweep without forks. */
+    public Subject(String method, List<String> setting, boolean overSeeds) {
+        this(method, setting, overSeeds, List.of());
+    }
+
+    /** Keeps its own copies of the lists; null changes are none. */
     public Subject {
         setting = List.copyOf(setting);
+        changes = changes == null ? List.of() : List.copyOf(changes);
     }
 }

@@ -1,11 +1,8 @@
 package grapevine.data;
 
 import grapevine.core.Records;
-import grapevine.data.internal.sampling.Copies;
-import grapevine.data.internal.sampling.Pools;
-import java.nio.FloatBuffer;
+import grapevine.data.internal.sampling.HoldOut;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /**
  * Holds out a share of another source's training examples and tests on them, for choices that must not depend on its
@@ -34,9 +31,7 @@ public record HeldOut(Source source, double share, long seed) implements Derived
         Records.require(
                 held != size,
                 "HeldOut(source, share, seed) needs examples that are left for training, got " + size + " in all");
-        List<int[]> parts = Copies.together(Pools.order(size, new SplittableRandom(seed)), held, i -> FloatBuffer.wrap(
-                        from.features(), i * from.width(), from.width())
-                .slice());
+        List<int[]> parts = HoldOut.positions(from.features(), from.width(), size, held, seed);
         Records.require(
                 parts.get(0).length != 0,
                 "HeldOut(source, share, seed) needs different examples, got " + size + " copies of one");

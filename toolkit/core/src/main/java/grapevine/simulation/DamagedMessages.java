@@ -21,6 +21,11 @@ record DamagedMessages(FaultDraws faultDraws, int call, NDList before, Compressi
 
     static final DamagedMessages NONE = new DamagedMessages(null, 0, null, null);
 
+    /** The same with other arrays for what was sent in the previous exchange. */
+    DamagedMessages withBefore(NDList copies) {
+        return new DamagedMessages(faultDraws, call, copies, compression);
+    }
+
     /** Adds the effect of changed messages to averages and shares, in place. */
     NDList add(List<Delivery.Odd> odd, NDList mixed, NDList said, double gamma) {
         for (Delivery.Odd message : odd) {
@@ -50,7 +55,7 @@ record DamagedMessages(FaultDraws faultDraws, int call, NDList before, Compressi
     }
 
     /** Null if nothing was sent in the previous exchange. */
-    private NDList heard(Delivery.Odd message, NDList said) {
+    NDList heard(Delivery.Odd message, NDList said) {
         boolean old = message.kind() == Delivery.Kind.OLD || message.kind() == Delivery.Kind.EXTRA;
         if (old && before == null) return null;
         NDList rows = new NDList();

@@ -49,6 +49,15 @@ final class Draws {
         lend(manager);
     }
 
+    /** Takes copies of the newest draws of another run, as many as this one keeps. */
+    void continueFrom(Draws other) {
+        int most = thinning == null ? 0 : thinning.most();
+        restore(other.kept.stream()
+                .skip(Math.max(0, other.kept.size() - most))
+                .map(NDArray::duplicate)
+                .toList());
+    }
+
     void restore(List<NDArray> saved) {
         kept.forEach(NDArray::close);
         kept.clear();

@@ -7,6 +7,7 @@ import grapevine.checkpoint.RunState.Due;
 import grapevine.core.RandomStreams;
 import grapevine.graph.Topology;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -237,6 +238,22 @@ final class Events {
         boolean free = place >= 0 && place < taken.length && !taken[place];
         if (free) taken[place] = true;
         return free;
+    }
+
+    /**
+     * Goes on from the events of another run, and returns whether exchanges that had begun are abandoned. They are if
+     * the graph or the clocks differ; all clocks then start again, with random numbers that none has used.
+     */
+    boolean continueFrom(Events other) {
+        RunState.Upcoming saved = other.save();
+        if (topology.equals(other.topology) && timing.clocks().equals(other.timing.clocks())) {
+            restore(saved);
+            return false;
+        }
+        Arrays.fill(rings, 1 + Arrays.stream(saved.rings()).max().orElse(0));
+        restore(new RunState.Upcoming(saved.time(), saved.skipped(), rings, saved.meetings(), List.of()));
+        for (int clock = 0; clock < rings.length; clock++) wind(clock, time);
+        return other.busy();
     }
 
     void restore(RunState.Upcoming saved) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -40,6 +41,8 @@ import java.util.stream.Stream;
  * <p>With compression, S(t - tau) replaces A(t - tau); see {@link Compression}.
  */
 final class Exchange {
+    private static final BiPredicate<Integer, Integer> ALL = (sender, receiver) -> true;
+
     private final Plan plan;
     private final Channel channel;
     private final int[] clients;
@@ -50,6 +53,8 @@ final class Exchange {
     private final Traffic traffic;
     private int calls;
     private boolean counted = true;
+    private MessageLog log; // null: nobody has asked for the messages
+    private BiPredicate<Integer, Integer> meant = ALL; // whether a row's message of this call is meant for another row
 
     /**
      * @param clients the clients that exchange
@@ -74,6 +79,12 @@ final class Exchange {
     /** Nobody sends anything. */
     static Exchange silent(Plan plan) {
         return new Exchange(plan, null, null, null, null, null, null);
+    }
+
+    /** Tells the log what arrives, unless it is null. */
+    Exchange loggedTo(MessageLog messages) {
+        log = messages;
+        return this;
     }
 
     Post post() {
@@ -139,13 +150,15 @@ final class Exchange {
         int most = receivers.stream().mapToInt(List::size).max().orElseThrow();
         for (int k = 0; k < most; k++) {
             counted = k == 0; // each link carries only one of the calls
+            int place = k;
+            meant = (sender, receiver) -> addressed.get(sender).indexOf(receiver) == place;
             List<List<Message>> arrived = received(checked.apply(toNeighbour(k, receivers, message)));
             for (int i = 0; i < rows; i++)
                 for (Message one : arrived.get(i))
-                    if (addressed.get(one.sender()).indexOf(i) == k)
-                        inboxes.get(i).add(one);
+                    if (meant.test(one.sender(), i)) inboxes.get(i).add(one);
         }
         counted = true;
+        meant = ALL;
         inboxes.forEach(inbox -> inbox.sort(Comparator.comparingInt(Message::sender)));
         return inboxes;
     }
@@ -214,7 +227,15 @@ final class Exchange {
             now.sent().add(Rows.copies(sent, now.manager()));
         if (arriving == null || arriving != now && arriving.lacks(call)) return null;
         if (arriving != now) sent = Rows.copies(arriving.sent().get(call), scope);
-        return new Arrival(sent, forged(sent, call, arriving), damaged(call, scope));
+        Arrival arrival = new Arrival(sent, forged(sent, call, arriving), damaged(call, scope));
+        if (log != null) log(arrival);
+        return arrival;
+    }
+
+    private void log(Arrival arrival) {
+        int round = (int) arriving.path()[0], earlier = before == null ? round : (int) before.path()[0];
+        log.add(new MessageLog.Call(
+                arriving.links().delivery(), clients, round, earlier, arrival.received(), arrival.damaged(), meant));
     }
 
     /** The neighbours' copies of these arrays after the message arrives; counts its bytes. */

@@ -19,6 +19,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -46,6 +47,9 @@ abstract class Execution<S extends Record & Algorithm.State> {
     NDManager here;
     S state;
     int round;
+    int algorithmStart; // the round at which the algorithm's state was initialised
+    IntFunction<NetworkSettings> earlier = round -> null; // of rounds before a fork; null: the plan's
+    MessageLog log; // null: nobody has asked for the messages
     long gradients; // one per example, since this execution began
     long budget = Long.MAX_VALUE; // bytes
 
@@ -60,9 +64,7 @@ abstract class Execution<S extends Record & Algorithm.State> {
         shape = X0.getShape();
         type = X0.getDataType();
         requireFinite(X0, plan.task().getClass().getSimpleName() + ".start needs to return");
-        state = algorithm.init(X0, plan.task().layout());
-        requireState(state, shape, "init");
-        requireFinite(state.models(), algorithm.getClass().getSimpleName() + ".init needs to return");
+        state = init(X0);
         Map<String, Object> components = Records.components(state);
         watched = components.keySet().stream()
                 .filter(name -> DivergenceSearch.finite(components.get(name)))
@@ -71,6 +73,14 @@ abstract class Execution<S extends Record & Algorithm.State> {
         try (NDManager scratch = base.newSubManager()) {
             batches = new Batches(plan.task(), plan.training(), plan.streams(), scratch);
         }
+    }
+
+    /** The algorithm's first state at these models. */
+    final S init(NDArray X0) {
+        S first = algorithm.init(X0, plan.task().layout());
+        requireState(first, shape, "init");
+        requireFinite(first.models(), algorithm.getClass().getSimpleName() + ".init needs to return");
+        return first;
     }
 
     private NDArray start(float[] initialModel) {
@@ -104,6 +114,14 @@ abstract class Execution<S extends Record & Algorithm.State> {
     abstract void check(RunState<S> saved);
 
     abstract void restore(RunState<S> saved);
+
+    /**
+     * Takes the time and the messages of another execution of this class, whose state and round it has already.
+     *
+     * @param messages whether the algorithm can use the other's messages
+     * @param notes gets a sentence for each thing that is lost
+     */
+    abstract void continueFrom(Execution<?> other, boolean messages, Consumer<String> notes);
 
     /** Rejects a saved run whose parts do not fit together. */
     static void requireFit(boolean holds, String what) {

@@ -46,6 +46,10 @@ final class Links implements Averages {
         heard = delivery.heard;
     }
 
+    Delivery delivery() {
+        return delivery;
+    }
+
     /** The number of messages sent, including dropped ones. */
     int sent() {
         return delivery.sent;

@@ -86,7 +86,7 @@ abstract class LocalStep implements Local {
 
     @Override
     public int t() {
-        return t;
+        return t - run.algorithmStart;
     }
 
     @Override

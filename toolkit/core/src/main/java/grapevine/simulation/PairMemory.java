@@ -162,6 +162,35 @@ final class PairMemory {
                 && plan.mixing().usual().topology().neighbors(met.one()).contains(met.other());
     }
 
+    /**
+     * Takes the memories of another run, as far as they fit, and returns whether overtaken messages are lost.
+     *
+     * @param usable false: its messages are discarded
+     */
+    boolean continueFrom(PairMemory other, boolean usable) {
+        boolean sameLinks = usable
+                && channel.equals(other.channel)
+                && plan.mixing().rule().equals(other.plan.mixing().rule())
+                && plan.mixing()
+                        .usual()
+                        .topology()
+                        .equals(other.plan.mixing().usual().topology());
+        if (stood != null && other.stood != null) {
+            stood.close();
+            stood = Rows.copies(new NDList(other.stood), base).head();
+        }
+        for (int i = 0; i < known.size(); i++)
+            know(i, usable && !other.known.isEmpty() ? other.known.get(i) : List.of());
+        late.values().forEach(post -> post.manager().close());
+        late.clear();
+        if (!sameLinks) return !other.late.isEmpty();
+        for (Met met : other.overtaken()) {
+            int[] pair = {met.one(), met.other()};
+            keep(pair, met.round(), other.late.get(key(pair)).sent());
+        }
+        return false;
+    }
+
     /** Replaces all memories by saved ones. */
     void restore(List<List<NDList>> saved, List<Met> overtaken) {
         int next = 0;

@@ -7,6 +7,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Records;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -108,6 +109,7 @@ final class PairwiseRounds<S extends Record & Algorithm.State> extends Execution
             local.directions().keep(client -> true);
             if (event.talk()) memory.met(event.clients(), round, exchange, before.models());
             events.happened();
+            if (log != null) log.end();
             round++;
             traffic.add(sent);
             return true;
@@ -133,7 +135,8 @@ final class PairwiseRounds<S extends Record & Algorithm.State> extends Execution
     private S meet(Events.Event event, S before, NDManager scope, DivergenceSearch search) {
         int[] clients = event.clients();
         sent = Traffic.ofRound(plan);
-        exchange = event.talk() ? memory.begin(clients, round, sent, scope) : Exchange.silent(plan);
+        if (log != null) log.begin();
+        exchange = event.talk() ? memory.begin(clients, round, sent, scope).loggedTo(log) : Exchange.silent(plan);
         boolean learning = clients.length == 1 || plan.timing().clocks().computing() == 0;
         StepCounts counts = learning
                 ? StepCounts.of(plan, clients, client -> true)
@@ -182,5 +185,13 @@ final class PairwiseRounds<S extends Record & Algorithm.State> extends Execution
         own();
         memory.restore(saved.underWay(), saved.overtaken());
         events.restore(saved.upcoming());
+    }
+
+    @Override
+    void continueFrom(Execution<?> other, boolean messages, Consumer<String> notes) {
+        PairwiseRounds<?> before = (PairwiseRounds<?>) other;
+        own();
+        if (memory.continueFrom(before.memory, messages)) notes.accept("Messages that were overtaken are lost.");
+        if (events.continueFrom(before.events)) notes.accept("Exchanges that had begun are abandoned.");
     }
 }

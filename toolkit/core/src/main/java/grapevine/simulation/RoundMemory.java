@@ -9,6 +9,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,9 +25,14 @@ final class RoundMemory {
     private final Links always; // null if they change from round to round
     private final Deque<Post> kept = new ArrayDeque<>();
     private final List<NDList> known = new ArrayList<>(); // call by call, if messages build on earlier ones
+    private final NetworkSettings present;
+    private final IntFunction<NetworkSettings> earlier;
     private Post today;
 
-    RoundMemory(Plan plan, NDManager base, DataType type) {
+    /** @param earlier the network of a round before a fork; null for later rounds */
+    RoundMemory(Plan plan, NDManager base, DataType type, IntFunction<NetworkSettings> earlier) {
+        this.earlier = earlier;
+        present = new NetworkSettings(plan.mixing(), plan.channel());
         this.plan = plan;
         this.channel = plan.channel();
         this.manager = base.newSubManager();
@@ -55,19 +63,24 @@ final class RoundMemory {
         return new Exchange(plan, cohort.clients(), today, today, null, List.of(known), traffic);
     }
 
+    /** Messages travel over the links, and with the faults, of the round in which they are sent. */
     private Post post(int round, int exchange) {
+        NetworkSettings network = network(round);
         NDManager own = manager.newSubManager();
-        if (always != null) return new Post(always, null, own, round, exchange);
-        FaultDraws faults = new FaultDraws(channel, plan.streams(), round, exchange);
+        if (always != null && network == present) return new Post(always, null, own, round, exchange);
+        FaultDraws faults = new FaultDraws(network.channel(), plan.streams(), round, exchange);
         Delivery before = null;
-        if (channel.patience() > 0 && round > 0)
-            before = new Delivery(weights(round - 1, 0), new FaultDraws(channel, plan.streams(), round - 1, 0), null);
-        Links links = new Links(new Delivery(weights(round, exchange), faults, before), own, type);
-        return new Post(links, faults, own, round, exchange);
+        if (network.channel().patience() > 0 && round > 0) {
+            NetworkSettings then = network(round - 1);
+            FaultDraws itsFaults = new FaultDraws(then.channel(), plan.streams(), round - 1, 0);
+            before = new Delivery(then.mixing().at(plan.streams(), round - 1, 0), itsFaults, null);
+        }
+        MixingMatrix W = network.mixing().at(plan.streams(), round, exchange);
+        return new Post(new Links(new Delivery(W, faults, before), own, type), faults, own, round, exchange);
     }
 
-    private MixingMatrix weights(int round, int exchange) {
-        return plan.mixing().at(plan.streams(), round, exchange);
+    private NetworkSettings network(int round) {
+        return Objects.requireNonNullElse(earlier.apply(round), present);
     }
 
     /** What was sent this many exchanges ago; null before the first. */
@@ -110,6 +123,24 @@ final class RoundMemory {
                 late >= 0 && late <= (long) channel.delay() + channel.patience(),
                 "messages of " + late + " rounds in flight");
         saved.forEach(post -> Execution.requireRows(post, clients.length));
+    }
+
+    /**
+     * Continues with the messages of another run, as far as this channel holds them, and returns the number of rounds
+     * whose messages never arrive.
+     *
+     * @param usable false: all are discarded
+     */
+    int continueFrom(RoundMemory other, int round, boolean usable) {
+        int delay = other.channel.delay(), inTransit = Math.min(other.kept.size(), delay);
+        long room = channel.delay() > delay ? delay : (long) channel.delay() + channel.patience(); // none arrives twice
+        List<List<NDList>> sent = other.kept.stream()
+                .skip(usable ? Math.max(0, other.kept.size() - room) : other.kept.size())
+                .map(Post::sent)
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (channel.remembers()) sent.add(usable ? other.known : List.of());
+        restore(round, sent);
+        return usable ? Math.max(0, inTransit - channel.delay()) : inTransit;
     }
 
     /** Continues with saved messages in transit. */

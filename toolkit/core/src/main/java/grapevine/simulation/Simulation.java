@@ -12,19 +12,24 @@ import grapevine.core.Engines;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Metric;
+import grapevine.core.Records;
 import grapevine.core.Snapshot;
 import grapevine.core.Task;
 import grapevine.core.internal.AppendOnlyList;
+import grapevine.core.internal.ReceivedMessage;
 import grapevine.machine.Parallel;
 import java.lang.ref.Cleaner;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * A run in progress: advances the clients round by round, and measures them.
@@ -45,6 +50,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     private Measurement latest;
     private boolean open = true;
     private double seconds;
+    private int loggedSince; // the round
 
     private Simulation(Plan plan, Algorithm<S> algorithm, float[] initialModel, boolean rounds) {
         this.plan = plan;
@@ -148,6 +154,24 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         } finally {
             execution.budget = Long.MAX_VALUE;
         }
+    }
+
+    /**
+     * Does up to {@code rounds} more rounds, and stops when a measurement satisfies a condition. It gets the current
+     * one, each that is due, and the last. Returns whether it was satisfied.
+     */
+    public boolean until(Predicate<Measurement> stops, int rounds, IntConsumer afterRound) {
+        int start = execution.round;
+        long end = (long) start + rounds;
+        boolean[] stopped = {false};
+        run(
+                () -> {
+                    boolean looks = execution.round == start || execution.round == end || measured();
+                    stopped[0] = looks && stops.test(latest());
+                    return !stopped[0] && execution.round < end;
+                },
+                afterRound);
+        return stopped[0];
     }
 
     private void run(BooleanSupplier more, IntConsumer afterRound) {
@@ -324,6 +348,40 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         return rows;
     }
 
+    /**
+     * Shows a function the components of the algorithm's state, and the optimizer's buffers if there are any. It must not
+     * change the arrays; what it computes from them is freed when it returns.
+     */
+    public <T> T state(Function<Map<String, Object>, T> look) {
+        requireOpen();
+        Map<String, Object> parts = Records.components(execution.state);
+        if (execution.buffers.save() != null) parts.put("optimizerBuffers", execution.buffers.save());
+        try (NDManager scope = base.newSubManager()) {
+            parts.replaceAll((name, value) -> {
+                if (!(value instanceof NDArray array)) return value;
+                NDArray view = array.reshape(array.getShape());
+                view.attach(scope);
+                return view;
+            });
+            return look.apply(parts);
+        }
+    }
+
+    /** From the next round on, keeps copies of the messages of the last round. */
+    public void logMessages() {
+        requireOpen();
+        if (execution.log != null) return;
+        execution.log = new MessageLog(plan, base);
+        loggedSince = execution.round;
+    }
+
+    /** What a client received in the last round; empty if its messages were not {@linkplain #logMessages logged}. */
+    public Optional<List<ReceivedMessage>> received(int client) {
+        requireOpen();
+        boolean logged = execution.log != null && execution.round > loggedSince;
+        return logged ? Optional.of(execution.log.to(client)) : Optional.empty();
+    }
+
     public Task task() {
         return plan.task();
     }
@@ -387,6 +445,51 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         history = new AppendOnlyList<>();
         saved.history().forEach(history::add);
         latest = null;
+    }
+
+    /**
+     * Tells a run what came before its forks; call it before {@link #restore} or {@link #continueFrom}.
+     *
+     * @param networks of each round before the last fork; null for later rounds
+     * @param algorithmStart the round at which a fork last started the algorithm anew, or 0
+     */
+    public void forked(IntFunction<NetworkSettings> networks, int algorithmStart) {
+        execution.earlier = networks;
+        execution.algorithmStart = algorithmStart;
+    }
+
+    /** The round at which a fork last started the algorithm anew, or 0. */
+    public int algorithmStart() {
+        return execution.algorithmStart;
+    }
+
+    /**
+     * Goes on from where another run of the same clients, task and kind of rounds is, which stays as it is. Returns a
+     * sentence for each thing that could not be carried over.
+     */
+    public List<String> continueFrom(Simulation<?> other) {
+        requireOpen();
+        other.requireOpen();
+        memory.beforeRestoring();
+        List<String> notes = Handover.of(other.execution, execution);
+        draws.continueFrom(other.draws);
+        seconds = other.seconds;
+        history = new AppendOnlyList<>();
+        other.history.copy().forEach(history::add);
+        latest = null;
+        loggedSince = execution.round;
+        return notes;
+    }
+
+    /** Ends the history with the current measurement of another run, and this run's metrics that the other lacks. */
+    public void markFork(Simulation<?> other) {
+        Measurement theirs = other.measured() ? other.history.last() : other.latest();
+        Map<String, double[]> values = new LinkedHashMap<>(theirs.values());
+        latest().values().forEach(values::putIfAbsent);
+        List<Measurement> rows = history.copy();
+        history = new AppendOnlyList<>();
+        rows.stream().filter(row -> row.round() < execution.round).forEach(history::add);
+        history.add(Records.with(theirs, "values", values));
     }
 
     /** Frees the native memory of the run now, instead of when it is garbage collected. */

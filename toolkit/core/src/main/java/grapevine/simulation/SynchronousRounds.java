@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -40,7 +41,7 @@ final class SynchronousRounds<S extends Record & Algorithm.State> extends Execut
         super(plan, algorithm, base, initialModel);
         requireMemoryless();
         clients = IntStream.range(0, plan.clients()).toArray();
-        memory = new RoundMemory(plan, base, type);
+        memory = new RoundMemory(plan, base, type, before -> earlier.apply(before));
         server = new ServerModel(base);
         protocol = plan.mixing().graphs() instanceof ProtocolRounds rounds ? rounds : null;
     }
@@ -81,6 +82,7 @@ final class SynchronousRounds<S extends Record & Algorithm.State> extends Execut
             else next = merged(cohort, next);
             local.directions().keep(client -> participating()[client]);
             memory.end();
+            if (log != null) log.end();
             state = next;
             time += duration;
             round++;
@@ -104,6 +106,7 @@ final class SynchronousRounds<S extends Record & Algorithm.State> extends Execut
     /** The local steps of one round; the state before the round stays alive until {@link #keep}. */
     private S steps(Cohort cohort, DivergenceSearch search) {
         exchanges = 1;
+        if (log != null) log.begin();
         sent = Traffic.ofRound(plan);
         int[] active = active(cohort);
         S start = cohort == null ? state : cohort.rows(state, here.newSubManager(), writable);
@@ -111,7 +114,7 @@ final class SynchronousRounds<S extends Record & Algorithm.State> extends Execut
         int last = plan.calls(local.counts().most()) - 1;
         S now = last == 0 ? start : localSteps(start, last, search);
         Exchange exchange = cohort == null ? memory.begin(round, 0, sent) : memory.begin(round, cohort, sent);
-        now = ended(now, step(now, begin(now, last, exchange, search)));
+        now = ended(now, step(now, begin(now, last, exchange.loggedTo(log), search)));
         double V = spread(now);
         for (int gossip = 1; plan.training().gossipUntil() < V; gossip++) {
             if (V == Double.POSITIVE_INFINITY) throw search(clients).apart();
@@ -152,7 +155,8 @@ final class SynchronousRounds<S extends Record & Algorithm.State> extends Execut
         Arrays.fill(steps, -exchange(gossip));
         LocalRound idle =
                 local(clients, StepCounts.equal(clients.length, plan.training().localSteps()), here);
-        return new Step(this, now, time, idle, 0, steps, false, memory.begin(round, gossip, sent), search);
+        Exchange exchange = memory.begin(round, gossip, sent).loggedTo(log);
+        return new Step(this, now, time, idle, 0, steps, false, exchange, search);
     }
 
     /** Frees all of a step but its result. */
@@ -260,5 +264,15 @@ final class SynchronousRounds<S extends Record & Algorithm.State> extends Execut
         server.release();
         time = saved.time();
         memory.restore(round, saved.underWay());
+    }
+
+    @Override
+    void continueFrom(Execution<?> other, boolean messages, Consumer<String> notes) {
+        server.release();
+        writable.clear();
+        time = other.time();
+        int lost = memory.continueFrom(((SynchronousRounds<?>) other).memory, round, messages);
+        if (lost > 0)
+            notes.accept("The messages of " + (lost == 1 ? "one round" : lost + " rounds") + " are lost in transit.");
     }
 }

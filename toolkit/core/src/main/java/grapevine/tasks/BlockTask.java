@@ -426,49 +426,64 @@ abstract sealed class BlockTask implements ModelTask
 
     @Override
     public Map<String, double[]> evaluate(NDArray X) {
-        int models = (int) X.getShape().get(0);
-        Examples all =
-                new Examples(data.test(), IntStream.range(0, data.test().size()).toArray(), EVALUATION_SEED);
-        double[][] sums = network.direct(X).map(direct -> direct.test(X, all)).orElseGet(() -> test(withStatistics(X)));
+        return evaluate(X, data.test());
+    }
+
+    @Override
+    public final Map<String, double[]> evaluate(NDArray X, Samples examples) {
+        int models = (int) X.getShape().get(0), size = examples.size();
+        Examples all = new Examples(examples, IntStream.range(0, size).toArray(), EVALUATION_SEED);
+        double[][] sums =
+                network.direct(X).map(direct -> direct.test(X, all)).orElseGet(() -> test(withStatistics(X), examples));
         Map<String, double[]> scores = new LinkedHashMap<>();
         for (int s = 0; s < scores().size(); s++) {
             int score = s;
             scores.put(
                     scores().get(s),
-                    Arrays.stream(means(sums, s, models))
+                    Arrays.stream(means(sums, s, models, size))
                             .map(mean -> score(score, mean))
                             .toArray());
         }
-        scores.put("loss", means(sums, scores().size(), models));
+        scores.put("loss", means(sums, scores().size(), models, size));
         return scores;
     }
 
-    /** For each model and then each batch of test examples, the sums of all scores and of the loss. */
-    private double[][] test(NDArray X) {
-        cacheTest();
-        int size = data.test().size(), batches = (size + testBatch() - 1) / testBatch();
+    /** For each model and then each batch of examples, the sums of all scores and of the loss. */
+    private double[][] test(NDArray X, Samples examples) {
+        if (isTest(examples)) cacheTest();
+        int size = examples.size(), batches = (size + testBatch() - 1) / testBatch();
         double[][] sums = new double[(int) X.getShape().get(0) * batches][];
         Parallel.each(base.getEngine().getEngineName(), sums.length, k -> {
             int from = k % batches * testBatch();
-            sums[k] = test(X, k / batches, from, Math.min(from + testBatch(), size));
+            sums[k] = test(X, k / batches, examples, from, Math.min(from + testBatch(), size));
         });
         return sums;
     }
 
-    /** Each model's mean of one score over all test examples. */
-    private double[] means(double[][] sums, int score, int models) {
+    private boolean isTest(Samples examples) {
+        return examples == data.test();
+    }
+
+    /** Each model's mean of one score over this many examples. */
+    private static double[] means(double[][] sums, int score, int models, int size) {
         double[] means = new double[models];
         int batches = sums.length / models;
         for (int k = 0; k < sums.length; k++) means[k / batches] += sums[k][score];
-        for (int row = 0; row < models; row++) means[row] /= data.test().size();
+        for (int row = 0; row < models; row++) means[row] /= size;
         return means;
     }
 
-    /** One model's sums of all scores and of the loss over a batch of test examples. */
-    private double[] test(NDArray X, int row, int from, int to) {
+    /** One model's sums of all scores and of the loss over a batch of examples. */
+    private double[] test(NDArray X, int row, Samples examples, int from, int to) {
         try (NDManager scope = base.newSubManager()) {
-            NDArray answers = answers(rows(X, row, row + 1, scope), scope, from, to);
-            NDArray targets = testTargets.get(from + ":" + to);
+            NDArray model = rows(X, row, row + 1, scope);
+            int[] batch = IntStream.range(from, to).toArray();
+            stopIfInterrupted();
+            NDArray answers = isTest(examples)
+                    ? answers(model, scope, from, to)
+                    : network.answer(model, examples(scope, examples, batch, EVALUATION_SEED + from));
+            NDArray targets = isTest(examples) ? testTargets.get(from + ":" + to) : targets(scope, examples, batch);
+            answers.attach(scope);
             targets.attach(scope);
             double[] sums = sums(answers, targets), all = Arrays.copyOf(sums, sums.length + 1);
             all[sums.length] = network.loss(answers, targets).getFloat() * (to - from);

@@ -271,6 +271,37 @@ class AlgorithmLawsTest {
 
     @ParameterizedTest
     @MethodSource("algorithms")
+    void aForkGoesOnAsTheRunDoesAndLeavesItAlone(Algorithm<?> algorithm) {
+        Plan plan = SmallTasks.plan(algorithm, RING, differing(), 2, new InverseDecay(10));
+        try (Simulation<?> first = Simulation.of(plan);
+                Simulation<?> fork = Simulation.of(plan)) {
+            first.run(4, t -> {});
+            assertEquals(List.of(), fork.continueFrom(first));
+            fork.run(3, t -> {});
+            first.run(3, t -> {});
+            assertArrayEquals(SmallTasks.models(plan, 7), fork.models());
+            assertArrayEquals(fork.models(), first.models());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("quiet")
+    void anAlgorithmThatTakesOverBeginsAsItWouldAtThoseModels(Algorithm<?> algorithm) {
+        var bowls = SmallTasks.bowls(SmallTasks.random(N, 2));
+        Task task = new SmallTasks.Field(SmallTasks.random(N, 1), bowls);
+        Algorithm<?> other = algorithm instanceof GossipSgd ? new GradientTracking() : new GossipSgd();
+        try (Simulation<?> first = Simulation.of(SmallTasks.plan(other, RING, task));
+                Simulation<?> fork = Simulation.of(SmallTasks.plan(algorithm, RING, task))) {
+            first.run(3, t -> {});
+            fork.continueFrom(first);
+            fork.run(4, t -> {});
+            Plan fresh = SmallTasks.plan(algorithm, RING, new SmallTasks.Field(first.models(), bowls));
+            assertArrayEquals(SmallTasks.models(fresh, 4), fork.models());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("algorithms")
     void weightsThatAreNoAverageAreRefusedOrClientsAgreeOnTheMeanAllTheSame(Algorithm<?> algorithm) {
         MixingMatrix P = MixingMatrix.columnStochastic(Topology.star(N));
         double[][] start = SmallTasks.random(N, 1);

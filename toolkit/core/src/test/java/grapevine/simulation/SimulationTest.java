@@ -462,7 +462,7 @@ class SimulationTest {
             Traffic traffic = new Traffic();
             MixingMatrix tree = MixingMatrix.metropolis(Topology.tree(5, 2));
             Plan plan = new Plan(new GossipSgd(), tree, new Agreement(5), "MXNet");
-            Exchange exchange = new RoundMemory(plan, manager, DataType.FLOAT64).begin(0, 0, traffic);
+            Exchange exchange = new RoundMemory(plan, manager, DataType.FLOAT64, round -> null).begin(0, 0, traffic);
             NDArray A = manager.create(new double[] {1, 10, 100, 1000, 10000}).reshape(5, 1);
             // 0: itself, 1, 2;  1: itself, 0, 3, 4;  2: itself, 0;  3 and 4: itself, 1
             NDList heard = exchange.mix(new NDList(A), new Sum());

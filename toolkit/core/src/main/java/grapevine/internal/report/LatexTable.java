@@ -3,6 +3,7 @@ package grapevine.internal.report;
 import grapevine.charts.internal.figure.Quantity;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.core.internal.MetricDirection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,9 +26,6 @@ public record LatexTable(String metric, Goal goal, Map<String, Map<String, Entry
     private static final double ONE_COLUMN = 275; // shrinks to the usual 230 points with a font of 8 points at least
     static final String SHRINK = "\\resizebox{\\ifdim\\width>\\linewidth\\linewidth\\else\\width\\fi}{!}";
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9:._-]*");
-    private static final Pattern HIGH = Pattern.compile("(?i).*(accuracy|dice|iou)");
-    private static final Pattern LOW =
-            Pattern.compile("(?i).*(loss|error|rmse|negativeElbo|reconstruction|distance|Kl)|V|E_t");
 
     /** The scores of one algorithm in one setting, over seeds. */
     public interface Entry {
@@ -41,7 +39,9 @@ public record LatexTable(String metric, Goal goal, Map<String, Map<String, Entry
 
     private String best() {
         if (goal != null && goal.metric().equals(metric)) return goal.highest() ? "highest" : "lowest";
-        return HIGH.matcher(metric).matches() ? "highest" : LOW.matcher(metric).matches() ? "lowest" : "";
+        return MetricDirection.highestIsBest(metric)
+                .map(high -> high ? "highest" : "lowest")
+                .orElse("");
     }
 
     /**

@@ -1,10 +1,16 @@
 package grapevine.tasks.internal;
 
+import ai.djl.ndarray.NDArray;
 import grapevine.core.Task;
+import grapevine.data.Samples;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /** A task that trains a DJL block. */
 public interface ModelTask extends Task {
+
+    /** The scores of {@link #evaluate(NDArray)} on other examples than the test examples. */
+    Map<String, double[]> evaluate(NDArray X, Samples examples);
 
     /** From now on, each client's batch normalisation uses the statistics of its own examples. */
     void keepStatisticsLocal();

@@ -1,0 +1,103 @@
+package grapevine;
+
+import grapevine.core.Records;
+import grapevine.graph.Topology;
+import grapevine.internal.code.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the change of a fork as code, and as a label for charts. */
+final class ForkText {
+    private static final String RATE = "learningRate";
+    private static final Set<String> OBSERVING = Set.of("metric", "evaluateEvery", "draws");
+
+    private final Setup after;
+    private final List<Choice> added, replaced, dropped;
+
+    private ForkText(Setup before, Setup after) {
+        this.after = after;
+        added = without(Choice.all(after), Choice.all(before));
+        Map<Boolean, List<Choice>> gone = without(Choice.all(before), Choice.all(after)).stream()
+                .collect(Collectors.partitioningBy(old -> !(old.usual() instanceof List<?>)
+                        && added.stream().anyMatch(choice -> choice.axis().equals(old.axis()))));
+        replaced = gone.get(true);
+        dropped = gone.get(false);
+    }
+
+    private static List<Choice> without(List<Choice> all, List<Choice> some) {
+        List<Choice> rest = new ArrayList<>(all);
+        some.forEach(rest::remove);
+        return rest;
+    }
+
+    /** Such as {@code e -> e.learningRate(0.03)}. No call takes a choice back, so then it is the whole experiment. */
+    static String code(Setup before, Setup after) {
+        ForkText change = new ForkText(before, after);
+        if (!change.dropped.isEmpty() || change.added.isEmpty()) return "e -> " + Experiment.of(after);
+        return "e -> e" + change.added.stream().map(change::call).collect(Collectors.joining());
+    }
+
+    /** Such as {@code learningRate(0.03)}; empty if only measurements change. */
+    static String label(Setup before, Setup after) {
+        ForkText change = new ForkText(before, after);
+        return Stream.concat(
+                        training(change.added).map(change::label),
+                        training(change.dropped).map(choice -> "without " + choice.label()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static Stream<Choice> training(List<Choice> choices) {
+        return choices.stream().filter(choice -> !OBSERVING.contains(choice.axis()));
+    }
+
+    private String call(Choice choice) {
+        if (choice.value() instanceof Topology graph) return ".topology(" + Text.of(graph) + ")";
+        Optional<String> rate = onlyRate(choice);
+        if (rate.isPresent()) return "." + rate.get();
+        if (!choice.takesChanges() || earlier(choice).isEmpty()) return ExperimentText.call(choice, after);
+        String value = withers(choice)
+                .map(calls -> ExperimentText.lambda(choice.axis()) + calls)
+                .orElse("(" + Text.of(choice.value()));
+        return "." + choice.axis() + value + ")";
+    }
+
+    private String label(Choice choice) {
+        if (choice.value() instanceof Topology graph) return graph.name();
+        Optional<String> calls = choice.takesChanges() ? withers(choice) : Optional.empty();
+        return onlyRate(choice).or(() -> calls.map(text -> text.substring(1))).orElseGet(choice::label);
+    }
+
+    /** The value that a choice replaces, unless that was the default. */
+    private Optional<Record> earlier(Choice choice) {
+        return replaced.stream()
+                .filter(old -> old.axis().equals(choice.axis()))
+                .map(Choice::value)
+                .filter(Record.class::isInstance)
+                .map(Record.class::cast)
+                .findFirst();
+    }
+
+    private Optional<String> onlyRate(Choice choice) {
+        if (!choice.axis().equals("algorithm")) return Optional.empty();
+        Record now = (Record) choice.value(), old = earlier(choice).orElseThrow();
+        if (old.getClass() != now.getClass() || !(Records.components(now).get(RATE) instanceof Double rate))
+            return Optional.empty();
+        return Records.with(old, RATE, rate).equals(now) ? Optional.of(RATE + "(" + rate + ")") : Optional.empty();
+    }
+
+    /** The calls that turn the earlier value into the chosen one; empty if there are none, or they would add to a list. */
+    private Optional<String> withers(Choice choice) {
+        Record now = (Record) choice.value();
+        return earlier(choice)
+                .filter(old -> Records.components(old).entrySet().stream()
+                        .noneMatch(part -> part.getValue() instanceof List<?> list
+                                && !list.isEmpty()
+                                && !list.equals(Records.components(now).get(part.getKey()))))
+                .map(old -> Text.changes(old, now));
+    }
+}

@@ -1,0 +1,66 @@
+package grapevine;
+
+import grapevine.core.History;
+import grapevine.core.Measurement;
+import grapevine.core.Quoted;
+import grapevine.core.StoppingRule;
+import grapevine.internal.code.Text;
+import java.util.Locale;
+
+/** Applies a {@link StoppingRule} to the measurements of a run, and keeps a copy of the run at its best one. */
+final class Stopping implements AutoCloseable {
+    final StoppingRule rule;
+    private final Run run;
+    private Measurement last, best;
+    private Run copy;
+
+    /** Rejects a rule whose metric the run does not measure. */
+    Stopping(StoppingRule rule, Run run) {
+        History history = run.history();
+        String metric = String.valueOf(rule.metric());
+        if (!history.metrics().contains(metric))
+            throw new IllegalArgumentException("until(rule) needs a metric that the run measures, one of "
+                    + String.join(", ", history.metrics()) + ", got " + Quoted.of(metric) + remedy(metric));
+        this.rule = rule;
+        this.run = run;
+    }
+
+    private static String remedy(String metric) {
+        if (metric.equals("trainingLoss")) return "; metric(new TrainingLoss()) measures it";
+        return metric.startsWith("validation") ? "; validation(0.1) holds out examples before the first round" : "";
+    }
+
+    boolean stops(Measurement now) {
+        last = now;
+        if (rule.improves(now, best)) {
+            copy = run.copyTo(copy);
+            best = now;
+        }
+        return rule.stops(now, best);
+    }
+
+    /** The run at the best measurement, which later ones overwrite; null if the rule names none. */
+    Run best() {
+        return copy;
+    }
+
+    /** Where and why the run ended. */
+    String report(boolean stopped) {
+        String end = stopped
+                ? "Stopped after round " + last.round()
+                : Text.of(rule) + " was not met by round " + last.round();
+        String kept = best == null
+                ? ""
+                : " It was best after round " + best.round() + ", at " + value(best) + "; best() is that run.";
+        return end + ": " + rule.metric() + " is " + value(last) + "." + kept;
+    }
+
+    private String value(Measurement row) {
+        return String.format(Locale.ROOT, "%.4g", row.mean(rule.metric()));
+    }
+
+    @Override
+    public void close() {
+        if (copy != null) copy.close();
+    }
+}

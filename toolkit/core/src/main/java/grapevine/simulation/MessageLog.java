@@ -1,0 +1,174 @@
+package grapevine.simulation;
+
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import grapevine.core.internal.ReceivedMessage;
+import grapevine.machine.internal.fusion.Fusion;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Copies of the messages that arrived in the last complete round. It only watches: it sends and counts nothing. */
+final class MessageLog {
+    private final Plan plan;
+    private final NDManager base;
+    private NDManager copying, kept; // own the arrays of the round in progress, and of the last complete one
+    private List<Call> arriving = new ArrayList<>(), last = List.of();
+
+    /**
+     * What arrived in one call of an exchange.
+     *
+     * @param clients of the rows
+     * @param round in which it was sent, from 0
+     * @param before the same for messages that were overtaken
+     * @param addressed whether the message of the first row is meant for the second
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
+    record Call(
+            Delivery delivery,
+            int[] clients,
+            int round,
+            int before,
+            NDList rows,
+            DamagedMessages damaged,
+            BiPredicate<Integer, Integer> addressed) {}
+
+    MessageLog(Plan plan, NDManager base) {
+        this.plan = plan;
+        this.base = base;
+        copying = base.newSubManager();
+        kept = base.newSubManager();
+    }
+
+    /** Begins a round, and forgets one that did not end. */
+    void begin() {
+        copying.close();
+        copying = base.newSubManager();
+        arriving = new ArrayList<>();
+    }
+
+    void add(Call call) {
+        DamagedMessages damaged = call.damaged();
+        arriving.add(new Call(
+                call.delivery(),
+                call.clients(),
+                call.round(),
+                call.before(),
+                copies(call.rows(), copying),
+                damaged.withBefore(copies(damaged.before(), copying)),
+                call.addressed()));
+    }
+
+    private static NDList copies(NDList parts, NDManager owner) {
+        return parts == null
+                ? null
+                : Rows.copies(new NDList(parts.stream().map(Fusion::read).toList()), owner);
+    }
+
+    /** The round took place. */
+    void end() {
+        kept.close();
+        kept = copying;
+        last = arriving;
+        copying = base.newSubManager();
+    }
+
+    /** What a client received, by sender. With a server, that is what the server received. */
+    List<ReceivedMessage> to(int client) {
+        BitSet attackers =
+                plan.attackers() == null ? new BitSet() : plan.attackers().among(plan.clients(), plan.streams());
+        List<ReceivedMessage> all = new ArrayList<>();
+        for (Call call : last)
+            try (NDManager scope = base.newSubManager()) {
+                NDList rows = views(call.rows(), scope);
+                DamagedMessages damaged =
+                        call.damaged().withBefore(views(call.damaged().before(), scope));
+                for (Arrival one : arrivals(call, client)) {
+                    NDList changed = one.odd() == null ? null : damaged.heard(one.odd(), rows);
+                    if (changed == null && one.is(Delivery.Kind.EXTRA)) continue;
+                    NDList parts = changed != null ? changed : row(rows, one.row(), scope);
+                    int sender = call.clients()[one.row()];
+                    boolean late = changed != null && one.late();
+                    int earlier =
+                            (int) all.stream().filter(m -> m.sender() == sender).count();
+                    all.add(new ReceivedMessage(
+                            sender,
+                            1 + (late ? call.before() : call.round()),
+                            earlier,
+                            one.weight(),
+                            fault(changed == null ? null : one.odd(), attackers.get(sender)),
+                            parts.stream().map(Rows::doubles).toList()));
+                }
+            }
+        all.sort(Comparator.comparingInt(ReceivedMessage::sender));
+        return all;
+    }
+
+    /** @param odd how the message differs from what the row's client has just sent; null: not at all */
+    private record Arrival(int row, double weight, Delivery.Odd odd) {
+        boolean is(Delivery.Kind kind) {
+            return odd != null && odd.kind() == kind;
+        }
+
+        boolean late() {
+            return is(Delivery.Kind.OLD) || is(Delivery.Kind.EXTRA);
+        }
+    }
+
+    private List<Arrival> arrivals(Call call, int client) {
+        Delivery delivery = call.delivery();
+        if (plan.served())
+            return IntStream.range(0, delivery.clients)
+                    .filter(j -> delivery.served && delivery.weight(0, j) > 0)
+                    .mapToObj(j -> new Arrival(j, delivery.weight(0, j), null))
+                    .toList();
+        int i = Arrays.binarySearch(call.clients(), client);
+        if (i < 0) return List.of();
+        List<Delivery.Odd> odd =
+                delivery.odd.stream().filter(message -> message.receiver() == i).toList();
+        Stream<Arrival> extra = odd.stream()
+                .filter(message -> message.kind() == Delivery.Kind.EXTRA)
+                .map(message -> new Arrival(message.sender(), message.weight(), message));
+        Stream<Arrival> usual = delivery.heard.get(i).stream()
+                .map(j -> new Arrival(
+                        j,
+                        delivery.weight(i, j),
+                        odd.stream()
+                                .filter(message -> message.sender() == j && message.kind() != Delivery.Kind.EXTRA)
+                                .reduce((first, second) -> second)
+                                .orElse(null)));
+        return Stream.concat(extra, usual)
+                .filter(one -> call.addressed().test(one.row(), i))
+                .toList();
+    }
+
+    private static String fault(Delivery.Odd odd, boolean attacker) {
+        String onLink = odd == null
+                ? ""
+                : switch (odd.kind()) {
+                    case OLD, EXTRA -> "overtaken";
+                    case FLIPPED -> "bit flipped";
+                    case CORRUPTED -> "corrupted";
+                };
+        return Stream.of(attacker ? "from an attacker" : "", onLink)
+                .filter(words -> !words.isEmpty())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static NDList views(NDList parts, NDManager scope) {
+        return parts == null
+                ? null
+                : new NDList(parts.stream().map(part -> Rows.view(part, scope)).toList());
+    }
+
+    private static NDList row(NDList parts, int row, NDManager scope) {
+        return new NDList(
+                parts.stream().map(part -> Rows.window(part, row, scope)).toList());
+    }
+}

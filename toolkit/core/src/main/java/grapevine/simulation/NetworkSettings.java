@@ -1,0 +1,11 @@
+package grapevine.simulation;
+
+import grapevine.channel.Channel;
+
+/**
+ * The links of a round, and what happens to messages on them. A run that was forked has had several.
+ *
+ * @param mixing who receives from whom, with what weight
+ * @param channel what links do to messages
+ */
+public record NetworkSettings(Mixing mixing, Channel channel) {}

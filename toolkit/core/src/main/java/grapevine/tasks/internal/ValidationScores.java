@@ -1,0 +1,33 @@
+package grapevine.tasks.internal;
+
+import ai.djl.ndarray.NDArray;
+import grapevine.core.Metric;
+import grapevine.core.Snapshot;
+import grapevine.data.Samples;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The task's scores of each client's model on examples that were held out of training: {@code validationAccuracy},
+ * {@code validationLoss} and so on.
+ */
+public record ValidationScores(Samples examples) implements Metric {
+
+    @Override
+    public Map<String, double[]> measure(Snapshot snapshot) {
+        ModelTask task = (ModelTask) snapshot.task();
+        int[] clients =
+                Arrays.stream(snapshot.testedRows()).map(snapshot::client).toArray();
+        boolean equal = snapshot.disagreement() == 0 && !task.statistics().local(); // as with a server
+        NDArray models =
+                equal ? snapshot.models().get("0:1") : task.statistics().append(snapshot.testedModels(), clients);
+        Map<String, double[]> scores = new LinkedHashMap<>();
+        task.evaluate(models, examples).forEach((name, values) -> {
+            double[] each = new double[clients.length];
+            Arrays.setAll(each, k -> values[equal ? 0 : k]);
+            scores.put("validation" + Character.toUpperCase(name.charAt(0)) + name.substring(1), each);
+        });
+        return scores;
+    }
+}
