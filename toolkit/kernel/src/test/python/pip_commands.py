@@ -67,7 +67,8 @@ class Package(Case):
         super().setUpClass()
         package = shutil.copytree(SOURCES / "grapevine_kernel", cls.top / "grapevine_kernel")
         shutil.copy(ROOT / "toolkit/kernel/src/lab/java.args", package)
-        (package / "notebooks").symlink_to(ROOT / "notebooks")
+        for name in re.findall(r'^"(\w+)" = "grapevine_kernel/\1"', (ROOT / "pyproject.toml").read_text("utf-8"), re.MULTILINE):
+            (package / name).symlink_to(ROOT / name)
         (package / "lib").mkdir()
         jars = [*ROOT.glob("build/lib/*.jar")]
         jars += [jar for module in ("core", "pretrained", "kernel") for jar in ROOT.glob(f"toolkit/{module}/target/lib/*")]
@@ -122,6 +123,28 @@ class Package(Case):
         self.assertIn("copied 1 files", self.grapevine("notebooks", "week 1"))
         self.assertEqual("mine", (self.folder / "week 1/quickstart.ipynb").read_text())
         self.assertTrue((self.folder / "week 1/my.csv").exists())
+
+    def test_every_link_in_the_copy_leads_to_a_file_of_the_copy(self):
+        import mistune  # what nbconvert reads Markdown with
+
+        self.grapevine("notebooks")
+        followed, dead = set(), []
+        for file in [*self.folder.rglob("*.ipynb"), *self.folder.rglob("*.md")]:
+            texts = [file.read_text("utf-8")]
+            if file.suffix == ".ipynb":
+                texts = ["".join(cell["source"]) for cell in json.loads(texts[0])["cells"] if cell["cell_type"] == "markdown"]
+            for link in re.findall(r'(?:href|src)="([^"#:]+)["#]', mistune.html("\n\n".join(texts))):
+                target = (file.parent / link).resolve()
+                followed.add(target)
+                if not target.exists() or self.folder not in [target, *target.parents]:
+                    dead.append(f"{file.relative_to(self.folder)}: {link}")
+        self.assertEqual([], dead)
+        for name in "docs/systems.md", "docs/datasets/banking77", "docs/homework", "course/large.ipynb":
+            self.assertIn(self.folder / name, followed)
+        for name in "docs/homework/nbgrader_config.py", "docs/homework/source/gossip/gossip.ipynb", "quickstart.ipynb":
+            source = ROOT / name if name.startswith("docs") else ROOT / "notebooks" / name
+            self.assertEqual(source.read_bytes(), (self.folder / name).read_bytes())
+        self.assertIn("(`CHANGELOG.md` in Grapevine's sources)", (self.folder / "docs/upgrading.md").read_text("utf-8"))
 
     def test_an_engine_is_fetched_at_its_first_use(self):
         shutil.copy(ROOT / "notebooks/my.csv", self.folder)

@@ -13,14 +13,14 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import launcher
+from . import copies, launcher
 from .arguments import Parser
 from .process import replace_process
 
 USAGE = """\
 usage: grapevine COMMAND [OPTION ...]
 
-  grapevine notebooks [FOLDER]     copies the notebooks and their files into a folder (default: the current one)
+  grapevine notebooks [FOLDER]     copies the notebooks, the manual and a sample homework into a folder (default: the current one)
   grapevine run [PATH ...]         runs notebooks, or folders of them, and writes them with their pages into build/notebooks
   grapevine figures [PATH ...]     writes the papers' figures and tables as PDF and LaTeX into build/figures
   grapevine exec FILE.jsh          runs a JShell script with the toolkit; - reads it from standard input
@@ -135,14 +135,15 @@ def grade(installation: Installation, arguments: Sequence[str]) -> int:
 def copy_notebooks(installation: Installation, arguments: Sequence[str]) -> int:
     parser = Parser(f"{installation.program} notebooks", "Copies the notebooks. Files that exist are left as they are.")
     parser.add_argument("folder", type=Path, nargs="?", default=Path(), metavar="FOLDER", help="default: the current one")
-    folder, shipped = parser.parse_args(arguments).folder, launcher.HERE / "notebooks"
-    files = [file.relative_to(shipped) for file in shipped.rglob("*") if file.is_file()]
-    new = [file for file in files if not os.path.lexists(folder / file)]
+    folder, files = parser.parse_args(arguments).folder, copies.shipped_files(launcher.HERE)
+    new = [file for file in files if not os.path.lexists(folder / copies.place(file))]
     for file in new:
-        (folder / file).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copyfile(shipped / file, folder / file)
+        target = folder / copies.place(file)
+        target.parent.mkdir(parents=True, exist_ok=True)
+        target.write_bytes(copies.content(launcher.HERE, file))
     kept = f", kept {len(files) - len(new)} that were there" if new != files else ""
     print(f"copied {len(new)} files into {folder.resolve()}{kept}; begin with quickstart.ipynb")
+    print("the manual is in docs, and a sample homework with its solution in docs/homework")
     return 0
 
 
