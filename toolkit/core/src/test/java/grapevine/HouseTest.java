@@ -349,6 +349,7 @@ class HouseTest {
         return type.getBaseComponentType().isPrimitive()
                 || type.getPackageName().equals("grapevine.internal.stored") // any record may be stored
                 || type.getPackageName().equals("grapevine.internal.names")
+                || type.getPackageName().equals("grapevine.internal.notes")
                 || packages.test(type.getBaseComponentType());
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.internal.notes.UserNotes;
 import java.util.List;
 
 /** Tells the user what a reader guessed. */
@@ -17,10 +18,10 @@ final class Notes {
     static void print(String name, List<String> notes) {
         int guesses = 0, warnings = 0, more = 0;
         for (String note : notes) {
-            int before = note.contains("warning: ") ? warnings++ : guesses++;
-            if (before < MAX_LINES) System.err.println(name + ": " + note);
+            int before = UserNotes.isWarning(note) ? warnings++ : guesses++;
+            if (before < MAX_LINES) UserNotes.print(name + ": " + note);
             else more++;
         }
-        if (more > 0) System.err.println(name + ": and " + more + " more; load().notes() has all");
+        if (more > 0) UserNotes.print(name + ": and " + more + " more; load().notes() has all");
     }
 }

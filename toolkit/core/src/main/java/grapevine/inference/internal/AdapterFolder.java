@@ -3,6 +3,7 @@ package grapevine.inference.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import grapevine.core.WholeFile;
+import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -32,7 +33,7 @@ public final class AdapterFolder {
         if (Files.isRegularFile(config)) {
             if (Files.size(config) == bytes.length && Arrays.equals(bytes, Files.readAllBytes(config))) return;
             Path kept = Files.move(config, unused(config));
-            System.err.println(config + " had other contents; they are kept as " + kept.getFileName());
+            UserNotes.print(config + " had other contents; they are kept as " + kept.getFileName());
         }
         WholeFile.write(config, beside -> Files.write(beside, bytes));
     }

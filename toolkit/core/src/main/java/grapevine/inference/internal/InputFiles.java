@@ -8,6 +8,7 @@ import grapevine.data.internal.formats.NpzFile;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Reading;
 import grapevine.inference.internal.InputEncoding.Kind;
+import grapevine.internal.notes.UserNotes;
 import java.io.File;
 import java.nio.FloatBuffer;
 import java.nio.file.Files;
@@ -87,8 +88,7 @@ public final class InputFiles {
                     && ((width > 2 && cells.equals(pandasHeader))
                             || cells.stream().allMatch(cell -> Float.isNaN(Reading.parse(cell))));
             if (header) {
-                System.err.println(
-                        file.getFileName() + ": skipped line 1 as a header; features are taken in their order");
+                UserNotes.print(file.getFileName() + ": skipped line 1 as a header; features are taken in their order");
                 return;
             }
             float[] row = new float[width];

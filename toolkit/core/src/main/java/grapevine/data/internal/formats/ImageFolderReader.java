@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
+import grapevine.internal.notes.UserNotes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -110,7 +111,7 @@ public final class ImageFolderReader {
                 errors.add(damaged.getMessage());
             }
             if (System.nanoTime() - told > PROGRESS_NANOS) {
-                System.err.println(name + ": read " + (i + 1) + " of " + images.size() + " images");
+                UserNotes.print(name + ": read " + (i + 1) + " of " + images.size() + " images");
                 told = System.nanoTime();
             }
         }

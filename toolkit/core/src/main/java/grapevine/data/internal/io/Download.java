@@ -1,5 +1,6 @@
 package grapevine.data.internal.io;
 
+import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -81,10 +82,11 @@ public final class Download {
         for (String address : remote.addresses())
             try {
                 if (announced)
-                    System.err.println("Fetching " + remote.name() + " from " + address + "; terms: " + remote.terms());
+                    UserNotes.print("Fetching " + remote.name() + " from " + address + "; terms: " + remote.terms());
                 fetch(address, part);
                 if (announced)
-                    System.err.printf(Locale.ROOT, "\r%s: %.1f MB%n", remote.file(), (double) size(part) / MEGABYTE);
+                    UserNotes.stream()
+                            .printf(Locale.ROOT, "\r%s: %.1f MB%n", remote.file(), (double) size(part) / MEGABYTE);
                 Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
                 return;
             } catch (InterruptedException e) {
@@ -187,7 +189,7 @@ public final class Download {
                 return answer.get(Math.min(1000, patience.toMillis()), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 long size = size(part);
-                System.err.printf(Locale.ROOT, "\r%s: %.1f MB", remote.file(), (double) size / MEGABYTE);
+                UserNotes.stream().printf(Locale.ROOT, "\r%s: %.1f MB", remote.file(), (double) size / MEGABYTE);
                 if (tooLarge(part))
                     throw new IOException("more than the " + remote.megabytes() + " MB that it may have");
                 if (size != seen) since = System.nanoTime();

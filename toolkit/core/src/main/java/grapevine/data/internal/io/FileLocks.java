@@ -1,5 +1,6 @@
 package grapevine.data.internal.io;
 
+import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
@@ -44,7 +45,7 @@ public final class FileLocks {
         }
         try (FileChannel process = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (process.tryLock() == null) {
-                System.err.println("Waiting for another process that " + activity);
+                UserNotes.print("Waiting for another process that " + activity);
                 process.lock();
             }
             work.run();

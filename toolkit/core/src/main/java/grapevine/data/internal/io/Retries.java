@@ -1,5 +1,6 @@
 package grapevine.data.internal.io;
 
+import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpHeaders;
@@ -91,7 +92,7 @@ public final class Retries {
         Duration asked = failure instanceof ServerBusy busy ? busy.asked : Duration.ZERO;
         if (attempt >= ATTEMPTS || asked.compareTo(LONGEST) > 0 || Connections.untrusted(failure)) throw failure;
         if (!asked.isZero())
-            System.err.println(address.getHost() + " is busy; waiting " + asked.toSeconds() + " s, as it asks");
+            UserNotes.print(address.getHost() + " is busy; waiting " + asked.toSeconds() + " s, as it asks");
         Thread.sleep(Math.max(asked.toMillis(), first.toMillis() << (attempt - 1)));
     }
 }

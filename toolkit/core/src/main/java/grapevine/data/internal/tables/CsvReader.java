@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables;
 
 import grapevine.data.internal.io.Reading;
+import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.CharacterCodingException;
@@ -133,10 +134,10 @@ record CsvReader(Path file, Dialect dialect, Selection selection, MemoryBudget b
                 if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("reading was interrupted");
                 budget.requireText(table, text.share());
                 if (large && (int) (10 * text.share()) > tenths)
-                    System.err.print("\rReading " + name() + ": " + 10 * ++tenths + " %");
+                    UserNotes.stream().print("\rReading " + name() + ": " + 10 * ++tenths + " %");
             }
         } finally {
-            if (tenths > 0) System.err.println("\rReading " + name() + ": " + table.rows() + " rows");
+            if (tenths > 0) UserNotes.print("\rReading " + name() + ": " + table.rows() + " rows");
         }
         filter.finish(notes);
         if (!labelled && rows.firstGap() > 0)

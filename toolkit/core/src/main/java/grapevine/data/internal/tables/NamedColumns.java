@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables;
 
+import grapevine.internal.notes.UserNotes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,7 +87,7 @@ public final class NamedColumns {
     }
 
     private static void print(String note) {
-        System.err.println("Table: " + Report.withoutOption(note));
+        UserNotes.print("Table: " + Report.withoutOption(note));
     }
 
     /** Replaces the advice to call an option of {@code Csv}. */

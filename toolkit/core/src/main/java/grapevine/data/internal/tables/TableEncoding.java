@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables;
 
 import grapevine.core.Records;
+import grapevine.internal.notes.UserNotes;
 import grapevine.internal.stored.Persistent;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -80,7 +81,7 @@ public record TableEncoding(
     private float[] encodeAndTell(TextTable table, Report report) {
         float[] features = features(table, new CellFormat(null, null, missing), report);
         for (String note : report.notes()) // the options of a source do not apply to new rows
-        System.err.println(table.name() + ": " + Report.withoutOption(note));
+        UserNotes.print(table.name() + ": " + Report.withoutOption(note));
         return features;
     }
 

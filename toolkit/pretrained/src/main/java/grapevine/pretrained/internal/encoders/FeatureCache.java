@@ -6,6 +6,7 @@ import grapevine.core.UserCache;
 import grapevine.data.DataFolder;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.data.internal.io.Reading;
+import grapevine.internal.notes.UserNotes;
 import grapevine.machine.Parallel;
 import grapevine.machine.Workers;
 import grapevine.pretrained.internal.files.ModelFiles;
@@ -200,15 +201,16 @@ public final class FeatureCache {
     private void report(int before, double seconds) {
         int done = inputs.start(chunks.size());
         String left = String.format(Locale.ROOT, ", %.0f s left", seconds * (inputs.count() - done) / (done - before));
-        System.err.printf(
-                Locale.ROOT,
-                "\r%s: features of %,d of %,d %s%-16s",
-                name,
-                done,
-                inputs.count(),
-                inputs.noun(),
-                isComplete() ? "" : left);
-        if (isComplete()) System.err.println();
+        UserNotes.stream()
+                .printf(
+                        Locale.ROOT,
+                        "\r%s: features of %,d of %,d %s%-16s",
+                        name,
+                        done,
+                        inputs.count(),
+                        inputs.noun(),
+                        isComplete() ? "" : left);
+        if (isComplete()) UserNotes.stream().println();
     }
 
     private void requireNoInterrupt() {

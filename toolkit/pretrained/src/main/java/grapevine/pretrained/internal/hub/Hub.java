@@ -8,6 +8,7 @@ import grapevine.data.internal.io.FileLocks;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
 import grapevine.data.internal.io.Retries;
+import grapevine.internal.notes.UserNotes;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -87,7 +88,7 @@ public final class Hub {
         } catch (IOException unreachable) {
             if (Thread.currentThread().isInterrupted()) throw unreachable;
             commit = cached().orElseThrow(() -> unreachable);
-            System.err.println(name + " is taken from the cache; the hub was asked, with " + unreachable.getMessage());
+            UserNotes.print(name + " is taken from the cache; the hub was asked, with " + unreachable.getMessage());
             return unconfirmed(commit);
         }
         ModelFolder snapshot = cache.snapshot(commit);

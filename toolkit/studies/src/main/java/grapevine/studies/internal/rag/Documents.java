@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.core.Quoted;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.io.Reading;
+import grapevine.internal.notes.UserNotes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ public final class Documents {
                 !sources.isEmpty(),
                 "DecentralizedRag.of(folder) needs a subfolder for each source, got none in " + folder);
         if (!others.isEmpty())
-            System.err.println("Only .txt and .md files in subfolders are read; left out "
+            UserNotes.print("Only .txt and .md files in subfolders are read; left out "
                     + relative(folder, others.get(0))
                     + (others.size() > 1 ? " and " + (others.size() - 1) + " more" : ""));
         return sources;

@@ -1,0 +1,2 @@
+/** Where notes for the user are printed; any package may use it. */
+package grapevine.internal.notes;

@@ -1,0 +1,38 @@
+package grapevine.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import grapevine.fixtures.StandardError;
+import grapevine.internal.notes.UserNotes;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class NotesTest {
+    /** The lines on System.out, and those on System.err. */
+    private static List<List<String>> printed(boolean inNotebook) {
+        PrintStream before = System.out;
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(out, true, UTF_8));
+        UserNotes.inNotebookIf(() -> inNotebook);
+        try {
+            List<String> err = StandardError.linesOf(() -> Notes.print("a.csv", List.of("split", "warning: an id")));
+            return List.of(out.toString(UTF_8).lines().toList(), err);
+        } finally {
+            UserNotes.inNotebookIf(() -> false);
+            System.setOut(before);
+        }
+    }
+
+    @Test
+    void inANotebookOnlyWarningsGoToTheRedStream() {
+        assertEquals(List.of(List.of("a.csv: split"), List.of("a.csv: warning: an id")), printed(true));
+    }
+
+    @Test
+    void aProgramKeepsItsOutputForItself() {
+        assertEquals(List.of(List.of(), List.of("a.csv: split", "a.csv: warning: an id")), printed(false));
+    }
+}
