@@ -2,6 +2,9 @@ package grapevine.kernel;
 
 import grapevine.kernel.internal.docs.CompletionFilter;
 import grapevine.kernel.internal.docs.Signature;
+import grapevine.kernel.internal.docs.StringChoices;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +49,10 @@ final class Assistant {
         try {
             Cursor cursor = Cursor.of(evaluator.pieces(), code, offset);
             if (MAGIC_NAME.matcher(cursor.typed()).matches()) return magics(cursor);
-            return cursor.isMagic() ? files(cursor) : java(cursor);
+            if (cursor.isMagic()) return files(cursor);
+            return CallSite.openString(cursor.typed())
+                    .map(prefix -> inString(cursor, prefix))
+                    .orElseGet(() -> java(cursor));
         } catch (RuntimeException | Error e) { // JShell's own errors, for code that is not Java yet
             LOG.warn("no completion is known", e);
             return completion(code, offset, offset, List.of());
@@ -102,6 +108,36 @@ final class Assistant {
         return completion(cursor.code(), start, cursor.offset(), proposals);
     }
 
+    /** In a string that is an argument of a call, proposes what libraries name for its parameter; in others, nothing. */
+    private Completion inString(Cursor cursor, String prefix) {
+        List<Completion.Proposal> proposals = CallSite.around(
+                        cursor.typed(), cursor.typed().length())
+                .filter(call -> call.arguments().get(call.index()).equals("\"" + prefix))
+                .stream()
+                .flatMap(call -> choices(call).stream())
+                .map(text -> text.replace("\\", "\\\\").replace("\"", "\\\""))
+                .filter(text -> text.startsWith(prefix))
+                .map(text -> new Completion.Proposal(text, "value", ""))
+                .toList();
+        return completion(cursor.code(), cursor.offset() - prefix.length(), cursor.offset(), proposals);
+    }
+
+    /** Only a variable is looked at; any other receiver would have to be computed. */
+    private List<String> choices(CallSite call) {
+        List<Parameter> parameters = evaluator
+                .types()
+                .filter()
+                .declaring(call.head() + "(")
+                .distinct()
+                .flatMap(type -> Stream.of(type.getMethods()))
+                .filter(method -> method.getName().equals(call.name()) && method.getParameterCount() > call.index())
+                .sorted(Comparator.comparingInt(Method::getParameterCount))
+                .map(method -> method.getParameters()[call.index()])
+                .filter(parameter -> parameter.getType() == String.class)
+                .toList();
+        return StringChoices.of(evaluator.loader(), evaluator.value(call.receiver()), parameters);
+    }
+
     private Completion java(Cursor cursor) {
         String typed = cursor.typed();
         int[] anchor = {typed.length()};
@@ -116,7 +152,8 @@ final class Assistant {
                 .sorted(Comparator.comparing(text -> before.endsWith(".") && SourceVersion.isKeyword(text))) // .class
                 .toList();
         CompletionFilter filter = evaluator.types().filter();
-        List<String> offered = filter.offered(before, texts);
+        List<String> offered =
+                filter.withoutObjectMethods(before, typed.substring(anchor[0]), filter.offered(before, texts));
         long deadline = System.nanoTime() + SIGNATURES_NANOS;
         for (String text : offered) ordered.put(text, proposal(before, text, deadline, filter));
         Matcher type = TYPE_NAME.matcher(typed);

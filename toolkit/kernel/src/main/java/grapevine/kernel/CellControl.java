@@ -48,6 +48,11 @@ final class CellControl extends DirectExecutionControl implements ExecutionContr
         return stopwatch;
     }
 
+    /** The variables of the cells. */
+    Variables variables() {
+        return variables;
+    }
+
     /** Returns the value of the last statement, once. */
     Object takeValue() {
         Object taken = value;

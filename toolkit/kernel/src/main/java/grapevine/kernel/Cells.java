@@ -173,7 +173,8 @@ final class Cells {
                 else kernel.startFailures().forEach(f -> System.err.println(f.plain()));
                 String page = reply.getContext().getHeader().getSessionId();
                 evaluator.meanwhile(() -> showBelowNext(page));
-                Optional<Failure> failure = evaluator.run("cell " + count, request.getCode(), this::show);
+                Optional<Failure> failure = evaluator.run(
+                        "cell " + count, request.getCode(), new CellOutput(this::show, this::showDiscarded));
                 kernel.endCell();
                 return failure;
             } catch (RuntimeException | Error e) {
@@ -186,6 +187,10 @@ final class Cells {
         JsonObject expressions() {
             if (request.getUserExpr().isEmpty()) return new JsonObject();
             return new Expressions(kernel).values(request.getUserExpr());
+        }
+
+        private void showDiscarded(Object value) {
+            if (!request.isSilent() && kernel.showsDiscarded(value) && !Display.wasLast(value)) Display.display(value);
         }
 
         private void show(Object value) {

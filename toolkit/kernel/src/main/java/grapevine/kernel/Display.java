@@ -1,5 +1,6 @@
 package grapevine.kernel;
 
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
@@ -13,6 +14,7 @@ public final class Display {
 
     private static volatile BaseKernel kernel;
     private static volatile String shown;
+    private static volatile WeakReference<Object> last = new WeakReference<>(null);
 
     private Display() {}
 
@@ -23,11 +25,17 @@ public final class Display {
     /** Begins a statement, which has not displayed anything yet. */
     static void begin() {
         shown = null;
+        last.clear();
     }
 
     /** Whether the value is the id of what this statement displayed, which need not be shown as well. */
     static boolean isShown(Object value) {
         return value == shown;
+    }
+
+    /** Whether the value is what this statement displayed last. */
+    static boolean wasLast(Object value) {
+        return last.get() == value;
     }
 
     /** Renders a value in the formats that its class prefers. */
@@ -46,12 +54,12 @@ public final class Display {
      * @return its id, for {@link #updateDisplay}; a cell that ends with this call does not print the id
      */
     public static String display(Object value) {
-        return show(render(value));
+        return show(value, render(value));
     }
 
     /** Shows a value below the cell in the given MIME types. */
     public static String display(Object value, String... types) {
-        return show(render(value, types));
+        return show(value, render(value, types));
     }
 
     /** Replaces what was displayed with this id. */
@@ -139,7 +147,8 @@ public final class Display {
         return data;
     }
 
-    private static String show(DisplayData data) {
+    private static String show(Object value, DisplayData data) {
+        last = new WeakReference<>(value);
         if (!data.hasDisplayId()) data.setDisplayId(UUID.randomUUID().toString());
         kernel.display(data);
         shown = data.getDisplayId();

@@ -30,7 +30,7 @@ final class Errors {
             if (lines.isEmpty()) lines.add(Failure.bold("Compile error") + " in " + piece.at(position(problem)));
             lines.addAll(underlined(piece, problem));
             lines.add(Failure.bold(message(problem)));
-            lines.addAll(suggestions.of(piece, problem));
+            addOnce(lines, suggestions.of(piece, problem));
         }
         String first = problems.stream()
                 .filter(Diag::isError)
@@ -66,9 +66,13 @@ final class Errors {
                 .forEach(d -> {
                     lines.addAll(underlined(piece, d));
                     lines.add(message(d));
-                    lines.addAll(suggestions.of(piece, d));
+                    addOnce(lines, suggestions.of(piece, d));
                 }));
         return new Failure("Unresolved", message, lines);
+    }
+
+    private static void addOnce(List<String> lines, List<String> advice) {
+        if (!lines.containsAll(advice)) lines.addAll(advice);
     }
 
     private static List<String> underlined(Piece piece, Diag problem) {

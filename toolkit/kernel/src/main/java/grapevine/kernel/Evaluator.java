@@ -79,6 +79,11 @@ final class Evaluator {
                 .findFirst();
     }
 
+    /** The value of a variable of the cells; null if there is none. */
+    Object value(String name) {
+        return control.variables().value(name);
+    }
+
     /** Whether this is the thread on which cells run. */
     boolean isOnItsThread() {
         return thread.isCurrent();
@@ -98,7 +103,8 @@ final class Evaluator {
      * Runs a cell.
      *
      * @param label its name in errors, such as {@code cell 3}
-     * @param show receives the value of the last expression, unless it is null, on the user's thread
+     * @param show receives the value of the last expression, unless it is null, on the user's thread; a
+     *     {@link CellOutput} also receives what earlier statements throw away
      * @return why the cell ended early, if it did
      */
     Optional<Failure> run(String label, String code, Consumer<Object> show) {
@@ -118,13 +124,23 @@ final class Evaluator {
         while (next.isPresent()) {
             Piece piece = next.get();
             next = pieces.next(label, code, piece.end());
-            Consumer<Object> last = next.isEmpty() ? show : value -> {};
+            Consumer<Object> last = next.isEmpty() ? show : discarding(piece, show);
             Optional<Failure> failure = piece.isMagic() ? magics.run(piece, last) : run(piece, declared, last);
             if (failure.isEmpty() && thread.interrupted()) failure = Optional.of(errors.interrupted(why(null), null));
             if (failure.isPresent()) return failure;
         }
         warn(declared);
         return Optional.empty();
+    }
+
+    /** Passes on the value of a statement unless it is kept, as after an assignment or a call that returns its receiver. */
+    private Consumer<Object> discarding(Piece piece, Consumer<Object> show) {
+        if (!(show instanceof CellOutput output)) return value -> {};
+        return value -> {
+            boolean kept =
+                    CallSite.assigns(piece.source()) || control.variables().hold(value);
+            if (!kept) output.discarded().accept(value);
+        };
     }
 
     /** Describes an exception from a thread that the user started. */

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.dflib.jjava.jupyter.channels.JupyterConnection;
@@ -42,10 +43,11 @@ import org.slf4j.LoggerFactory;
  * <p>Extensions receive this object as a {@link BaseKernel}. From any thread they can call {@code display(data)}, give
  * the data an id, and replace it later with {@code getIO().display.updateDisplay(id, data)}. Since the kernel is an
  * {@link IntSupplier}, they can also ask which cell is running. As an {@link Executor} it runs their tasks when
- * that cell ends, and as a {@link Function} it tells them the cell and line of a stack frame.
+ * that cell ends, and as a {@link Function} it tells them the cell and line of a stack frame. As a {@link Consumer} it
+ * takes the types whose values are shown even if a statement in the middle of a cell throws them away.
  */
 public final class GrapevineKernel extends BaseKernel
-        implements IntSupplier, Executor, Function<StackTraceElement, String> {
+        implements IntSupplier, Executor, Function<StackTraceElement, String>, Consumer<Class<?>> {
     private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
     /** The oldest version of Java that runs notebooks. */
@@ -57,6 +59,7 @@ public final class GrapevineKernel extends BaseKernel
     private final CompletableFuture<Evaluator> evaluator = new CompletableFuture<>();
     private final CompletableFuture<List<Failure>> started = new CompletableFuture<>();
     private final Queue<Runnable> afterCell = new ConcurrentLinkedQueue<>();
+    private final Queue<Class<?>> alwaysShown = new ConcurrentLinkedQueue<>();
     private Cells cells;
     private Assistant assistant;
     private boolean replacesStreams = true;
@@ -99,6 +102,16 @@ public final class GrapevineKernel extends BaseKernel
     @Override
     public String apply(StackTraceElement frame) {
         return evaluator.join().place(frame).map(Object::toString).orElse("");
+    }
+
+    /** From now on, shows the values of this type that statements in the middle of a cell make and throw away. */
+    @Override
+    public void accept(Class<?> type) {
+        alwaysShown.add(type);
+    }
+
+    boolean showsDiscarded(Object value) {
+        return alwaysShown.stream().anyMatch(type -> type.isInstance(value));
     }
 
     /** Runs the tasks that wait for the end of the cell, but none that are added meanwhile. */

@@ -4,6 +4,7 @@ import grapevine.kernel.internal.docs.Spelling;
 import grapevine.kernel.internal.docs.Types;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,6 +41,9 @@ final class Suggestions {
         Matcher symbol = SYMBOL.matcher(message);
         if (!symbol.find()) return List.of();
         String name = symbol.group(2);
+        Optional<List<String>> keyword =
+                KeywordArguments.explain(analysis, piece.source(), (int) problem.getStartPosition(), name);
+        if (keyword.isPresent()) return keyword.get();
         List<String> imports = symbol.group(1).equals("method") ? List.of() : imports(name);
         if (!imports.isEmpty()) return imports;
         boolean ofCells = !MEMBER_OF_SOMETHING.matcher(message).find();

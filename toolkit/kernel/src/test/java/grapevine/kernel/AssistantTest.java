@@ -57,6 +57,21 @@ class AssistantTest {
     }
 
     @Test
+    void theMethodsOfEveryObjectAreOfferedOnlyWhenAskedFor() {
+        assertEquals(
+                List.of(),
+                complete("text.").texts().stream()
+                        .filter(text -> text.matches("(wait|notify|notifyAll|hashCode|getClass|equals|toString)\\(.*"))
+                        .toList());
+        assertEquals(
+                List.of("endsWith(", "equalsIgnoreCase("), complete("text.e").texts());
+        assertEquals(
+                List.of("equals(", "equalsIgnoreCase("), complete("text.eq").texts());
+        assertEquals(List.of("wait("), complete("text.w").texts());
+        assertTrue(complete("java.util.Arrays.").texts().contains("toString("));
+    }
+
+    @Test
     void offsetsAreCountedInCodePoints() {
         Completion completion = complete("\"\uD83C\uDF47\"; text.toUp");
         assertEquals(10, completion.start());

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -50,6 +52,24 @@ public class EvaluatorTest {
     private static String failure(String code) {
         Failure failure = run(code, new AtomicReference<>()).orElseThrow();
         return failure.plain().replace("cell " + count, "cell N");
+    }
+
+    @Test
+    void whatAStatementMakesAndThrowsAwayIsPassedOnButNotWhatIsKept() {
+        List<String> results = new ArrayList<>(), discarded = new ArrayList<>();
+        String code =
+                """
+                var held = new StringBuilder("held");
+                held.append('!');
+                Object[] shelf = {null};
+                shelf[0] = new StringBuilder("stored");
+                new StringBuilder("a = b");
+                %time new StringBuilder("timed");
+                new StringBuilder("last")""";
+        CellOutput output = new CellOutput(v -> results.add(v.toString()), v -> discarded.add(v.toString()));
+        assertEquals(Optional.empty(), evaluator.run("cell", code, output));
+        assertEquals(List.of("a = b", "timed"), discarded);
+        assertEquals(List.of("last"), results);
     }
 
     @Test

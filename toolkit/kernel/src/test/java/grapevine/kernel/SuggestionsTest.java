@@ -42,6 +42,37 @@ class SuggestionsTest {
     }
 
     @Test
+    void aKeywordArgumentGetsThePositionalForm() {
+        assertEquals(
+                """
+                Compile error in cell, line 1
+                    text.repeat(n=3).length()
+                                ^
+                cannot find symbol
+                  symbol:   variable n
+                Java has no keyword arguments; pass the values by position: repeat(3)
+                the parameters are repeat(int count)""",
+                failure("text.repeat(n=3).length()"));
+    }
+
+    @Test
+    void keywordsThatNameTheParametersArePutInTheirOrderAndExplainedOnce() {
+        evaluator.run("cell", "record Span(String from, int to) {}", v -> {});
+        assertEquals(
+                List.of("Java has no keyword arguments; pass the values by position: Span(\"a=(,\", Math.max(1, 2))"),
+                failure("new Span(to = Math.max(1, 2), from = \"a=(,\")")
+                        .lines()
+                        .filter(line -> line.contains("keyword") || line.contains("not there yet"))
+                        .toList());
+    }
+
+    @Test
+    void anAssignmentOrComparisonIsNoKeywordArgument() {
+        for (String code : List.of("for (zzz = 0; ; ) {}", "String.valueOf(zzz == 1)", "zzz = 1", "if (zzz = true) {}"))
+            assertTrue(failure(code).endsWith("zzz is not there yet: run the cell that makes it first"), code);
+    }
+
+    @Test
     void aDeclarationThatWaitsForATypeSuggestsItsImport() {
         assertEquals(
                 """

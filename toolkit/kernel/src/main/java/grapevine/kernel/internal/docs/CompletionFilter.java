@@ -24,6 +24,9 @@ import jdk.jshell.JShell;
 public final class CompletionFilter {
     private static final Pattern QUALIFIER = Pattern.compile("(?<![\\w$.])([\\w$.]*)\\.\\s*$");
     private static final int MAX_LOOKUPS = 6; // each compiles the statement
+    private static final int LETTERS_THAT_ASK = 2;
+    private static final Set<String> OF_EVERY_OBJECT =
+            Stream.of(Object.class.getMethods()).map(Method::getName).collect(Collectors.toSet());
 
     private final JShell shell;
     private final ClassLoader loader;
@@ -58,6 +61,26 @@ public final class CompletionFilter {
                 .filter(text -> type.isPresent() || !isPackageOrType(text) || offersType(qualifier + "." + name(text)))
                 .filter(text -> !isPackageOrType(text) || !isPackagePrivate(qualifier + "." + name(text)))
                 .toList();
+    }
+
+    /**
+     * Leaves out {@code wait}, {@code hashCode} and the other methods of every object, unless the prefix has two letters
+     * or fits nothing else. Static methods of these names stay.
+     */
+    public List<String> withoutObjectMethods(String before, String prefix, List<String> suggestions) {
+        Matcher qualified = QUALIFIER.matcher(before);
+        boolean ofType = qualified.find() && load(qualified.group(1)).isPresent();
+        if (ofType || prefix.length() >= LETTERS_THAT_ASK) return suggestions;
+        List<String> own = suggestions.stream()
+                .filter(text -> !OF_EVERY_OBJECT.contains(name(text)))
+                .toList();
+        return own.isEmpty() ? suggestions : own;
+    }
+
+    /** The library classes that declare the method called by code that ends with an opening parenthesis. */
+    public Stream<Class<?>> declaring(String call) {
+        return shell.sourceCodeAnalysis().documentation(call, call.length(), false).stream()
+                .flatMap(overload -> load(Signature.of(overload.signature()).type()).stream());
     }
 
     /** JShell 17 suggests a package's records even if they are not public. */
@@ -102,9 +125,7 @@ public final class CompletionFilter {
         for (String text : suggestions) {
             if (!text.contains("(") || isPackageOrType(text) || deprecated.containsKey(name(text))) continue;
             if (++lookups > MAX_LOOKUPS) return;
-            String call = before + name(text) + "(";
-            for (var overload : shell.sourceCodeAnalysis().documentation(call, call.length(), false))
-                load(Signature.of(overload.signature()).type()).ifPresent(type -> addMembers(type, deprecated));
+            declaring(before + name(text) + "(").forEach(type -> addMembers(type, deprecated));
         }
     }
 

@@ -60,7 +60,8 @@ public record Signature(String type, String member, List<String> parameters) {
         return new Signature(type, member, null);
     }
 
-    private static String withoutTypeArguments(String text) {
+    /** The text without what stands in angle brackets. */
+    public static String withoutTypeArguments(String text) {
         StringBuilder outside = new StringBuilder();
         int depth = 0;
         for (char c : text.toCharArray()) {

@@ -21,6 +21,17 @@ public final class Variables {
         }
     }
 
+    /** The value of a variable; null if there is none. */
+    public Object value(String name) {
+        List<Field> all = fields.get(name);
+        return all == null ? null : get(all.get(all.size() - 1));
+    }
+
+    /** Whether a variable holds this very object. */
+    public boolean hold(Object value) {
+        return fields.keySet().stream().anyMatch(name -> value(name) == value);
+    }
+
     /** Registers a variable; code compiled against an older declaration sees the new value if its type allows that. */
     private void declared(Field field) {
         List<Field> all = fields.computeIfAbsent(field.getName(), n -> new ArrayList<>());

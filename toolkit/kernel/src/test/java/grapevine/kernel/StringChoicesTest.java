@@ -1,0 +1,99 @@
+package grapevine.kernel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class StringChoicesTest {
+    private static Evaluator evaluator;
+    private static Assistant assistant;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        Path jar = folder.resolve("inn.jar");
+        TestJar.write(
+                jar,
+                "inn/Menu",
+                """
+                package inn;
+                public record Menu(String dish) {
+                    public static final java.util.concurrent.Semaphore OPEN = new java.util.concurrent.Semaphore(0);
+                    public static int made;
+                    public static Menu of(String dish) { made++; return new Menu(dish); }
+                    public void order(String dish) {}
+                    public void order(int[] tables, String drink) {}
+                    public void complain(String text) {}
+                    public void queue(String seat) {}
+                }""",
+                "inn/Waiter",
+                """
+                package inn;
+                import java.util.List;
+                class Waiter implements java.util.function.BiFunction<Object, java.lang.reflect.Parameter, List<String>> {
+                    public List<String> apply(Object menu, java.lang.reflect.Parameter parameter) {
+                        if (parameter.getName().equals("seat")) Menu.OPEN.acquireUninterruptibly();
+                        if (parameter.getName().equals("drink")) return List.of("tea", "\\"wine\\"");
+                        if (!parameter.getName().equals("dish")) return List.of();
+                        return menu == null ? List.of("bread") : List.of(((Menu) menu).dish(), "salad");
+                    }
+                }""");
+        try (var zip = FileSystems.newFileSystem(jar)) {
+            Files.writeString(
+                    Files.createDirectories(zip.getPath("META-INF/grapevine")).resolve("choices.txt"), "inn.Waiter\n");
+        }
+        evaluator = new Evaluator(Settings.of(Map.of()));
+        run("%classpath " + jar + "\nimport inn.*;\nvar menu = new Menu(\"old\");\nvar menu = new Menu(\"pea soup\");");
+        assistant = new Assistant(evaluator);
+    }
+
+    private static void run(String code) {
+        assertEquals(Optional.empty(), evaluator.run("cell", code, value -> {}));
+    }
+
+    private static List<String> offered(String code) {
+        return assistant.complete(code, code.length()).texts();
+    }
+
+    @Test
+    void aVariableIsAskedForItsOwnChoices() {
+        assertEquals(List.of("pea soup", "salad"), offered("menu.order(\""));
+        assertEquals(List.of("pea soup", "salad"), offered("int a = 1; // \"(\nSystem.out.println(menu\n  .order(\""));
+    }
+
+    @Test
+    void theWholeTextSinceTheQuoteIsReplaced() {
+        Completion completion = assistant.complete("menu.order(\"pea s\");", 17);
+        assertEquals(List.of("pea soup"), completion.texts());
+        assertEquals(List.of(12, 17), List.of(completion.start(), completion.end()));
+    }
+
+    @Test
+    void eachParameterHasItsChoicesWrittenAsJava() {
+        assertEquals(List.of("tea", "\\\"wine\\\""), offered("menu.order(new int[] {1, ','}, \""));
+        assertEquals(List.of(), offered("menu.complain(\""));
+        assertEquals(List.of(), offered("menu.order(\"a\" + \""));
+    }
+
+    @Test
+    void aReceiverThatIsNoVariableIsNotEvaluated() {
+        assertEquals(List.of("bread"), offered("Menu.of(\"fish\").order(\""));
+        run("assert Menu.made == 0;");
+    }
+
+    @Test
+    void aLibraryThatDoesNotAnswerIsNotWaitedFor() {
+        assertEquals(List.of(), offered("menu.queue(\""));
+        run("Menu.OPEN.release();");
+    }
+}
