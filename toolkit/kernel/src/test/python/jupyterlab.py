@@ -82,6 +82,17 @@ CONTRAST = """() => {
   }));
 }"""
 
+# Of a screenshot: the colour at its corner, and the share of its pixels that are nearly white.
+SHADES = """async png => {
+  const image = await createImageBitmap(new Blob([Uint8Array.from(png)]));
+  const canvas = new OffscreenCanvas(image.width, image.height).getContext('2d');
+  canvas.drawImage(image, 0, 0);
+  const rgba = canvas.getImageData(0, 0, image.width, image.height).data, corner = 4 * (2 * image.width + 2);
+  let white = 0;
+  for (let i = 0; i < rgba.length; i += 4) white += Math.min(rgba[i], rgba[i + 1], rgba[i + 2]) > 180;
+  return [[...rgba.slice(corner, corner + 3)], 4 * white / rgba.length];
+}"""
+
 
 class JupyterLab(unittest.TestCase):
     @classmethod
@@ -172,6 +183,20 @@ class JupyterLab(unittest.TestCase):
     def picture(self, name):
         self.page.screenshot(path=PICTURES / f"{name}.png")
 
+    def switch_theme(self, theme):
+        self.page.evaluate("theme => window.jupyterapp.commands.execute('apputils:change-theme', {theme})", theme)
+        self.until(f"document.body.dataset.jpThemeName == '{theme}'")
+        self.page.wait_for_selector("#jupyterlab-splash", state="detached")
+
+    def assert_in_theme(self, chart, theme):
+        """The chart has the background of the page; on a dark one, its text is bright."""
+        box = self.until(f"document.querySelector('{chart}')?.getBoundingClientRect().toJSON()").json_value()
+        white, end = 0, time.monotonic() + PATIENCE
+        while not white and time.monotonic() < end:  # between two images of a growing chart, there may be none
+            corner, white = self.page.evaluate(SHADES, list(self.page.screenshot(clip=box)))
+        self.assertEqual([17] * 3 if "Dark" in theme else [255] * 3, corner)
+        self.assertTrue(0 < white < 0.1 if "Dark" in theme else white > 0.7, white)
+
     def test_opening_a_committed_notebook_changes_nothing_in_it(self):
         everything = [path.relative_to(NOTEBOOKS).as_posix() for path in sorted(NOTEBOOKS.rglob("*.ipynb"))]
         for name in everything if LONG else SAMPLE:
@@ -231,17 +256,59 @@ class JupyterLab(unittest.TestCase):
         self.page.locator(".updatemenu-button", has_text="play").click()
         self.page.locator(".slider-label", has_text="round 5").wait_for()
         self.picture("film")
+        self.addCleanup(self.page.set_viewport_size, self.page.viewport_size)
+        self.page.set_viewport_size({"width": 1200, "height": 1000})  # leaves less than the film's width
+        edge = "document.querySelector('{}').getBoundingClientRect().right".format
+        self.until(f"{edge('.grapevine-chart')} < 1200 && {edge('.main-svg')} <= {edge('.grapevine-chart')} + 1")
+        self.picture("film-narrow")
 
-    def test_errors_are_readable_in_both_themes(self):
-        self.open_cells("Experiment.ring(8).dirichlet(-1)")
+    def test_errors_notes_and_charts_are_readable_in_both_themes(self):
+        (self.folder / "noted.csv").write_text("x;label\n" + "".join(f"{i * i % 7};{'ab'[i % 2]}\n" for i in range(20)))
+        self.addCleanup(self.page.set_viewport_size, self.page.viewport_size)
+        self.page.set_viewport_size({"width": 1300, "height": 1700})
+        self.open_cells(
+            'new Csv(Path.of("noted.csv"), "label").load(); Experiment.ring(8).dirichlet(-1)',
+            'Experiment.ring(8).consensusOnly().run(5).trajectories("value")',
+            f"{DAWDLING} Experiment.ring(8).algorithm(new Dawdling()).run(1_000_000);")
         self.run_cells(1)
+        self.assertIn('split at ";"', "".join(self.page.locator("[data-mime-type$=stdout]").all_inner_texts()))
+        for _ in range(2):
+            self.page.keyboard.press("Shift+Enter")
+        self.assert_live(1)
         for theme in "JupyterLab Dark", "JupyterLab Light":
-            self.page.evaluate("theme => window.jupyterapp.commands.execute('apputils:change-theme', {theme})", theme)
-            self.until(f"document.body.dataset.jpThemeName == '{theme}'")
-            self.page.wait_for_selector("#jupyterlab-splash", state="detached")
+            self.switch_theme(theme)
             with self.subTest(theme):
                 self.assertGreater(self.page.evaluate(CONTRAST), 4.5)  # what WCAG asks for
-                self.picture(f"error-{theme.split()[1].lower()}")
+                self.assert_in_theme(".main-svg", theme)
+                self.assert_in_theme(".jp-OutputArea-output img", theme)  # the one that grows
+                self.picture(f"theme-{theme.split()[1].lower()}")
+        self.page.evaluate(INTERRUPT)
+        self.until(IDLE)
+
+    def test_charts_and_tables_in_the_middle_of_a_cell_are_shown_once(self):
+        self.open_cells("""var run = Experiment.ring(4).consensusOnly().run(2);
+            run.run(2);
+            run.chart("consensusDistance");
+            var table = run.table();
+            table.setName("kept");
+            run.table();
+            run.trajectories("value");
+            run.rounds()""")
+        self.run_cells(1)
+        self.assert_live(2)
+        self.assertEqual(1, self.page.locator(".jp-OutputArea-output table").count())
+
+    def test_tab_offers_the_metrics_of_a_run(self):
+        self.open_cells("var run = Experiment.ring(4).consensusOnly().run(1);", 'run.chart("')
+        self.run_cells(1)
+        self.page.locator(".jp-CodeCell .cm-content").nth(1).click()
+        self.page.keyboard.press("End")
+        self.page.keyboard.press("Tab")
+        offered = self.page.locator(".jp-Completer-item .jp-Completer-match")
+        offered.first.wait_for()
+        self.assertLessEqual({"value", "consensusDistance"}, set(offered.all_inner_texts()))
+        self.assertNotIn("accuracy", offered.all_inner_texts())
+        self.page.keyboard.press("Escape")
 
     def test_tab_offers_members_and_shift_tab_explains(self):
         self.open_cells("Experiment.")

@@ -106,6 +106,7 @@ public final class Film {
         layout.set("title", lines.at("/layout/title").deepCopy());
         layout.withObject("/title").put("x", 0.02).put("y", 0.95);
         if (frames.size() == 1) return figure;
+        layout.withObject("/yaxis").put("scaleanchor", "x"); // a ring stays round when the page narrows the film
         int cursor = figure.path("data").size();
         figure.withArray("/data").add(cursor(frames.get(0)).put("xaxis", "x2").put("yaxis", "y2"));
         for (Measurement row : frames) {
@@ -141,7 +142,7 @@ public final class Film {
                 {updatemenus: [{type: 'buttons', direction: 'left', showactive: false,
                     x: 0.02, xanchor: 'left', y: 0.25, yanchor: 'top', pad: {t: 52, r: 10},
                     buttons: [%s, %s]}],
-                 sliders: [{active: 0, x: 0.21, len: 0.76, y: 0.25, yanchor: 'top', pad: {t: 40},
+                 sliders: [{active: 0, x: 0.02, len: 0.95, y: 0.25, yanchor: 'top', pad: {t: 40, l: 168},
                     currentvalue: {prefix: 'round ', xanchor: 'left'}, transition: {duration: 0},
                     steps: [%s]}]}
                 """,

@@ -1,9 +1,12 @@
 package grapevine.charts;
 
+import grapevine.internal.notes.UserNotes;
 import java.lang.reflect.Field;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.dflib.jjava.jupyter.Extension;
@@ -36,7 +39,9 @@ public final class Notebook implements Extension {
         Session session = new Session(outlet(kernel), "static".equals(still));
         boolean none = "none".equals(still);
         if (!none) register(kernel.getRenderer(), session);
+        if (!none) showWhenDiscarded(kernel);
         CheckReport.install(kernel);
+        UserNotes.inNotebookIf(() -> kernel.getIO().display.isAttached());
         if (!(kernel instanceof IntSupplier))
             evaluate(
                     kernel,
@@ -48,6 +53,13 @@ public final class Notebook implements Extension {
         // a script that runs without a front end shows its progress in the terminal
         Live.showOn(
                 () -> none ? Screen.NONE : kernel.getIO().display.isAttached() ? session.screen() : Terminal.here());
+    }
+
+    /** Not every {@link Drawable}: a run has shown its chart while it ran, and {@code save} returns it again. */
+    @SuppressWarnings("unchecked") // as this toolkit's kernel declares it
+    private static void showWhenDiscarded(BaseKernel kernel) {
+        if (kernel instanceof Consumer)
+            List.of(Chart.class, Pictures.class, Table.class).forEach((Consumer<Class<?>>) kernel);
     }
 
     @SuppressWarnings("removal")

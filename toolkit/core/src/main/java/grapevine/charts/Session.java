@@ -50,7 +50,7 @@ final class Session {
     private String page(Chart chart, String output) {
         boolean first = library == null;
         if (first) library = output;
-        return Page.part(chart, first);
+        return DarkTheme.around(Page.part(chart, first));
     }
 
     /** Shrinks the runs that ended in this cell to their last lines. */
@@ -83,7 +83,7 @@ final class Session {
                     return;
                 }
                 if (!begun) collapse();
-                send(new Bundle(line, Bundle.paragraph(line) + STALE + Page.image(drawn), null));
+                send(new Bundle(line, Bundle.paragraph(line) + STALE + DarkTheme.around(Page.image(drawn)), null));
             }
 
             @Override

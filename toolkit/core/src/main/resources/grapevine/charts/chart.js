@@ -1,5 +1,10 @@
 (function () {
   var figure = "FIGURE";
+  // A film is wider than a notebook on a laptop, so it narrows. Scaling it by CSS would misplace plotly's pointer.
+  function fit(place, chart) {
+    var width = Math.min(figure.layout.width, Math.max(700, place.clientWidth));
+    if (place.clientWidth && width !== chart.layout.width) window.Plotly.relayout(chart, {width: width});
+  }
   function live() {
     document.querySelectorAll('.grapevine-chart[data-chart="' + "CHART" + '"]:not([data-live])').forEach(function (place) {
       place.setAttribute('data-live', 'true');
@@ -10,6 +15,7 @@
       window.Plotly.newPlot(chart, own).then(function () {
         chart.style.display = '';
         if (still) place.removeChild(still);
+        if (figure.frames) new ResizeObserver(function () { fit(place, chart); }).observe(place);
       });
     });
   }

@@ -1,0 +1,20 @@
+package grapevine.charts;
+
+import java.util.UUID;
+
+/**
+ * Lets a chart follow JupyterLab's theme. The kernel cannot know the theme, and a growing chart is an image, so the
+ * browser does the work: in a dark theme, a filter inverts the lightness of each pixel and keeps its hue and saturation.
+ * CSS's own {@code invert} and {@code hue-rotate} would turn yellow nearly black.
+ */
+final class DarkTheme {
+    private static final String STYLE = Page.resource("dark-theme.html");
+
+    private DarkTheme() {}
+
+    /** The HTML of a chart, unchanged to the eye in a light theme. */
+    static String around(String chart) {
+        String id = "grapevine-" + UUID.randomUUID(); // browsers ignore the filter of an output that is hidden
+        return STYLE.replace("FILTER", id) + "<div class=\"" + id + "\"><div>" + chart + "</div></div>\n";
+    }
+}
