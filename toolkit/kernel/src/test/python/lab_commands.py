@@ -201,6 +201,33 @@ class Commands(LabCase):
         self.call("sh", "-c", f"mkdir elsewhere && cd elsewhere && {printed}")
         self.assertIn("done: 1", self.lab("exec", "-", typed=sweep))
 
+    def test_pictures_and_saved_runs_of_own_code_work_once_its_cell_has_run(self):
+        cell = """
+            double SECRET = 0.5;
+            record Lazy(double learningRate) implements Algorithm<GossipSgd.State> {
+                public GossipSgd.State init(NDArray X) { return new GossipSgd.State(X); }
+                public GossipSgd.State step(GossipSgd.State s, Round r) { return init(r.mix(s.models()).mul(SECRET)); }
+            }
+        """
+        self.lab("exec", "-", typed=cell + """
+            var lazy = Experiment.ring(4).consensusOnly().algorithm(new Lazy(0.1));
+            lazy.run(2).fork(e -> e.gossipSgd()).run(2).chart().save(Path.of("fork.svg"));
+            lazy.run(2).save(Path.of("lazy.run"));
+            Sweep.of(lazy).algorithm("lazy", e -> e).run(2).chart().save(Path.of("sweep.svg"));
+        """)
+        self.assertNotIn("SECRET", (self.folder / "sweep.svg").read_text("utf-8"))
+        repeat = """
+            try { Results.from(Path.of("sweep.svg")); } catch (IllegalArgumentException e) { System.out.println(e.getMessage()); }
+        """
+        resume = 'System.out.println(Run.resume(Path.of("lazy.run")).run(1));'
+        script = repeat + cell + repeat + 'Run.from(Path.of("fork.svg"));' + resume + "SECRET = 1;" + repeat + resume
+        said = self.lab("exec", "-", typed=script)
+        self.assertIn("Results.from(path) needs the code of Lazy, its algorithm, got none; run the cell", said)
+        self.assertEqual(2, said.count("final numbers equal the picture's"), said)
+        self.assertIn("needs the code of Lazy that made the picture, got other code", said)
+        self.assertEqual(2, said.count("new Lazy(0.1)) after 3 rounds"), said)
+        self.assertEqual(1, said.count("The code of Lazy, or a variable that it reads, has changed"), said)
+
     def test_install_gives_jupyter_a_kernel(self):
         self.lab("install")
         self.assert_installed_kernel_computes()

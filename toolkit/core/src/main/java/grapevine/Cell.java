@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
@@ -68,8 +69,12 @@ final class Cell implements LatexTable.Entry {
      */
     record Ready(Job job, Consumer<History> measured, Consumer<String> failed) {}
 
-    /** A run that ended or diverged. */
-    private record Finished(Job job, SavedRuns.Whole whole) {}
+    /**
+     * A run that ended or diverged.
+     *
+     * @param key among published runs
+     */
+    private record Finished(Job job, SavedRuns.Whole whole, Supplier<String> key) {}
 
     /** Takes its published runs, and rejects learning rates that do not fit. It loads no data. */
     Cell(Sweep sweep, String setting, String algorithm, int rounds) {
@@ -134,7 +139,7 @@ final class Cell implements LatexTable.Entry {
             }
             return new PublishedRuns.Entry(
                     run.job().name(),
-                    PublishedRuns.key(run.job()),
+                    run.key().get(),
                     data,
                     run.whole().revision(),
                     run.whole().seconds(),
@@ -228,9 +233,10 @@ final class Cell implements LatexTable.Entry {
 
     private boolean take(Ready run, Function<Job, SavedRuns.Whole> source) {
         try {
+            Supplier<String> key = key(run.job());
             SavedRuns.Whole whole = published(run.job()).orElseGet(() -> source.apply(run.job()));
             if (whole == null) return false;
-            if (whole.failed() == null) finished.put(run.job().name(), new Finished(run.job(), whole));
+            if (whole.failed() == null) finished.put(run.job().name(), new Finished(run.job(), whole, key));
             if (whole.failed() == null && tuning.size() < grid().size())
                 earlierRule |= RateSearch.earlierRuleIn(whole.revision());
             seconds += whole.seconds();
@@ -243,6 +249,13 @@ final class Cell implements LatexTable.Entry {
             run.failed().accept(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         }
         return true;
+    }
+
+    /** The key of own code is fixed before it runs: the variables that it reads may have changed when it is published. */
+    private static Supplier<String> key(Job job) {
+        if (OwnCode.records(job.experiment().setup()).findAny().isEmpty()) return () -> PublishedRuns.key(job);
+        String key = PublishedRuns.key(job);
+        return () -> key;
     }
 
     private Optional<SavedRuns.Whole> published(Job job) {

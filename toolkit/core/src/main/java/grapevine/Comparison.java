@@ -192,14 +192,13 @@ public final class Comparison implements AutoCloseable, Drawable {
     /** Runs each experiment until a rule stops it, and says where; see {@link Run#until(StoppingRule)}. */
     public Comparison until(StoppingRule rule) {
         for (Run run : runs.values()) run.watch(rule);
-        Map<Run, String> reports = new HashMap<>();
+        Map<Run, Boolean> ended = new HashMap<>();
         shown(Live.open("", 0), 0, (run, progress) -> {
-            Stopping watching = run.watch(rule);
-            boolean stopped = run.until(watching, progress);
-            if (!Thread.currentThread().isInterrupted()) reports.put(run, watching.report(stopped));
+            boolean stopped = run.until(run.watch(rule), progress);
+            if (!Thread.currentThread().isInterrupted()) ended.put(run, stopped);
         });
         runs.forEach((label, run) -> {
-            if (reports.containsKey(run)) System.err.println(label + ": " + reports.get(run));
+            if (ended.containsKey(run)) run.watch(rule).report(label + ": ", ended.get(run));
         });
         return this;
     }

@@ -204,7 +204,7 @@ public final class Contender {
         return DataFiles.withoutFolders(set.toString(), set.setup()) + "." + length();
     }
 
-    /** Identifies a run among saved ones; null for an experiment with the user's own code or data set. */
+    /** Identifies a run among saved ones; null if nothing identifies its experiment. */
     String key(double value, long seed, boolean heldOut, String measured) {
         if (parts.trial != null) return parts.code + " " + List.of(value, seed, heldOut, measured);
         Setup setup = experiment(value, seed, heldOut).setup();

@@ -12,6 +12,7 @@ import grapevine.data.Target;
 import grapevine.data.UngroupedSplit;
 import grapevine.data.internal.formats.LeafReader;
 import grapevine.internal.code.Text;
+import grapevine.internal.notes.UserNotes;
 import grapevine.internal.sources.ImageSizes;
 import grapevine.internal.sources.NestedSources;
 import grapevine.tasks.internal.SourceEncoder;
@@ -55,7 +56,7 @@ final class EarlierReaders {
             System.err.println(
                     "The experiment goes on as it was saved, with legacy(true). Its scores are wrong, since its model gives no logits.");
         else
-            System.err.println("Today's reader is not used, since the experiment was saved with "
+            UserNotes.print("Today's reader is not used, since the experiment was saved with "
                     + Text.of(((FromData) found.learning()).data()));
         return found;
     }

@@ -5,14 +5,17 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import grapevine.core.Subject;
+import grapevine.internal.stored.Persistent;
 import grapevine.simulation.NetworkSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The forks that led to a run, the oldest first. Saved runs and pictures hold them as JSON. */
+@Persistent("saved runs and pictures")
 record Lineage(List<Fork> forks) {
     static final Lineage NONE = new Lineage(List.of());
 
@@ -47,6 +50,17 @@ record Lineage(List<Fork> forks) {
         for (Fork fork : forks)
             if (round < fork.round()) return fork.before().get().setup().network();
         return null;
+    }
+
+    /** The experiments before the forks, except those whose code is not there. */
+    Stream<Experiment> readable() {
+        return forks.stream().flatMap(fork -> {
+            try {
+                return Stream.of(fork.before().get());
+            } catch (IllegalArgumentException missingCode) { // whoever needs this one gets the error
+                return Stream.empty();
+            }
+        });
     }
 
     /** The changes that charts mark. */
@@ -99,7 +113,7 @@ record Lineage(List<Fork> forks) {
      * @param last the settings after the last fork, whose data and own parts the earlier ones share
      * @param rounds the number of rounds done
      */
-    static Lineage read(JsonElement json, Setup last, int rounds) {
+    static Lineage read(JsonElement json, Setup last, int rounds, OwnCode own) {
         if (json == null) return NONE;
         List<Fork> forks = new ArrayList<>();
         for (JsonElement element : json.getAsJsonArray()) {
@@ -112,27 +126,14 @@ record Lineage(List<Fork> forks) {
                     round,
                     fork.get("code").getAsString(),
                     fork.get("label").getAsString(),
-                    new Earlier(before, last),
+                    once(() -> Experiment.of(Saved.readBeforeFork(before, last, own))),
                     () -> before));
         }
         return new Lineage(List.copyOf(forks));
     }
 
-    /** A saved experiment, read at most once. */
-    private static final class Earlier implements Supplier<Experiment> {
-        private final JsonObject json;
-        private final Setup last;
-        private Experiment read;
-
-        Earlier(JsonObject json, Setup last) {
-            this.json = json;
-            this.last = last;
-        }
-
-        @Override
-        public synchronized Experiment get() {
-            if (read == null) read = Experiment.of(Saved.readBeforeFork(json, last));
-            return read;
-        }
+    private static Supplier<Experiment> once(Supplier<Experiment> read) {
+        AtomicReference<Experiment> known = new AtomicReference<>();
+        return () -> known.updateAndGet(before -> before != null ? before : read.get());
     }
 }

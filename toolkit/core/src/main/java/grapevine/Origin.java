@@ -15,6 +15,7 @@ import grapevine.core.Quoted;
 import grapevine.data.DataFolder;
 import grapevine.internal.Arguments;
 import grapevine.internal.Version;
+import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Corrections;
@@ -23,10 +24,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -36,7 +40,8 @@ import java.util.stream.Stream;
  * How the numbers in a picture were made. {@code chart.save(path)} writes this into the picture's metadata. It contains
  * the settings and the final mean of each metric, but no folders that may identify the user.
  *
- * <p>Pictures may come from strangers, so reading one creates only values of this toolkit. It reads data only from the
+ * <p>Pictures may come from strangers, so reading one creates only values of this toolkit, and records
+ * that this notebook has defined with the same code. It reads data only from the
  * data folder, beside the picture or below the current folder, and neither downloads nor writes anything.
  *
  * @param repeat the call that repeats the runs, such as {@code Run.from(path)}
@@ -102,14 +107,17 @@ record Origin(
     static Supplier<String> text(Class<?> type, List<Part> runs, SweepParts sweep) {
         return () -> {
             String repeat = repeat(type), call = call(runs, sweep), text = null, refused = null;
-            Gson gson = gson(file -> file);
+            Gson gson = gson(
+                    file -> file,
+                    OwnCode.of(runs.stream().flatMap(Origin::setups).toArray(Setup[]::new)),
+                    name -> {});
             try {
                 text = gson.toJson(new Origin(repeat, call, null, versions(runs), Corrections.REVISION, runs, sweep));
                 String written = text;
                 DataFolder.readOnly(() -> gson.fromJson(written, Origin.class)); // published runs need no download
                 if (text.length() > LONGEST)
                     refused = "the experiment takes " + text.length() + " characters, and pictures hold " + LONGEST;
-            } catch (RuntimeException reason) { // parts defined in a notebook, or missing data
+            } catch (RuntimeException reason) { // own parts that no cell has defined, or missing data
                 refused = inWords(repeat, reason);
             }
             if (refused != null) {
@@ -124,8 +132,17 @@ record Origin(
         };
     }
 
-    /** @param data maps each data file that the text names to the file to read */
-    private static Gson gson(UnaryOperator<Path> data) {
+    /** The settings of a run and of those from which it was forked, as far as their code is there. */
+    private static Stream<Setup> setups(Part run) {
+        return Stream.concat(Stream.of(run.experiment()), run.lineage().readable())
+                .map(Experiment::setup);
+    }
+
+    /**
+     * @param data maps each data file that the text names to the file to read
+     * @param edited gets the name of each own record whose code is not the picture's
+     */
+    private static Gson gson(UnaryOperator<Path> data, OwnCode own, Consumer<String> edited) {
         JsonSerializer<Experiment> write = (experiment, type, context) -> Saved.write(experiment.setup(), Path.of(""));
         JsonDeserializer<Part> read = (json, type, context) -> {
             JsonObject part = json.getAsJsonObject();
@@ -133,14 +150,21 @@ record Origin(
             Setup setup = Saved.read(
                     part.getAsJsonObject("experiment"),
                     null,
-                    stored -> EarlierReaders.matching((Setup) DataFiles.moved(stored, data), checksum));
+                    stored -> EarlierReaders.matching((Setup) DataFiles.moved(stored, data), checksum),
+                    own);
+            OwnCode.edited(part.getAsJsonObject("experiment").get("chosen"), setup)
+                    .forEach(edited);
             Map<String, Double> last = context.deserialize(
                     part.get("last"),
                     TypeToken.getParameterized(Map.class, String.class, Double.class)
                             .getType());
             int rounds = part.get("rounds").getAsInt();
-            Lineage forks = Lineage.read(part.get("forks"), setup, rounds);
-            forks.forks().forEach(fork -> fork.before().get()); // all are needed
+            Lineage forks = Lineage.read(part.get("forks"), setup, rounds, own);
+            for (Lineage.Fork fork : forks.forks())
+                OwnCode.edited(
+                                fork.saved().get().get("chosen"),
+                                fork.before().get().setup())
+                        .forEach(edited);
             return new Part(part.get("name").getAsString(), rounds, checksum, last, Experiment.of(setup), forks);
         };
         JsonSerializer<Lineage> writeForks = (forks, type, context) -> forks.json();
@@ -203,8 +227,11 @@ record Origin(
         String call = repeat(type), text = text(call, Arguments.required("from", picture));
         try {
             return DataFolder.readOnly(() -> {
-                Origin origin = gson(file -> beside(call, picture, file)).fromJson(text, Origin.class);
+                Set<String> edited = new LinkedHashSet<>();
+                Origin origin = gson(file -> beside(call, picture, file), OwnCode.NOTEBOOK, edited::add)
+                        .fromJson(text, Origin.class);
                 origin.requireSame(call, picture);
+                origin.requireSameCode(call, edited);
                 origin.printDifferences();
                 return origin;
             });
@@ -271,11 +298,23 @@ record Origin(
         }
     }
 
+    /** Another version of Java may compile the same cell to other code, so then this only warns. */
+    private void requireSameCode(String from, Set<String> edited) {
+        if (edited.isEmpty()) return;
+        String names = String.join(", ", edited);
+        require(
+                !versions(runs).get("Java").equals(versions.get("Java")),
+                from + " needs the code of " + names + " that made the picture, got other code or other values of the"
+                        + " variables that it reads; run its cells as they were");
+        System.err.println(
+                "The code of " + names + " is not the picture's, or this version of Java compiles it otherwise.");
+    }
+
     private void printDifferences() {
         versions(runs).forEach((name, here) -> {
             if (!here.equals(versions.get(name)))
-                System.err.println("The picture was made with " + name + " " + Quoted.of(versions.get(name))
-                        + "; this is " + name + " " + here + ".");
+                UserNotes.print("The picture was made with " + name + " " + Quoted.of(versions.get(name)) + "; this is "
+                        + name + " " + here + ".");
         });
         Corrections.since(revision, experiments(runs).toString())
                 .ifPresent(parts -> System.err.println("The picture was made before a correction of " + parts + "."));
@@ -289,6 +328,6 @@ record Origin(
             if (repeated.get(k).rounds() < runs.get(k).rounds()) return;
             numbers.add(runs.get(k).name(), runs.get(k).last(), repeated.get(k).last());
         }
-        System.err.println(numbers.verdict());
+        (numbers.differ() ? System.err : UserNotes.stream()).println(numbers.verdict());
     }
 }

@@ -163,7 +163,7 @@ final class PublishedRuns {
                 rows);
     }
 
-    /** Identifies a run by all that it depends on but the contents of its data; null if it has the user's own code. */
+    /** Identifies a run by all that it depends on but the contents of its data; null if nothing identifies it. */
     static String key(Job job) {
         String name = Saved.name(job.experiment().setup(), job.length());
         return name == null ? null : name.substring(0, KEY);

@@ -9,6 +9,7 @@ import grapevine.core.Quoted;
 import grapevine.core.UserCache;
 import grapevine.core.WholeFile;
 import grapevine.internal.Arguments;
+import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.FigureFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -89,7 +90,7 @@ public final class Reproduction {
         if (Files.exists(own) || !Files.isDirectory(earlier)) return own;
         try {
             Files.move(earlier, own, StandardCopyOption.ATOMIC_MOVE);
-            System.err.println("The results in " + earlier + " now belong to " + folder + ", and are in " + own
+            UserNotes.print("The results in " + earlier + " now belong to " + folder + ", and are in " + own
                     + ". Delete that folder if another paper computed them.");
         } catch (IOException e) {
             if (Files.exists(earlier)) // else another process has taken it
@@ -127,7 +128,8 @@ public final class Reproduction {
      * added to the file of this sweep, which never loses a run. An interrupted sweep goes on from the user's cache. So that no data are loaded,
      * give them with {@link Sweep#setting(String, grapevine.data.Source, java.util.function.UnaryOperator)}.
      *
-     * <p>Runs with your own code are computed every time.
+     * <p>Records typed into a cell are found by their code; see {@link Sweep#saveTo}. Runs that it cannot save are computed
+     * every time.
      *
      * @param name of lower-case letters, digits, dots and dashes, such as {@code table-1}
      */

@@ -29,6 +29,7 @@ import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
 import grapevine.internal.Arguments;
+import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.report.ThinnedHistory;
@@ -175,7 +176,7 @@ public final class Run implements AutoCloseable, Drawable {
         Stopping watching = watch(rule);
         boolean[] stopped = {false};
         shown(Live.open("", loop.round()), 0, progress -> stopped[0] = until(watching, progress));
-        if (!Thread.currentThread().isInterrupted()) System.err.println(watching.report(stopped[0]));
+        if (!Thread.currentThread().isInterrupted()) watching.report("", stopped[0]);
         return this;
     }
 
@@ -218,7 +219,7 @@ public final class Run implements AutoCloseable, Drawable {
     public synchronized Run fork(UnaryOperator<Experiment> change) {
         Experiment next = Arguments.required("fork", change).apply(unsaved());
         require(next != null, "fork(change) needs a change that gives an experiment, got null");
-        return forkTo(next, System.err::println);
+        return forkTo(next, UserNotes::print);
     }
 
     private Experiment unsaved() {
@@ -789,7 +790,8 @@ public final class Run implements AutoCloseable, Drawable {
                 () -> Experiment.of(Saved.resumed(
                         checkpoint.experiment().getAsJsonObject(), saved, typed == null ? null : typed.setup())));
         JsonObject json = checkpoint.experiment().getAsJsonObject();
-        Lineage lineage = reading(saved, () -> Lineage.read(json.get(FORKS), experiment.setup(), checkpoint.round()));
+        Lineage lineage = reading(
+                saved, () -> Lineage.read(json.get(FORKS), experiment.setup(), checkpoint.round(), OwnCode.NOTEBOOK));
         Run run = new Run(experiment, lineage, null, false);
         try {
             if (!lineage.isEmpty())

@@ -1,71 +1,39 @@
 package grapevine;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonArray;
+import static grapevine.SettingsJson.GSON;
+import static grapevine.SettingsJson.NAME;
+import static grapevine.SettingsJson.TYPED;
+import static grapevine.SettingsJson.element;
+import static grapevine.SettingsJson.unknown;
+
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import com.google.gson.reflect.TypeToken;
 import grapevine.checkpoint.internal.Format3;
 import grapevine.checkpoint.internal.SettingsMatcher;
-import grapevine.core.Quoted;
-import grapevine.core.Records;
-import grapevine.internal.code.Text;
+import grapevine.internal.notes.UserNotes;
 import grapevine.internal.stored.Corrections;
-import grapevine.internal.stored.StoredComponents;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Saves an experiment with a run: the call that creates it, the chosen values, and the defaults, which may differ in
- * another version or on another machine. Records are written by their simple names with their components, even if they
- * were defined in a notebook. Reading creates only records of this toolkit, numbers and strings.
+ * another version or on another machine. {@link SettingsJson} writes and reads the values.
  *
  * <p>The path of {@code checkpointEvery} is never written, only its interval.
  */
 final class Saved {
-    private static final String NAME = "record";
-    private static final String UNNAMED = "unnamed";
-    private static final String TYPED = "typed"; // marks records defined in a notebook
     private static final String EVERY = "checkpointEvery";
     private static final String REVISION = "revision";
-    private static final List<String> ROOMS = List.of(
-            "",
-            "algorithms.",
-            "attacks.",
-            "channel.",
-            "consensus.",
-            "core.",
-            "data.",
-            "graph.",
-            "metrics.",
-            "pretrained.",
-            "schedules.",
-            "simulation.",
-            "tasks.",
-            "training.");
-    private static final Map<List<?>, Class<? extends Record>> FOUND = new ConcurrentHashMap<>(); // searching is slow
-    private static final Gson GSON = new GsonBuilder()
-            .serializeSpecialFloatingPointValues()
-            .serializeNulls()
-            .create();
 
     private Saved() {}
 
@@ -121,15 +89,18 @@ final class Saved {
     static Setup resumed(JsonObject saved, Path file, Setup typed) {
         String call = call(saved);
         Setup setup;
-        if (typed == null) setup = read(saved, file, stored -> EarlierReaders.ofRun(stored, saved));
+        if (typed == null) setup = read(saved, file, stored -> EarlierReaders.ofRun(stored, saved), OwnCode.NOTEBOOK);
         else {
             setup = EarlierReaders.ofRun(
                     Format3Defaults.applyTo(saved) ? Format3Defaults.apply(typed, saved) : typed, saved);
             requireSame(saved, setup);
         }
         if (Format3.isMigrated(saved))
-            System.err.println(file + " has format 3. With the same meaning, it goes on as " + Experiment.of(setup)
+            UserNotes.print(file + " has format 3. With the same meaning, it goes on as " + Experiment.of(setup)
                     + Format3Defaults.exceptions(setup));
+        for (String edited : OwnCode.edited(saved.get("chosen"), setup))
+            System.err.println("The code of " + edited + ", or a variable that it reads, has changed since " + file
+                    + " was saved. Further rounds use it as it is now.");
         JsonElement data = saved.get(EarlierReaders.CHECKSUM);
         if (data != null && !data.getAsString().equals(setup.learning().checksum()))
             System.err.println("The data have changed since " + file
@@ -146,7 +117,8 @@ final class Saved {
                 .getAsJsonObject(); // as when read from a file: infinity is a string
         if (Format3.isMigrated(saved) && model(saved) == null && model(other) == null)
             other.getAsJsonObject("defaults").remove("model"); // format 3 does not name the default model
-        if (new SettingsMatcher(saved).matches(numbers(saved), numbers(other))) return;
+        if (new SettingsMatcher(saved)
+                .matches(OwnCode.withoutHashes(numbers(saved)), OwnCode.withoutHashes(numbers(other)))) return;
         String before = engine(saved), after = engine(other);
         throw new IllegalArgumentException("resume(path) needs the experiment that was saved, "
                 + call(saved) + (after.equals(before) || call(saved).contains(before) ? "" : before) + ", got "
@@ -157,7 +129,7 @@ final class Saved {
     }
 
     /**
-     * Identifies the results of an experiment; null if a part was defined in a notebook, since its code may change.
+     * Identifies the results of an experiment; null if it has a part whose changes would go unnoticed, such as a lambda.
      *
      * @param rest what else the results depend on
      */
@@ -165,7 +137,7 @@ final class Saved {
         JsonObject written = write(setup, Path.of(""), ""); // the call is no part of the name, and slow to find
         JsonObject json = JsonParser.parseString(GSON.toJson(written)).getAsJsonObject();
         try {
-            read(json, null, stored -> stored);
+            read(json, null, stored -> stored, OwnCode.of(setup));
         } catch (IllegalArgumentException typed) {
             return null;
         }
@@ -208,25 +180,26 @@ final class Saved {
     }
 
     /**
-     * Reads a setup. If it saved itself, it goes on doing so to {@code file}. Rejects parts defined in a notebook.
+     * Reads a setup. If it saved itself, it goes on doing so to {@code file}.
      *
      * @param file null: the experiment may not save itself
      * @param data finds the data files and their reader, before any data are loaded
+     * @param own finds the records that were defined in a notebook
      */
-    static Setup read(JsonObject json, Path file, UnaryOperator<Setup> data) {
-        return read(json, file, data, null);
+    static Setup read(JsonObject json, Path file, UnaryOperator<Setup> data, OwnCode own) {
+        return read(json, file, data, new SettingsJson(own), null);
     }
 
     /** Reads the setup that a fork changed; it has the data of a later one, and may share its own parts. */
-    static Setup readBeforeFork(JsonObject json, Setup later) {
+    static Setup readBeforeFork(JsonObject json, Setup later, OwnCode own) {
         JsonObject same = json.deepCopy();
         same.getAsJsonObject("chosen").add("learning", element(later.learning()));
         same.getAsJsonObject("defaults").remove("model");
-        return read(same, null, stored -> stored, later);
+        return read(same, null, stored -> stored, new SettingsJson(own), later);
     }
 
-    private static Setup read(JsonObject json, Path file, UnaryOperator<Setup> data, Setup like) {
-        Setup setup = (Setup) value(json.get("chosen"), Setup.class, "experiment", like);
+    private static Setup read(JsonObject json, Path file, UnaryOperator<Setup> data, SettingsJson reader, Setup like) {
+        Setup setup = (Setup) reader.value(json.get("chosen"), Setup.class, "experiment", like);
         if (setup == null) throw new IllegalArgumentException(unknown("null", "experiment"));
         JsonElement every = json.get(EVERY);
         boolean saves = every != null && !every.isJsonNull();
@@ -236,7 +209,7 @@ final class Saved {
         setup = data.apply(setup);
         JsonObject defaults = json.getAsJsonObject("defaults");
         for (String axis : defaults.keySet()) {
-            Object before = value(
+            Object before = reader.value(
                     defaults.get(axis),
                     type(axis),
                     axis,
@@ -254,129 +227,5 @@ final class Saved {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(unknown("a default", axis)))
                 .getType();
-    }
-
-    private static JsonElement element(Object value) {
-        if (value instanceof Record made && !(made instanceof Given)) {
-            JsonObject json = new JsonObject();
-            json.addProperty(NAME, Text.name(made.getClass()));
-            if (!isShipped(made.getClass())) json.addProperty(TYPED, true);
-            StoredComponents.withoutDefaults(made.getClass(), Records.components(made))
-                    .forEach((name, part) -> json.add(name, element(part)));
-            return json;
-        }
-        if (value instanceof Path path) return new JsonPrimitive(path.toString());
-        if (value instanceof Optional<?> perhaps) return element(perhaps.orElse(null));
-        if (value instanceof List<?> list) {
-            JsonArray array = new JsonArray();
-            list.forEach(part -> array.add(element(part)));
-            return array;
-        }
-        boolean plain = value == null
-                || value instanceof Number
-                || value instanceof Boolean
-                || value instanceof String
-                || value instanceof Enum
-                || value.getClass().isArray();
-        if (plain) return GSON.toJsonTree(value);
-        JsonObject json = new JsonObject();
-        json.addProperty(UNNAMED, Text.isLambda(value) ? "a lambda" : Text.name(value.getClass()));
-        if (value instanceof Given given) json.addProperty("data", given.load().checksum());
-        return json;
-    }
-
-    /** @param like a value in the same place, whose own parts and classes may stand for those that the JSON names */
-    private static Object value(JsonElement json, Type type, String what, Object like) {
-        Class<?> raw = TypeToken.get(type).getRawType();
-        if (like != null && element(like).equals(json)) return like;
-        if (raw == Optional.class)
-            return Optional.ofNullable(value(json, ((ParameterizedType) type).getActualTypeArguments()[0], what, null));
-        if (json == null || json.isJsonNull()) return null;
-        if (json.isJsonObject() && json.getAsJsonObject().has(UNNAMED))
-            throw foreign(json.getAsJsonObject().get(UNNAMED).getAsString(), what);
-        if (json.isJsonObject() && json.getAsJsonObject().has(NAME))
-            return made(json.getAsJsonObject(), raw, what, like);
-        if (raw == Path.class) return Path.of(json.getAsString());
-        if (json.isJsonArray() && raw == List.class) {
-            Type part = ((ParameterizedType) type).getActualTypeArguments()[0];
-            List<?> known = like instanceof List<?> list ? list : List.of();
-            return IntStream.range(0, json.getAsJsonArray().size())
-                    .mapToObj(k ->
-                            value(json.getAsJsonArray().get(k), part, what, k < known.size() ? known.get(k) : null))
-                    .toList();
-        }
-        if (!plain(raw) && json.isJsonPrimitive()) throw foreign(json.getAsString(), what); // a notebook's own enum
-        if (!plain(raw)) throw new IllegalArgumentException(unknown("a " + raw.getName() + " without a name", what));
-        return GSON.fromJson(json, type);
-    }
-
-    /** Whether this is the type of a number, boolean, string, enum or array of primitives. */
-    private static boolean plain(Class<?> type) {
-        Class<?> element = type;
-        while (element.isArray()) element = element.getComponentType();
-        boolean number = Number.class.isAssignableFrom(type) && type.getName().startsWith("java.lang.");
-        return element.isPrimitive() || number || type == Boolean.class || type == String.class || type.isEnum();
-    }
-
-    private static Record made(JsonObject json, Class<?> expected, String what, Object like) {
-        String made = json.get(NAME).getAsString();
-        Record alike =
-                like instanceof Record known && Text.name(known.getClass()).equals(made) ? known : null;
-        if (json.has(TYPED) && alike == null) throw foreign(made, what);
-        Class<? extends Record> type = json.has(TYPED) ? alike.getClass() : shipped(made, expected, what);
-        Map<String, Object> known = alike == null ? Map.of() : Records.components(alike);
-        List<String> names = json.keySet().stream()
-                .filter(name -> !name.equals(NAME) && !name.equals(TYPED))
-                .toList();
-        StoredComponents.unknown(type, names).ifPresent(name -> {
-            throw new IllegalArgumentException(unknown(made + "." + name, what));
-        });
-        Map<String, Object> values = new LinkedHashMap<>();
-        for (RecordComponent component : type.getRecordComponents()) {
-            String name = component.getName();
-            if (!json.has(name) && StoredComponents.isAdded(type, name)) continue;
-            Object part = value(json.get(name), component.getGenericType(), name, known.get(name));
-            boolean fits = part == null
-                    ? !component.getType().isPrimitive()
-                    : MethodType.methodType(component.getType())
-                            .wrap()
-                            .returnType()
-                            .isInstance(part);
-            if (!fits) throw new IllegalArgumentException(unknown(String.valueOf(json.get(name)), name));
-            values.put(name, part);
-        }
-        return Records.rebuild(type, StoredComponents.withDefaults(type, values));
-    }
-
-    private static boolean isShipped(Class<?> type) {
-        return type.getClassLoader() == Saved.class.getClassLoader()
-                && ROOMS.stream().anyMatch(room -> ("grapevine." + room).equals(type.getPackageName() + "."));
-    }
-
-    /** The record of this toolkit with this simple name, such as {@code CosineDecay}. */
-    private static Class<? extends Record> shipped(String name, Class<?> expected, String what) {
-        return FOUND.computeIfAbsent(List.of(name, expected), key -> search(name, expected, what));
-    }
-
-    private static Class<? extends Record> search(String name, Class<?> expected, String what) {
-        for (String room : ROOMS)
-            try {
-                String binary = "grapevine." + room + name.replace('.', '$');
-                Class<?> type = Class.forName(binary, false, Saved.class.getClassLoader());
-                if (type.isRecord() && expected.isAssignableFrom(type)) return type.asSubclass(Record.class);
-            } catch (ClassNotFoundException | LinkageError e) {
-                continue; // not in this package
-            }
-        throw foreign(name, what);
-    }
-
-    private static IllegalArgumentException foreign(String name, String what) {
-        return new IllegalArgumentException("Run.resume(path) needs an experiment of this toolkit's own parts, got "
-                + Quoted.of(name) + " as its " + what + "; make the experiment again and call experiment.resume(path)");
-    }
-
-    private static String unknown(String name, String what) {
-        return "Run.resume(path) needs an experiment that this version knows, got " + Quoted.of(name) + " as its "
-                + what;
     }
 }

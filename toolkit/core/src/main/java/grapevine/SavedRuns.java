@@ -127,8 +127,7 @@ final class SavedRuns {
     }
 
     /**
-     * The measurements of an experiment, read from the file or made now. Runs with your own data set or code are not
-     * saved.
+     * The measurements of an experiment, read from the file or made now. Runs without a key are not saved.
      *
      * @param now does the run; returns null if interrupted
      */
@@ -141,7 +140,7 @@ final class SavedRuns {
         }
         if (file != null && name == null && !warned)
             System.err.println(
-                    "saveTo(path) does not save runs with a data set or code of your own, such as " + job.call());
+                    "saveTo(path) does not save runs with " + OwnCode.UNIDENTIFIED + ", such as " + job.call());
         warned |= name == null;
         Whole run = now.get();
         if (run != null) warnIfCorrected(run, "The folder of answers");

@@ -5,6 +5,7 @@ import grapevine.core.Measurement;
 import grapevine.core.Quoted;
 import grapevine.core.StoppingRule;
 import grapevine.internal.code.Text;
+import grapevine.internal.notes.UserNotes;
 import java.util.Locale;
 
 /** Applies a {@link StoppingRule} to the measurements of a run, and keeps a copy of the run at its best one. */
@@ -44,15 +45,16 @@ final class Stopping implements AutoCloseable {
         return copy;
     }
 
-    /** Where and why the run ended. */
-    String report(boolean stopped) {
+    /** Says where the run ended: a note if the rule stopped it, else a warning. */
+    void report(String label, boolean stopped) {
         String end = stopped
                 ? "Stopped after round " + last.round()
                 : Text.of(rule) + " was not met by round " + last.round();
         String kept = best == null
                 ? ""
                 : " It was best after round " + best.round() + ", at " + value(best) + "; best() is that run.";
-        return end + ": " + rule.metric() + " is " + value(last) + "." + kept;
+        (stopped ? UserNotes.stream() : System.err)
+                .println(label + end + ": " + rule.metric() + " is " + value(last) + "." + kept);
     }
 
     private String value(Measurement row) {

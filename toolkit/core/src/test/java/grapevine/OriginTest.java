@@ -271,7 +271,7 @@ class OriginTest {
     }
 
     @Test
-    void aRecordTypedIntoACellIsRefusedByName() throws IOException {
+    void aRecordTypedIntoACellIsRefusedWhereNoCellHasDefinedIt() throws IOException {
         try (NotebookCells cells = new NotebookCells()) {
             cells.run(
                     """
@@ -283,8 +283,11 @@ class OriginTest {
         String refusal =
                 "Run.from(path) needs an experiment of this toolkit's own parts, got Halving as its schedule; make the"
                         + " experiment again and run it";
-        assertTrue(text(picture()).contains("\"refused\":\"" + refusal + "\""));
-        refused(refusal, () -> Run.from(picture()));
+        assertFalse(text(picture()).contains("\"refused\""));
+        refused(
+                "Run.from(path) needs the code of Halving, its schedule, got none; run the cell that defines it, or make"
+                        + " the experiment again and run it",
+                () -> Run.from(picture()));
         refused(refusal, () -> Run.from(changed(text -> text.replace(",\"typed\":true", ""))));
     }
 

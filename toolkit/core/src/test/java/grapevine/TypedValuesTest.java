@@ -104,7 +104,7 @@ public class TypedValuesTest {
                     """);
             MADE.get(0).run(1).save(folder.resolve("run")).close();
             refused(
-                    "Run.resume(path) needs an experiment of this toolkit's own parts, got SignFlip as its attack; make the"
+                    "Run.resume(path) needs the code of SignFlip, its attack, got none; run the cell that defines it, or make the"
                             + " experiment again and call experiment.resume(path)",
                     () -> Run.resume(folder.resolve("run")));
             MADE.get(0).resume(folder.resolve("run")).close();

@@ -6,9 +6,12 @@ import java.io.InputStream;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import jdk.jshell.execution.LoaderDelegate;
 import jdk.jshell.spi.ExecutionControl.ClassBytecodes;
 import jdk.jshell.spi.ExecutionControl.ClassInstallException;
@@ -39,6 +42,7 @@ final class CellClasses implements LoaderDelegate {
         try {
             for (int i = 0; i < classes.length; i++) {
                 loader.loadClass(classes[i].name());
+                loader.names.addFirst(classes[i].name());
                 loaded[i] = true;
             }
         } catch (ClassNotFoundException | LinkageError e) {
@@ -74,6 +78,7 @@ final class CellClasses implements LoaderDelegate {
     static final class Loader extends URLClassLoader {
         final Cancellation cancellation = new Cancellation();
         private final Map<String, byte[]> compiled = new ConcurrentHashMap<>(); // by file
+        private final Deque<String> names = new ConcurrentLinkedDeque<>(); // of those that were loaded, newest first
 
         Loader() {
             super("cells", new URL[0], ClassLoader.getSystemClassLoader());
@@ -93,10 +98,13 @@ final class CellClasses implements LoaderDelegate {
             return defineClass(name, woven, 0, woven.length);
         }
 
-        /** Finds classes of cells as well, as they were compiled: another process can run these. */
+        /** Finds classes of cells as well, as they were compiled: another process can run these. Their names are in
+         * {@code META-INF/cell-classes.txt}, the newest first. */
         @Override
         public InputStream getResourceAsStream(String name) {
-            byte[] code = compiled.get(name);
+            byte[] code = name.equals("META-INF/cell-classes.txt")
+                    ? String.join("\n", names).getBytes(StandardCharsets.UTF_8)
+                    : compiled.get(name);
             return code == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(code);
         }
     }

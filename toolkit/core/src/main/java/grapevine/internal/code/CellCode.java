@@ -31,15 +31,25 @@ public final class CellCode {
     public final Map<String, byte[]> classes = new LinkedHashMap<>();
     public final List<Field> variables = new ArrayList<>();
 
+    /** The final static fields of the classes. */
+    final List<Field> constants = new ArrayList<>();
+
+    /** The classes that they use from jars or folders that the notebook added. */
+    final Set<Class<?>> fromAddedJars = new LinkedHashSet<>();
+
     /** Adds a class and those that it refers to, unless they come from a jar or folder, which all machines have. */
     public void add(Class<?> type) {
         if (!typed(type) || classes.containsKey(type.getName())) return;
         Set<String> types = new LinkedHashSet<>();
         classes.put(type.getName(), compiled(type, types));
-        for (String name : types) add(load(name.replace('/', '.'), type.getClassLoader()));
+        for (String name : types) {
+            Class<?> used = load(name.replace('/', '.'), type.getClassLoader());
+            if (!typed(used) && used.getClassLoader() == type.getClassLoader()) fromAddedJars.add(used);
+            add(used);
+        }
         for (Field field : type.getDeclaredFields())
-            if (Modifier.isStatic(field.getModifiers()) && !Modifier.isFinal(field.getModifiers()))
-                variables.add(field);
+            if (Modifier.isStatic(field.getModifiers()))
+                (Modifier.isFinal(field.getModifiers()) ? constants : variables).add(field);
     }
 
     private static boolean typed(Class<?> type) {

@@ -50,6 +50,11 @@ public final class FinalNumbers {
                 repeated.getOrDefault(metric, Double.NaN))));
     }
 
+    /** Whether some number of the repetition is not the picture's. */
+    public boolean differ() {
+        return pairs.stream().anyMatch(Pair::differs);
+    }
+
     /** Says how near the repetition came, with the largest relative differences first. */
     public String verdict() {
         if (pairs.isEmpty()) return "The picture carries no final numbers to compare with.";

@@ -12,7 +12,12 @@ import java.util.Map;
  * The task's scores of each client's model on examples that were held out of training: {@code validationAccuracy},
  * {@code validationLoss} and so on.
  */
-public record ValidationScores(Samples examples) implements Metric {
+public final class ValidationScores implements Metric {
+    private final Samples examples;
+
+    public ValidationScores(Samples examples) {
+        this.examples = examples;
+    }
 
     @Override
     public Map<String, double[]> measure(Snapshot snapshot) {

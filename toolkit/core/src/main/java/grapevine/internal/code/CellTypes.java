@@ -1,0 +1,38 @@
+package grapevine.internal.code;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Finds the classes that the cells of this notebook have defined. Grapevine's kernel lists them in a resource. */
+public final class CellTypes {
+    private static final String LIST = "META-INF/cell-classes.txt";
+
+    private CellTypes() {}
+
+    /** All versions of the class with this simple name, the newest first; none outside the kernel. */
+    public static List<Class<?>> named(String name) {
+        ClassLoader cells = Thread.currentThread().getContextClassLoader();
+        try (InputStream list = cells == null ? null : cells.getResourceAsStream(LIST)) {
+            if (list == null) return List.of();
+            return new String(list.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(binary -> binary.endsWith("$" + name))
+                    .<Class<?>>map(binary -> load(binary, cells))
+                    .filter(type -> type.getSimpleName().equals(name))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Class<?> load(String binary, ClassLoader cells) {
+        try {
+            return Class.forName(binary, false, cells);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("Bug: the kernel lists " + binary + " and does not have it", e);
+        }
+    }
+}
