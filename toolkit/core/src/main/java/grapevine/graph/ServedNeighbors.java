@@ -1,5 +1,6 @@
 package grapevine.graph;
 
+import java.io.Serializable;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
@@ -7,7 +8,9 @@ import java.util.Objects;
 import java.util.RandomAccess;
 
 /** The neighbours of n clients who all receive from the same senders, in the memory of the senders alone. */
-final class ServedNeighbors extends AbstractList<List<Integer>> implements RandomAccess {
+final class ServedNeighbors extends AbstractList<List<Integer>> implements RandomAccess, Serializable {
+    private static final long serialVersionUID = 1;
+
     private final int clients;
     private final int[] senders;
 
@@ -30,6 +33,11 @@ final class ServedNeighbors extends AbstractList<List<Integer>> implements Rando
 
     int[] senders() {
         return senders.clone();
+    }
+
+    /** Jobs for other machines hold the plain lists of any other graph. */
+    private Object writeReplace() {
+        return stream().map(heard -> heard.stream().toList()).toList();
     }
 
     /** The senders without the one in a position, if there is one. */
