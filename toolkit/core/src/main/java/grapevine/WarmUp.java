@@ -28,4 +28,10 @@ public final class WarmUp implements Runnable {
                     .png();
         }
     }
+
+    /** The call that makes it. */
+    @Override
+    public String toString() {
+        return "new WarmUp()";
+    }
 }

@@ -1,5 +1,7 @@
 package grapevine.core;
 
+import grapevine.core.internal.NumberText;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -25,5 +27,13 @@ public record Batch(int[] clients, int[][] samples, long[] seeds, List<Augmentat
                 IntStream.range(0, samples.length).toArray(),
                 samples,
                 LongStream.range(0, samples.length).map(i -> seed + i).toArray());
+    }
+
+    /** The numbers of samples and clients. */
+    @Override
+    public String toString() {
+        long all = Arrays.stream(samples).mapToLong(drawn -> drawn.length).sum();
+        return "Batch of " + NumberText.count(all, "sample") + " for " + NumberText.count(clients.length, "client")
+                + (augmentations.isEmpty() ? "" : ", with " + augmentations);
     }
 }

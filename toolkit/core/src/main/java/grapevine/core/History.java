@@ -1,6 +1,7 @@
 package grapevine.core;
 
 import grapevine.core.internal.AppendOnlyList;
+import grapevine.core.internal.NumberText;
 import java.util.List;
 import java.util.Set;
 
@@ -37,5 +38,13 @@ public record History(List<Measurement> rows, Subject subject) {
         if (!metrics().contains(metric))
             throw new IllegalArgumentException(
                     "a metric needs to be one of " + String.join(", ", metrics()) + ", got " + Quoted.of(metric));
+    }
+
+    /** What was run, the number of measurements, and the last one. */
+    @Override
+    public String toString() {
+        String of = subject == null || subject.method().isEmpty() ? "" : " of " + subject.method();
+        String heading = "History" + of + " with " + NumberText.count(rows.size(), "measurement");
+        return rows.isEmpty() ? heading : heading + ", the last after " + last();
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.core;
 
+import grapevine.core.internal.NumberText;
 import java.util.List;
 
 /**
@@ -43,5 +44,15 @@ public record Layout(List<Slice> slices) {
     public int size() {
         Slice last = slices.get(slices.size() - 1);
         return last.offset() + last.size();
+    }
+
+    /** The number of weights, and a line for each part with its shape and first column. */
+    @Override
+    public String toString() {
+        long weights = slices.stream().mapToLong(Slice::size).sum();
+        return "Layout of " + NumberText.count(weights, "weight")
+                + NumberText.lines(slices.stream()
+                        .map(slice -> slice.name() + " " + slice.shape() + " from column " + slice.offset())
+                        .toList());
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.core;
 
+import grapevine.core.internal.NumberText;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -57,5 +58,23 @@ public record Measurement(
                 throw new IllegalArgumentException(
                         "an axis needs to be one of rounds, messages, bytes, seconds, time, got " + Quoted.of(axis));
         };
+    }
+
+    /** The round and its traffic, and a line for each metric with its mean and range. */
+    @Override
+    public String toString() {
+        String heading = "round " + round + ": " + NumberText.count(messages, "message") + ", "
+                + NumberText.count(bytes, "byte") + ", " + NumberText.of(seconds) + " s"
+                + (time == round ? "" : ", virtual time " + NumberText.of(time));
+        if (values == null) return heading;
+        return heading
+                + NumberText.lines(values.keySet().stream().map(this::line).toList());
+    }
+
+    private String line(String metric) {
+        int numbers = values.get(metric).length;
+        String range = " (mean of " + numbers + ", from " + NumberText.of(min(metric)) + " to "
+                + NumberText.of(max(metric)) + ")";
+        return metric + " " + NumberText.of(mean(metric)) + (numbers > 1 ? range : "");
     }
 }

@@ -7,6 +7,7 @@ import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.Shape;
+import grapevine.core.internal.NumberText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -103,5 +104,11 @@ public record ParameterSubsets(List<List<Range>> rows, int width) {
 
     private static void add(NDList pieces, NDArray A, int row, long from, long to) {
         if (from < to) pieces.add(A.get(new NDIndex().addSliceDim(row, row + 1L).addSliceDim(from, to)));
+    }
+
+    /** The numbers of rows and columns. */
+    @Override
+    public String toString() {
+        return "ParameterSubsets of " + NumberText.count(rows.size(), "row") + ", width " + width;
     }
 }

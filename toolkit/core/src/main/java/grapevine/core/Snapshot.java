@@ -193,4 +193,10 @@ public final class Snapshot {
         if (meanScores == null) meanScores = task().evaluate(meanModel());
         return meanScores;
     }
+
+    /** The algorithm and the task. It reads no arrays, since these are freed once the measurement is over. */
+    @Override
+    public String toString() {
+        return "Snapshot of " + algorithm + " on " + task;
+    }
 }

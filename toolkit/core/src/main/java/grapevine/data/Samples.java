@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.core.internal.NumberText;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -134,5 +135,19 @@ public record Samples(float[] features, int[] labels, byte[] masks, float[] targ
         return IntStream.range(0, size())
                 .mapToDouble(i -> targets[i * targetWidth()])
                 .toArray();
+    }
+
+    /** The number of examples, and what each has. */
+    @Override
+    public String toString() {
+        long classes = Arrays.stream(labels).distinct().count(),
+                people = Arrays.stream(subjects).distinct().count();
+        String known = targets.length > 0
+                ? NumberText.count(targetWidth(), "target")
+                : masks.length > 0
+                        ? "masks of " + NumberText.count(maskWidth(), "pixel")
+                        : NumberText.count(classes, "different label");
+        return NumberText.count(size(), "example") + " with " + NumberText.count(width(), "feature") + " and " + known
+                + (people == 0 ? "" : ", from " + NumberText.count(people, "subject"));
     }
 }

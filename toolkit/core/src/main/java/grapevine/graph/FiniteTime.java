@@ -115,4 +115,10 @@ public record FiniteTime(double[][] weights, double p, double gamma) {
         if (!holds)
             throw new IllegalArgumentException("FiniteTime needs " + String.format(Locale.ROOT, message, values));
     }
+
+    /** The number of clients, p and gamma. */
+    @Override
+    public String toString() {
+        return "FiniteTime for " + weights.length + " clients, p = " + p + ", gamma = " + gamma;
+    }
 }

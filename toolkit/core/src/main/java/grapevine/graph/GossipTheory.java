@@ -204,4 +204,10 @@ public record GossipTheory(MixingMatrix mixing, double[][] curvature, double[][]
         if (!holds)
             throw new IllegalArgumentException("GossipTheory needs " + String.format(Locale.ROOT, message, values));
     }
+
+    /** The weights, the dimension and the learning rate. */
+    @Override
+    public String toString() {
+        return "GossipTheory for " + mixing + ", d = " + center[0].length + ", learningRate = " + learningRate;
+    }
 }

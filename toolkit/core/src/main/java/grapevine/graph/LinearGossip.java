@@ -69,4 +69,10 @@ public record LinearGossip(double[][] weights, double gamma) {
         double[] lambda = Laplacian.eigenvalues(weights);
         return lambda[lambda.length - 1];
     }
+
+    /** The number of clients and gamma. */
+    @Override
+    public String toString() {
+        return "LinearGossip for " + weights.length + " clients, gamma = " + gamma;
+    }
 }

@@ -1,5 +1,6 @@
 package grapevine.metrics;
 
+import grapevine.core.internal.NumberText;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.IntFunction;
@@ -179,7 +180,19 @@ public record Prediction(double[][] probabilities, double[] expectedEntropy, int
      * @param confidence their mean confidence, NaN in a bin without examples
      * @param accuracy the share of them that is right, NaN in a bin without examples
      */
-    public record Bins(int[] counts, double[] confidence, double[] accuracy) {}
+    public record Bins(int[] counts, double[] confidence, double[] accuracy) {
+
+        /** A line for each bin that has examples. */
+        @Override
+        public String toString() {
+            return NumberText.count(counts.length, "bin")
+                    + NumberText.lines(IntStream.range(0, counts.length)
+                            .filter(b -> counts[b] > 0)
+                            .mapToObj(b -> "bin " + b + ": " + NumberText.count(counts[b], "example") + ", confidence "
+                                    + NumberText.of(confidence[b]) + ", accuracy " + NumberText.of(accuracy[b]))
+                            .toList());
+        }
+    }
 
     private void requireExample(String call, int example) {
         if (example < 0 || example >= labels.length)
@@ -202,5 +215,14 @@ public record Prediction(double[][] probabilities, double[] expectedEntropy, int
         double[] wide = new double[p.length];
         for (int c = 0; c < p.length; c++) wide[c] = p[c];
         return wide;
+    }
+
+    /** The number of examples, the accuracy, the loss and the entropy. */
+    @Override
+    public String toString() {
+        String heading = "Prediction for " + NumberText.count(labels.length, "example");
+        if (labels.length == 0) return heading;
+        return heading + ": accuracy " + NumberText.of(accuracy()) + ", loss " + NumberText.of(loss()) + ", entropy "
+                + NumberText.of(entropy());
     }
 }

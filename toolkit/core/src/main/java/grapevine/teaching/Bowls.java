@@ -49,4 +49,14 @@ public record Bowls(double[][] start, double[][] center, double curvature) imple
     public Map<String, double[]> evaluate(NDArray X) {
         return Map.of();
     }
+
+    /** The call that makes it, as in the text of an experiment. */
+    @Override
+    public String toString() {
+        return "new Bowls(" + code(start) + ", " + code(center) + ", " + curvature + ")";
+    }
+
+    private static String code(double[][] rows) {
+        return "new double[][] " + Arrays.deepToString(rows).replace('[', '{').replace(']', '}');
+    }
 }

@@ -100,6 +100,12 @@ public record KnexaFederation(
                     "clients(count, model) needs either a name or a block, got " + (name == null ? "null" : "both"));
             if (name != null) Models.named(name);
         }
+
+        /** Its name, if it has one. */
+        @Override
+        public String toString() {
+            return name == null ? "your own block" : name;
+        }
     }
 
     /**
@@ -272,11 +278,7 @@ public record KnexaFederation(
     /** Its models and how they are paired. */
     @Override
     public String toString() {
-        return "KNEXA-FL with the models "
-                + clients.stream()
-                        .map(model -> model.name == null ? "your own block" : model.name)
-                        .toList()
-                + " and the pairing " + pairing;
+        return "KNEXA-FL with the models " + clients + " and the pairing " + pairing;
     }
 
     /** The trained models, and who taught whom. Immutable. */
