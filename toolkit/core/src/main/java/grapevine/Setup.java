@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.core.Records.require;
 
 import grapevine.algorithms.GossipSgd;
+import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
@@ -10,6 +11,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Consensus;
 import grapevine.core.Metric;
 import grapevine.core.Promise;
+import grapevine.core.Quoted;
 import grapevine.core.RandomStreams;
 import grapevine.core.Records;
 import grapevine.core.Subject;
@@ -47,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * All settings of an experiment. Each component has the name of its method in {@link Experiment}; those in
@@ -163,9 +166,14 @@ record Setup(
     /** A copy whose algorithm has another value of this hyperparameter. */
     Setup hyperparameter(String name, double value) {
         Record chosen = (Record) algorithm;
+        Class<?> type = chosen.getClass();
+        String remedy = type.getPackageName().equals(GossipSgd.class.getPackageName())
+                ? ""
+                : "; name the component " + name + ", as in record " + type.getSimpleName() + "(double " + name
+                        + ", ...)";
         require(
                 Records.components(chosen).get(name) instanceof Double,
-                "learningRate(eta) needs an algorithm with a " + name + ", got " + Text.of(chosen));
+                "learningRate(eta) needs an algorithm with a " + name + ", got " + Text.of(chosen) + remedy);
         return with("algorithm", Records.with(chosen, name, value));
     }
 
@@ -202,9 +210,9 @@ record Setup(
     Weights rule() {
         if (centralized) return new MetropolisWeights();
         if (mixing != null) return mixing;
-        if (served()) return new ServerWeights();
         if (graphs != null && graphs.weights().isPresent())
             return graphs.weights().get();
+        if (served()) return new ServerWeights();
         return topology.symmetric() ? new MetropolisWeights() : new ColumnStochasticWeights();
     }
 
@@ -267,7 +275,7 @@ record Setup(
                     "graphs(" + Text.of(graphs) + ") needs to say itself how long clients compute",
                     "compute(" + Text.of(timing.compute()) + ")");
         require(
-                graphs == null || !(mixing instanceof MixingMatrix),
+                graphs == null || served() || !(mixing instanceof MixingMatrix),
                 "graphs(schedule) needs weights by a rule, since every graph has its own" + INSTEAD_OF_MATRIX);
         require(
                 !algorithm.computesApart()
@@ -305,10 +313,8 @@ record Setup(
                 faults.isEmpty(),
                 needs + "messages that arrive in their round and do not build on earlier ones, got " + faults
                         + "; drop(q), compress(new Quantized(bits)) and bandwidth(bytes) go with it");
-        if (graphs != null && !graphs.served())
-            refuse(needs + "the server's own graph and weights", "graphs(" + Text.of(graphs) + ")");
-        if (mixing != null && !(mixing instanceof ServerWeights))
-            refuse(needs + "the server's own graph and weights", "mixing(" + Text.of(mixing) + ")");
+        if (graphs != null && !graphs.served()) checkParticipants(needs);
+        checkServerWeights(needs);
         String split = Text.changes(Records.with(availability, "split", List.of()), availability);
         require(
                 split.isEmpty(),
@@ -326,6 +332,35 @@ record Setup(
         }
         if (timing.clocks() != null) refuse(needs + "synchronous rounds with one exchange", "asynchronous()");
         if (training.gossipsOn()) refuse(needs + "synchronous rounds with one exchange", gossip());
+    }
+
+    /** A schedule that does not say that it is for a server has to show it in its first rounds. */
+    private void checkParticipants(String needs) {
+        Supplier<double[]> samples = samples();
+        require(
+                IntStream.range(0, LOOK_AHEAD)
+                        .mapToObj(t -> graphs.at(
+                                t, topology, i -> true, samples, streams().of("graph", t, 0)))
+                        .anyMatch(graph -> graph != null && graph.participants() > 0),
+                needs + "a schedule that chooses participants, got graphs(" + Quoted.of(Text.of(graphs))
+                        + "); use new Participants().proportions(numbers) or a GraphSequence of"
+                        + " Topology.served(clients, participants), or return such a graph from a schedule of your own,"
+                        + " with served() true if nobody takes part in the first " + LOOK_AHEAD + " rounds");
+    }
+
+    private void checkServerWeights(String needs) {
+        Weights rule = rule();
+        if (rule instanceof ServerWeights server && server.weights().isEmpty()) return;
+        require(
+                !(rule instanceof MixingMatrix) && weights().name().equals("server"),
+                needs + "a rule for the server's weights, got mixing(" + Quoted.of(Text.of(rule))
+                        + "); use new ServerWeights(false) for equal weights or new ServerWeights(0.8, 0.1, 0.1) for given"
+                        + " ones, or return MixingMatrix.server(graph, weights) from a rule of your own");
+        require(
+                !(algorithm instanceof WeighsBySamples) || (changing() == null && availability.full()),
+                Text.of(algorithm)
+                        + " needs weights by the clients' data unless all take part in every round, got mixing("
+                        + Quoted.of(Text.of(rule)) + "); leave out these weights, or use FedAvg, FedProx or FedNova");
     }
 
     private String gossip() {

@@ -304,7 +304,7 @@ class ChannelTest {
                         + "; write it as record Name(...) implements GraphSchedule",
                 () -> ring.graphs(lambda));
         refused(
-                "round 1: Five[] needs to give a graph of 4 clients, got Topology.ring(5)",
+                "round 1: Five[] needs to give a graph of 4 clients, got Topology.ring(5); return Topology.of(whole.clients(), edges)",
                 () -> SMALL.graphs(new Five()).run(0));
     }
 }

@@ -19,8 +19,6 @@ import grapevine.core.Algorithm;
 import grapevine.core.Measurement;
 import grapevine.core.Round;
 import grapevine.data.Digits;
-import grapevine.graph.RandomEdges;
-import grapevine.graph.UniformWeights;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
@@ -157,14 +155,6 @@ class FederatedTest {
     void whatAServerCannotDoIsRefused() {
         Experiment two = Experiment.federated(4, 2);
         String rest = "; leave out one of the two";
-        refused(
-                "federated(clients, participants) needs the server's own graph and weights, got graphs(new RandomEdges(0.5))"
-                        + rest,
-                () -> two.graphs(new RandomEdges(0.5)));
-        refused(
-                "federated(clients, participants) needs the server's own graph and weights, got mixing(new UniformWeights())"
-                        + rest,
-                () -> two.mixing(new UniformWeights()));
         refused(
                 "federated(clients, participants) needs clients that reach the server, got .split(0, 5, 1); crash(round,"
                         + " clients) and churn(q) go with it",

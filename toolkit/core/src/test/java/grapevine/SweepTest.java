@@ -189,11 +189,12 @@ class SweepTest {
         refused(
                 "run(rounds) needs a tuning seed that is not reported, got 1000; call tunedOn(1001)",
                 () -> sweep.rates(0.1, 0.2).seeds(1000).run(1));
-        refused("learningRate(eta) needs an algorithm with a learningRate, got new SweepTest.Still()", () -> Sweep.of(
-                        bowl())
-                .algorithm("still", e -> e.algorithm(new Still()))
-                .rates(1, 2)
-                .run(1));
+        refused(
+                "learningRate(eta) needs an algorithm with a learningRate, got new SweepTest.Still(); name the component learningRate, as in record Still(double learningRate, ...)",
+                () -> Sweep.of(bowl())
+                        .algorithm("still", e -> e.algorithm(new Still()))
+                        .rates(1, 2)
+                        .run(1));
         assertEquals(
                 "Experiment.ring(3).klAdam() by s and momentum, seeds [0, 1, 2]",
                 Sweep.of(Experiment.ring(3))
@@ -223,7 +224,7 @@ class SweepTest {
                 "beside(paper, reported) needs a number per algorithm, 1, got 2 for s",
                 () -> results.beside("paper", new double[][] {{1, 2}}));
         refused(
-                "learningRate(eta) needs an algorithm with a learningRate, got new SweepTest.Still()",
+                "learningRate(eta) needs an algorithm with a learningRate, got new SweepTest.Still(); name the component learningRate, as in record Still(double learningRate, ...)",
                 () -> bowl().algorithm(new Still()).learningRate(1));
     }
 

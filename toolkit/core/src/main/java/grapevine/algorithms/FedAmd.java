@@ -3,6 +3,7 @@ package grapevine.algorithms;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
+import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
@@ -36,7 +37,7 @@ import grapevine.internal.stored.Added;
  * @param serverRate eta_g in (3), > 0; schedules do not apply to it
  */
 public record FedAmd(double learningRate, double anchors, int batches, @Added("1.0") double serverRate)
-        implements Served<FedAmd.State> {
+        implements Served<FedAmd.State>, WeighsBySamples {
 
     /**
      * @param models X, shape (n, d)

@@ -1,6 +1,7 @@
 package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
@@ -31,7 +32,8 @@ import grapevine.internal.stored.Added;
  * @param longest K, the largest gap in rounds that (3) can count, >= 1
  * @param serverRate eta_g in (2), > 0; schedules do not apply to it
  */
-public record FedAu(double learningRate, int longest, @Added("1.0") double serverRate) implements Served<FedAu.State> {
+public record FedAu(double learningRate, int longest, @Added("1.0") double serverRate)
+        implements Served<FedAu.State>, WeighsBySamples {
 
     /**
      * @param models X, shape (n, d)

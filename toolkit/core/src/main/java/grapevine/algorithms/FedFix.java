@@ -1,6 +1,7 @@
 package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
@@ -33,7 +34,7 @@ import grapevine.internal.stored.Added;
  * @param serverRate eta_g in (2), > 0; schedules do not apply to it
  */
 public record FedFix(double learningRate, boolean fair, @Added("1.0") double serverRate)
-        implements Served<FedFix.State> {
+        implements Served<FedFix.State>, WeighsBySamples {
 
     /**
      * @param models X, shape (n, d)

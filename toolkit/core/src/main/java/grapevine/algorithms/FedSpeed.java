@@ -1,6 +1,7 @@
 package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
@@ -31,7 +32,8 @@ import grapevine.core.Round;
  * @param lambda lambda in (2), the strength of the pull, >= 0
  * @param rho rho in (1), the distance to the worst point, >= 0
  */
-public record FedSpeed(double learningRate, double lambda, double rho) implements Served<FedSpeed.State> {
+public record FedSpeed(double learningRate, double lambda, double rho)
+        implements Served<FedSpeed.State>, WeighsBySamples {
     private static final double TINY = 1e-12; // avoids division by zero
 
     /**

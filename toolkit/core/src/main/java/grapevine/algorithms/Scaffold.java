@@ -2,6 +2,7 @@ package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
@@ -28,7 +29,7 @@ import java.util.Arrays;
  *
  * @param learningRate eta, > 0
  */
-public record Scaffold(double learningRate) implements Served<Scaffold.State> {
+public record Scaffold(double learningRate) implements Served<Scaffold.State>, WeighsBySamples {
 
     /**
      * @param models X, shape (n, d)

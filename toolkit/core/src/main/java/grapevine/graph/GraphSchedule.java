@@ -3,13 +3,27 @@ package grapevine.graph;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** A graph that changes from round to round. Schedules are records, so they can be saved with a run. */
+/**
+ * A graph that changes from round to round, or the participants of a server's rounds. Schedules are records, so they can
+ * be saved with a run.
+ *
+ * <pre>{@code
+ *   record EveryOtherRound() implements GraphSchedule {
+ *       public Topology at(int t, Topology whole, RandomGenerator random) {
+ *           return t % 2 == 0 ? whole : Topology.of(whole.clients());   // all links, then none
+ *       }
+ *   }
+ *   Experiment.ring(8).graphs(new EveryOtherRound())
+ * }</pre>
+ */
 public interface GraphSchedule {
 
     /**
-     * The graph of a round, which need not be connected.
+     * The graph of a round, such as {@code Topology.of(clients, edges)}, which need not be connected or have any link.
+     * With a server, it is {@code Topology.served(clients, participants)}. Equal arguments must give equal graphs.
      *
      * @param t the round, from 0; if a round has several exchanges, they are numbered on from it
      * @param whole the experiment's graph, of the same clients
@@ -26,6 +40,15 @@ public interface GraphSchedule {
         return at(t, whole, random);
     }
 
+    /**
+     * The same for schedules that depend on the sizes of the clients; by default they do not.
+     *
+     * @param samples N_i, the number of training samples of each client; not to be changed
+     */
+    default Topology at(int t, Topology whole, IntPredicate there, Supplier<double[]> samples, RandomGenerator random) {
+        return at(t, whole, there, random);
+    }
+
     /** The weights on its graphs unless {@code mixing(weights)} chooses others; by default the experiment's usual ones. */
     default Optional<Weights> weights() {
         return Optional.empty();
@@ -36,7 +59,10 @@ public interface GraphSchedule {
         return OptionalDouble.empty();
     }
 
-    /** Whether the schedule chooses the participants of a server's rounds instead of links; by default false. */
+    /**
+     * Whether the schedule chooses the participants of a server's rounds instead of links; by default false. A server
+     * also accepts any schedule that gives it participants within the first ten rounds.
+     */
     default boolean served() {
         return false;
     }

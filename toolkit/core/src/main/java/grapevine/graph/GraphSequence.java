@@ -8,7 +8,9 @@ import java.util.stream.IntStream;
 
 /**
  * Uses one graph after the other, and then starts again. No single graph needs to be connected, as long as the links of
- * all of them together connect the clients.
+ * all of them together connect the clients. With a server, the graphs list its participants:
+ *
+ * <pre>{@code Experiment.federated(4, 2).graphs(new GraphSequence(Topology.served(4, 0, 1), Topology.served(4, 2, 3)))}</pre>
  *
  * @param graphs of the same clients, at least one
  */
@@ -24,6 +26,10 @@ public record GraphSequence(List<Topology> graphs) implements GraphSchedule {
             if (graph.clients() != graphs.get(0).clients())
                 throw new IllegalArgumentException("GraphSequence(graphs) needs graphs of the same clients, got "
                         + graphs.get(0) + " and " + graph);
+        if (!served(graphs)) requireConnected(graphs);
+    }
+
+    private static void requireConnected(List<Topology> graphs) {
         if (!union(graphs).connected())
             throw new IllegalArgumentException(
                     "GraphSequence(graphs) needs graphs that connect the clients together, got " + graphs
@@ -45,11 +51,26 @@ public record GraphSequence(List<Topology> graphs) implements GraphSchedule {
                         .toList());
     }
 
+    /** Whether its graphs are rounds of a server, some of which may be without participants. */
+    @Override
+    public boolean served() {
+        return served(graphs);
+    }
+
+    private static boolean served(List<Topology> graphs) {
+        return graphs.stream().anyMatch(graph -> graph.participants() > 0)
+                && graphs.stream().allMatch(graph -> graph.participants() > 0 || graph.links() == 0);
+    }
+
     @Override
     public void check(Topology whole) {
         if (whole.clients() != graphs.get(0).clients())
             throw new IllegalArgumentException("GraphSequence(graphs) needs graphs of this experiment's "
                     + whole.clients() + " clients, got " + graphs.get(0));
+        if (whole.participants() == 0 && served()) requireConnected(graphs);
+        if (whole.participants() > 0 && !served() && graphs.stream().anyMatch(graph -> graph.participants() > 0))
+            throw new IllegalArgumentException("GraphSequence(graphs) needs participants instead of links in every"
+                    + " round of a server, got " + graphs + "; list them with Topology.served(clients, participants)");
     }
 
     @Override

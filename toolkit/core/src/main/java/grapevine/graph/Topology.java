@@ -222,15 +222,31 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
 
     /** A graph with these links, each given once as {@code {i, j}}, up to the highest client named. */
     public static Topology of(int[]... edges) {
-        require(edges != null && edges.length >= 1, "of(edges) needs at least one edge {i, j}, got none");
+        require(
+                edges != null && edges.length >= 1,
+                "of(edges) needs at least one edge {i, j}, got none; Topology.of(clients, edges) also takes none");
         requirePairs("of(edges) needs pairs {i, j}", edges);
         requireSize("of(edges)", 1L + highest(edges), 0);
         return heard("of" + list(edges), 1 + highest(edges), edges, true);
     }
 
+    /** A graph of n clients with these links, which may be none, as in a round of a {@link GraphSchedule}. */
+    public static Topology of(int n, int[]... edges) {
+        requireSize("of(clients, edges)", n, 1);
+        require(edges != null, "of(clients, edges) needs edges, got null");
+        requirePairs("of(clients, edges) needs pairs {i, j}", edges);
+        for (int[] edge : edges)
+            if (Math.max(edge[0], edge[1]) >= n)
+                throw new IllegalArgumentException(
+                        "of(clients, edges) needs clients in 0 .. " + (n - 1) + ", got " + Arrays.toString(edge));
+        return heard("of(" + n + (edges.length == 0 ? ")" : ", " + list(edges).substring(1)), n, edges, true);
+    }
+
     /** A graph with these one-way links, each given as {@code {from, to}}, up to the highest client named. */
     public static Topology directed(int[]... links) {
-        require(links != null && links.length >= 1, "directed(links) needs at least one link {from, to}, got none");
+        require(
+                links != null && links.length >= 1,
+                "directed(links) needs at least one link {from, to}, got none; Topology.of(clients) has no links");
         requirePairs("directed(links) needs pairs {from, to}", links);
         requireSize("directed(links)", 1L + highest(links), 0);
         return heard("directed" + list(links), 1 + highest(links), links, false);
@@ -461,7 +477,8 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
 
     @Override
     public String toString() {
-        return "Topology." + name;
+        if (!name.startsWith("served(")) return "Topology." + name;
+        return "Topology." + name.replace(", []", "").replaceAll("[\\[\\]]", ""); // files hold the name with brackets
     }
 
     private static void requireSize(String call, long clients, int least) {

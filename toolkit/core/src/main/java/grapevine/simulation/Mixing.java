@@ -5,6 +5,7 @@ import grapevine.core.RandomStreams;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.MetropolisWeights;
 import grapevine.graph.MixingMatrix;
+import grapevine.graph.ServerWeights;
 import grapevine.graph.Topology;
 import grapevine.graph.Weights;
 import java.util.Arrays;
@@ -24,6 +25,8 @@ import java.util.stream.IntStream;
  */
 public record Mixing(
         MixingMatrix usual, Weights rule, Supplier<double[]> samples, GraphSchedule graphs, Availability availability) {
+    private static final String SERVED = "Topology.served(whole.clients(), participants)";
+    private static final String LINKED = "Topology.of(whole.clients(), edges)";
     private static final Topology PAIR = Topology.complete(2);
 
     /** Always the same weights, and 1/2 in pairwise exchanges. */
@@ -56,7 +59,7 @@ public record Mixing(
             int[] rows = IntStream.range(0, clients.length)
                     .filter(row -> taking[clients[row]])
                     .toArray();
-            return rule.on(Topology.served(clients.length, rows), () -> {
+            return serverRule(clients, taking).on(Topology.served(clients.length, rows), () -> {
                 double[] all = samples.get();
                 return Arrays.stream(clients).mapToDouble(i -> all[i]).toArray();
             });
@@ -74,6 +77,21 @@ public record Mixing(
                 Arrays.stream(clients).mapToObj(i -> weights[i]).toArray(double[][]::new));
     }
 
+    /** The server's rule for some clients, numbered in their order. A user's rule knows them by their own numbers. */
+    private Weights serverRule(int[] clients, boolean[] taking) {
+        if (rule instanceof ServerWeights server)
+            return server.weights().isEmpty()
+                    ? server
+                    : new ServerWeights(Arrays.stream(clients)
+                            .mapToDouble(server.weights()::get)
+                            .toArray());
+        int[] participants = Arrays.stream(clients).filter(i -> taking[i]).toArray();
+        MixingMatrix W = rule.on(Topology.served(taking.length, participants), samples);
+        return new ServerWeights(Arrays.stream(clients)
+                .mapToDouble(i -> taking[i] ? W.weight(0, i) : 1)
+                .toArray());
+    }
+
     /** With a server, absent participants are left out of the mean. */
     private MixingMatrix around(RandomStreams streams, int round, int exchange) {
         Topology graph = graph(streams, round, exchange);
@@ -88,10 +106,21 @@ public record Mixing(
         if (graphs == null) return usual.topology();
         Topology all = usual.topology();
         IntPredicate there = i -> availability.there(streams, i, round);
-        Topology graph = graphs.at(round + exchange, all, there, streams.of("graph", round, exchange));
+        Topology graph = graphs.at(round + exchange, all, there, samples, streams.of("graph", round, exchange));
         if (graph == null || graph.clients() != all.clients())
-            throw new IllegalArgumentException("round " + (round + 1) + ": " + graphs + " needs to give a graph of "
-                    + all.clients() + " clients, got " + graph);
+            throw new IllegalArgumentException(
+                    "round " + (round + 1) + ": " + graphs + " needs to give a graph of " + all.clients()
+                            + " clients, got " + graph + "; return " + (all.participants() > 0 ? SERVED : LINKED));
+        if (all.participants() > 0 && graph.participants() == 0 && graph.links() > 0)
+            throw new IllegalArgumentException("round " + (round + 1) + ": " + graphs
+                    + " needs to give the server's participants, got " + graph + "; return " + SERVED);
+        if (all.participants() == 0
+                && graph.participants() > 0
+                && rule instanceof MetropolisWeights
+                && !graph.symmetric())
+            throw new IllegalArgumentException(
+                    "round " + (round + 1) + ": " + graphs + " needs a server for " + graph + ", got " + all
+                            + "; Experiment.federated(" + all.clients() + ", " + graph.participants() + ") has one");
         return graph;
     }
 

@@ -185,10 +185,14 @@ class TopologyTest {
                 "erdosRenyi(clients, u, seed) needs a probability 0 < u <= 1, got NaN",
                 () -> Topology.erdosRenyi(4, Double.NaN, 0));
         refused("hypercube(dimension) needs a dimension in 1 .. 19, got 40", () -> Topology.hypercube(40));
-        refused("of(edges) needs at least one edge {i, j}, got none", () -> Topology.of());
+        refused(
+                "of(edges) needs at least one edge {i, j}, got none; Topology.of(clients, edges) also takes none",
+                () -> Topology.of());
         refused("of(edges) needs pairs {i, j} of clients >= 0, got [0, -1]", () -> Topology.of(new int[] {0, -1}));
         refused("a link needs two different clients, got 0-0", () -> Topology.of(new int[] {0, 0}));
-        refused("directed(links) needs at least one link {from, to}, got none", () -> Topology.directed());
+        refused(
+                "directed(links) needs at least one link {from, to}, got none; Topology.of(clients) has no links",
+                () -> Topology.directed());
         refused(
                 "directed(links) needs pairs {from, to} of clients >= 0, got [0, 1, 2]",
                 () -> Topology.directed(new int[] {0, 1, 2}));
