@@ -188,6 +188,21 @@ public final class Results implements Drawable {
                         .toArray();
     }
 
+    /** {@link #mean(String, String, String)} for a sweep without settings, or with one. */
+    public double mean(String algorithm, String metric) {
+        return mean(only("mean", "algorithm, metric"), algorithm, metric);
+    }
+
+    /** {@link #deviation(String, String, String)} for a sweep without settings, or with one. */
+    public double deviation(String algorithm, String metric) {
+        return deviation(only("deviation", "algorithm, metric"), algorithm, metric);
+    }
+
+    /** {@link #values(String, String, String)} for a sweep without settings, or with one. */
+    public double[] values(String algorithm, String metric) {
+        return values(only("values", "algorithm, metric"), algorithm, metric);
+    }
+
     /** An algorithm minus a baseline in one setting, paired by seed; {@code above(0)} gives the verdict. */
     public ConfidenceInterval difference(String setting, String algorithm, String baseline, String metric) {
         return ConfidenceInterval.paired(values(setting, algorithm, metric), values(setting, baseline, metric));
@@ -218,6 +233,16 @@ public final class Results implements Drawable {
             throw new IllegalStateException(
                     "average(setting, algorithm) needs a run that succeeded, got none; failures() says why");
         return cell.average();
+    }
+
+    /** {@link #average(String, String)} for a sweep without settings, or with one. */
+    public History average(String algorithm) {
+        return average(only("average", "algorithm"), algorithm);
+    }
+
+    /** {@link #rate(String, String)} for a sweep without settings, or with one. */
+    public double rate(String algorithm) {
+        return rate(only("rate", "algorithm"), algorithm);
     }
 
     /** The chosen learning rate; NaN if the algorithm kept its own. */
@@ -285,7 +310,7 @@ public final class Results implements Drawable {
             Stream<String> column = cells.values().stream().map(row -> text.apply(row, algorithm));
             table.addColumns(StringColumn.create(algorithm, column));
         }
-        return sweep.settings().equals(List.of("")) ? table.removeColumns("setting") : table;
+        return sweep.hasSettings() ? table : table.removeColumns("setting");
     }
 
     /**
@@ -319,7 +344,7 @@ public final class Results implements Drawable {
             Records.require(
                     numbers.length == algorithms.size(),
                     "beside(paper, reported) needs a number per algorithm, " + algorithms.size() + ", got "
-                            + numbers.length + " for " + settings.get(row));
+                            + numbers.length + (sweep.hasSettings() ? " for " + settings.get(row) : ""));
             table.stringColumn(0).append(settings.get(row)).append("");
             table.stringColumn(1).append(paper).append("here");
             for (int k = 0; k < numbers.length; k++)
@@ -490,20 +515,36 @@ public final class Results implements Drawable {
     }
 
     /**
+     * Plots the curves of a metric, as for runs: {@link #chart(String, String, String)} with a panel for each setting.
+     *
+     * @param axis {@code rounds}, {@code messages}, {@code bytes} or {@code seconds}
+     */
+    public Chart chart(String metric, String axis) {
+        requireMeasured(metric);
+        return charts.panels(metric, axis, null).from(origin());
+    }
+
+    /** The same with another band, such as {@code Band.DEVIATION}, the standard deviation. */
+    public Chart chart(String metric, String axis, Band band) {
+        requireMeasured(metric);
+        return charts.panels(metric, axis, Arguments.required("chart", band)).from(origin());
+    }
+
+    /**
      * Plots a metric in one setting, with a curve for each algorithm: the mean over seeds, and a band from the lowest
      * to the highest seed. With four or more curves, bands would overlap, and thin lines show the seeds instead.
      *
      * @param axis {@code rounds}, {@code messages}, {@code bytes} or {@code seconds}
      */
     public Chart chart(String setting, String metric, String axis) {
-        requireKnown("a setting", sweep.settings(), setting);
+        requireSetting(setting);
         requireMeasured(metric);
         return charts.curves(setting, metric, axis, null).from(origin());
     }
 
     /** The same with another band, such as {@code Band.DEVIATION}, the standard deviation. */
     public Chart chart(String setting, String metric, String axis, Band band) {
-        requireKnown("a setting", sweep.settings(), setting);
+        requireSetting(setting);
         requireMeasured(metric);
         return charts.curves(setting, metric, axis, Arguments.required("chart", band))
                 .from(origin());
@@ -530,14 +571,20 @@ public final class Results implements Drawable {
         for (String setting : sweep.settings())
             Records.require(
                     setting.matches(NUMBER),
-                    "along(axis) needs settings whose names are numbers, got " + Quoted.of(setting));
+                    "along(axis) needs settings whose names are numbers, got "
+                            + (sweep.hasSettings() ? Quoted.of(setting) : "none"));
         requireBegun();
         return charts.along(headline(), axis).from(origin());
     }
 
+    /** {@link #tuning(String)} for a sweep without settings, or with one. */
+    public Chart tuning() {
+        return tuning(only("tuning", ""));
+    }
+
     /** Plots the held-out score of each learning rate tried in a setting, with a line for each algorithm. */
     public Chart tuning(String setting) {
-        requireKnown("a setting", sweep.settings(), setting);
+        requireSetting(setting);
         Records.require(sweep.parts.rates().length > 1, "tuning(setting) needs a sweep with rates(grid), got " + sweep);
         requireBegun();
         String metric =
@@ -553,13 +600,42 @@ public final class Results implements Drawable {
      */
     public Chart ranks(String paper, String setting, double... reported) {
         Arguments.required("ranks", paper);
-        requireKnown("a setting", sweep.settings(), setting);
+        requireSetting(setting);
         int algorithms = sweep.algorithms().size(), numbers = Arguments.required("ranks", reported).length;
         if (numbers != algorithms)
             throw new IllegalArgumentException(
                     "ranks(paper, setting, reported) needs a number per algorithm, " + algorithms + ", got " + numbers);
         requireMeasured(headline());
         return charts.ranks(paper, setting, headline(), reported).from(origin());
+    }
+
+    /** The same for a sweep without settings, or with one. */
+    public Chart ranks(String paper, double... reported) {
+        requireOneSetting("ranks(paper, reported)", "ranks(paper, setting, reported)");
+        return ranks(paper, sweep.settings().get(0), reported);
+    }
+
+    /** The one setting, for a call that names none. */
+    private String only(String method, String arguments) {
+        requireOneSetting(
+                method + "(" + arguments + ")",
+                method + "(setting" + (arguments.isEmpty() ? "" : ", ") + arguments + ")");
+        return sweep.settings().get(0);
+    }
+
+    private void requireOneSetting(String call, String instead) {
+        Records.require(
+                sweep.settings().size() == 1,
+                call + " needs a sweep with at most one setting, got " + Quoted.of(String.join("; ", sweep.settings()))
+                        + "; call " + instead);
+    }
+
+    private void requireSetting(String setting) {
+        Records.require(
+                sweep.hasSettings() || "".equals(setting),
+                "a sweep without settings needs no setting, got " + Quoted.of(setting)
+                        + "; leave it out, as in chart(metric, axis) and mean(algorithm, metric)");
+        requireKnown("a setting", sweep.settings(), setting);
     }
 
     /** The main metric; empty before the first measurement. */
@@ -586,7 +662,7 @@ public final class Results implements Drawable {
     }
 
     private Cell cell(String setting, String algorithm) {
-        requireKnown("a setting", sweep.settings(), setting);
+        requireSetting(setting);
         requireKnown("an algorithm", sweep.algorithms(), algorithm);
         return cells.get(setting).get(algorithm);
     }

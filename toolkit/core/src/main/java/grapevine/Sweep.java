@@ -127,6 +127,10 @@ public final class Sweep {
      */
     public Sweep untilBytes(String setting, double bytes) {
         require(
+                hasSettings() || Arguments.required("untilBytes", setting).isEmpty(),
+                "untilBytes(setting, bytes) needs a sweep with settings, got " + Quoted.of(setting)
+                        + " before any; call setting(name, change) first, or untilBytes(bytes)");
+        require(
                 settings().contains(Arguments.required("untilBytes", setting)),
                 "untilBytes(setting, bytes) needs one of the settings so far, " + String.join("; ", settings())
                         + ", got " + Quoted.of(setting));
@@ -134,6 +138,16 @@ public final class Sweep {
         Map<String, Long> budgets = new LinkedHashMap<>(parts.budgets);
         budgets.put(setting, (long) bytes);
         return with("budgets", budgets);
+    }
+
+    /** The same for a sweep without settings. */
+    public Sweep untilBytes(double bytes) {
+        require(
+                !hasSettings(),
+                "untilBytes(bytes) needs a sweep without settings, got " + Quoted.of(String.join("; ", settings()))
+                        + "; call untilBytes(setting, bytes) for each");
+        require(bytes >= 0, "untilBytes(bytes) needs bytes >= 0, got " + bytes);
+        return untilBytes("", bytes);
     }
 
     /** Adds a column: a change to the experiment, such as {@code e -> e.klAdam()}. */
@@ -333,6 +347,11 @@ public final class Sweep {
 
     List<String> settings() {
         return parts.settings.isEmpty() ? List.of("") : List.copyOf(parts.settings.keySet());
+    }
+
+    /** False if its only row has no name. */
+    boolean hasSettings() {
+        return !settings().equals(List.of(""));
     }
 
     List<String> algorithms() {

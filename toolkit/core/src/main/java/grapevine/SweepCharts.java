@@ -24,11 +24,23 @@ import java.util.stream.Stream;
  * @param cells by setting and algorithm
  */
 record SweepCharts(Sweep sweep, Map<String, Map<String, Cell>> cells) {
+    private static final int MOST_COLUMNS = 3; // of panels
 
     /** @param band null: the default for the number of algorithms */
     Chart curves(String setting, String metric, String axis, Band band) {
         Map<String, History> averages = averages(setting, metric);
         return band == null ? Curves.of(averages, metric, axis) : Curves.of(averages, metric, axis, band);
+    }
+
+    /** The curves of all settings in which a run succeeded, with a panel for each if the sweep has several. */
+    Chart panels(String metric, String axis, Band band) {
+        if (cells.size() == 1) return curves(sweep.settings().get(0), metric, axis, band);
+        Chart[] panels = sweep.settings().stream()
+                .filter(setting -> !averages(setting, metric).isEmpty())
+                .map(setting -> curves(setting, metric, axis, band).title(setting))
+                .toArray(Chart[]::new);
+        int rows = (panels.length + MOST_COLUMNS - 1) / MOST_COLUMNS;
+        return Chart.grid((panels.length + rows - 1) / rows, panels);
     }
 
     Map<String, History> averages(String setting, String metric) {
