@@ -15,6 +15,7 @@ import grapevine.core.HiddenLayers;
 import grapevine.core.Layout;
 import grapevine.core.ParameterSubsets;
 import grapevine.core.Statistics;
+import grapevine.core.internal.SiteTests;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.machine.Feed;
@@ -35,6 +36,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -485,9 +487,70 @@ abstract sealed class BlockTask implements ModelTask
             NDArray targets = isTest(examples) ? testTargets.get(from + ":" + to) : targets(scope, examples, batch);
             answers.attach(scope);
             targets.attach(scope);
-            double[] sums = sums(answers, targets), all = Arrays.copyOf(sums, sums.length + 1);
-            all[sums.length] = network.loss(answers, targets).getFloat() * (to - from);
-            return all;
+            return sumsAndLoss(answers, targets, to - from);
+        }
+    }
+
+    private double[] sumsAndLoss(NDArray answers, NDArray targets, int examples) {
+        double[] sums = sums(answers, targets), all = Arrays.copyOf(sums, sums.length + 1);
+        all[sums.length] = network.loss(answers, targets).getFloat() * examples;
+        return all;
+    }
+
+    /** What each example of a batch adds to the sum of the first score. */
+    double[] terms(NDArray answers, NDArray targets) {
+        return IntStream.range(0, (int) targets.size(0))
+                .mapToDouble(k -> {
+                    try (NDManager scope = manager()) {
+                        return sums(rows(answers, k, k + 1, scope), rows(targets, k, k + 1, scope))[0];
+                    }
+                })
+                .toArray();
+    }
+
+    @Override
+    public final SiteTests siteTests(String call) {
+        if (data.clients().isEmpty()) throw SiteTests.withoutSites(call, data.name());
+        if (data.test().subjects().length == 0)
+            throw new IllegalArgumentException(
+                    call + " needs test rows that name their sites, got those of " + data.name()
+                            + " without; give the test file the column of clients(column), or leave out test(file)");
+        return new SiteTests(
+                call, data.clients(), data.train().subjects(), data.test().subjects(), shares, new PartialTest());
+    }
+
+    /** Tests one model on some of the test examples. */
+    private final class PartialTest implements SiteTests.Scorer {
+        @Override
+        public Map<String, double[]> scores(NDArray model, int[] positions) {
+            return evaluate(model, data.test().at(positions));
+        }
+
+        @Override
+        public String main() {
+            return BlockTask.this.scores().get(0);
+        }
+
+        @Override
+        public double[] terms(NDArray model, int[] positions) {
+            NDArray whole = withStatistics(model);
+            DoubleStream.Builder terms = DoubleStream.builder();
+            for (int from = 0; from < positions.length; from += testBatch())
+                try (NDManager scope = manager()) {
+                    stopIfInterrupted();
+                    int[] batch = Arrays.copyOfRange(positions, from, Math.min(positions.length, from + testBatch()));
+                    NDArray answers = network.answer(
+                            rows(whole, 0, 1, scope), examples(scope, data.test(), batch, EVALUATION_SEED));
+                    answers.attach(scope);
+                    Arrays.stream(BlockTask.this.terms(answers, targets(scope, data.test(), batch)))
+                            .forEach(terms);
+                }
+            return terms.build().toArray();
+        }
+
+        @Override
+        public double score(double mean) {
+            return BlockTask.this.score(0, mean);
         }
     }
 

@@ -84,6 +84,14 @@ public final class Classification extends BlockTask implements Classifier {
     }
 
     @Override
+    double[] terms(NDArray answers, NDArray labels) {
+        NDArray right = answers.argMax(1).toType(DataType.INT32, false).eq(labels);
+        return Arrays.stream(right.toType(DataType.INT32, false).toIntArray())
+                .asDoubleStream()
+                .toArray();
+    }
+
+    @Override
     public float[][] probabilities(NDArray model) {
         int classes = data.classes().size();
         float[] flat = answers(model, answer -> answer.softmax(1));

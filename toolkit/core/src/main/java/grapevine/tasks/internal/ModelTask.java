@@ -2,12 +2,13 @@ package grapevine.tasks.internal;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Task;
+import grapevine.core.internal.SiteTests;
 import grapevine.data.Samples;
 import java.util.Map;
 import java.util.OptionalInt;
 
 /** A task that trains a DJL block. */
-public interface ModelTask extends Task {
+public interface ModelTask extends Task, SiteTests.Provider {
 
     /** The scores of {@link #evaluate(NDArray)} on other examples than the test examples. */
     Map<String, double[]> evaluate(NDArray X, Samples examples);

@@ -1,0 +1,100 @@
+package grapevine;
+
+import static grapevine.core.Records.require;
+
+import grapevine.algorithms.FedAvg;
+import grapevine.algorithms.FedNova;
+import grapevine.algorithms.LocalOnly;
+import grapevine.algorithms.Scaffold;
+import grapevine.channel.Availability;
+import grapevine.channel.Channel;
+import grapevine.channel.Timing;
+import grapevine.charts.Live;
+import grapevine.core.Algorithm;
+import grapevine.graph.GraphSchedule;
+import grapevine.graph.Topology;
+import grapevine.internal.code.Text;
+import grapevine.internal.stored.Persistent;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.random.RandomGenerator;
+
+/** The baseline of {@link SiteGains}: a run's experiment again, with clients that send nothing. */
+final class TrainingAlone {
+    private static final String NEEDS = "SiteGains.of(run) needs ";
+    private static final String REMEDY =
+            "; run your own baseline, such as algorithm(new LocalOnly(0.1))," + " and call SiteGains.of(run, alone)";
+
+    /** No round has a link. */
+    @Persistent("any file that the baseline would be saved in, like all schedules")
+    record NoLinks() implements GraphSchedule {
+        @Override
+        public Topology at(int t, Topology whole, RandomGenerator random) {
+            return Topology.of(whole.clients());
+        }
+    }
+
+    private TrainingAlone() {}
+
+    /** Trains for as many rounds as the run did, and shows the progress. The caller closes the result. */
+    static Run after(Run run) {
+        int rounds = run.rounds();
+        require(rounds > 0, NEEDS + "a run that has trained, got 0 rounds; call run(rounds) first");
+        Run alone = Run.of(Experiment.of(setup(run)), true);
+        Live live = Live.start("alone", rounds);
+        try {
+            alone.run(rounds, round -> live.update(round, "", () -> null));
+            if (alone.rounds() < rounds) throw new CancellationException("training alone was interrupted");
+            require( // as with an algorithm of the user's that takes one row for the server's model
+                    SiteScores.read(alone, now -> now.disagreement() != 0),
+                    NEEDS + "clients that learn apart without links, got equal models from "
+                            + Text.of(alone.experiment().setup().algorithm()) + REMEDY);
+            return alone;
+        } catch (RuntimeException | Error failure) {
+            alone.close();
+            throw failure;
+        } finally {
+            live.finish(alone.rounds(), "", () -> null);
+        }
+    }
+
+    /** Keeps data, model, seed, batches, local steps, schedule and training options, and drops the network. */
+    private static Setup setup(Run run) {
+        Setup together = run.experiment().setup();
+        int clients = together.topology().clients();
+        require(clients > 1, NEEDS + "several clients, got 1; use a graph with a client for each site");
+        require(together.timing().clocks() == null, NEEDS + "synchronous rounds, got asynchronous()" + REMEDY);
+        Setup alone = together.unsaved()
+                .with("topology", Topology.star(clients)) // its links are never used, and suit the most algorithms
+                .with("graphs", new NoLinks())
+                .with("algorithm", withoutServer(together.algorithm()))
+                .with("mixing", null)
+                .with("consensus", null)
+                .with("channel", new Channel())
+                .with("availability", new Availability())
+                .with("timing", new Timing())
+                .with("centralized", false)
+                .with("gossipUntil", Double.POSITIVE_INFINITY)
+                .with("metric", List.of())
+                .with("draws", null)
+                .with("evaluateEvery", run.rounds());
+        if (SiteScores.read(run, now -> now.task().statistics().sent() > 0))
+            alone = alone.with("localStatistics", true);
+        try {
+            alone.check();
+        } catch (IllegalArgumentException refused) {
+            throw new IllegalArgumentException(
+                    NEEDS + "an algorithm that also runs without links, got " + Text.of(together.algorithm()) + REMEDY,
+                    refused);
+        }
+        return alone;
+    }
+
+    /** Local SGD for the server's algorithms that are just that for a single client; any other algorithm itself. */
+    private static Algorithm<?> withoutServer(Algorithm<?> algorithm) {
+        if (algorithm instanceof FedAvg plain && plain.equals(new FedAvg(plain.learningRate())))
+            return new LocalOnly(plain.learningRate());
+        if (algorithm instanceof Scaffold scaffold) return new LocalOnly(scaffold.learningRate());
+        return algorithm instanceof FedNova nova ? new LocalOnly(nova.learningRate()) : algorithm;
+    }
+}

@@ -1,0 +1,244 @@
+package grapevine;
+
+import static grapevine.fixtures.Refusals.refusal;
+import static grapevine.fixtures.Refusals.refused;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ai.djl.nn.Activation;
+import ai.djl.nn.SequentialBlock;
+import ai.djl.nn.core.Linear;
+import ai.djl.nn.norm.BatchNorm;
+import grapevine.algorithms.DiLoCo;
+import grapevine.algorithms.FedAvg;
+import grapevine.algorithms.LocalOnly;
+import grapevine.attacks.SignFlip;
+import grapevine.core.ConfidenceInterval;
+import grapevine.data.BySubject;
+import grapevine.data.Dataset;
+import grapevine.data.Digits;
+import grapevine.data.Iid;
+import grapevine.data.Samples;
+import grapevine.graph.Topology;
+import grapevine.inference.TrainedModel;
+import grapevine.metrics.OwnTestScores;
+import grapevine.training.Momentum;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import tech.tablesaw.api.Table;
+
+/** Scores on each site's own test rows, against the predictions of the trained models. */
+class SiteScoresTest {
+    private static final List<String> SITES = List.of("east", "north", "west");
+    private static final Dataset DATA = data(samples(0, 20, 30, 40), samples(1, 7, 300, 12));
+    private static final Experiment RING =
+            Experiment.ring(3).data(DATA).model("softmax").batch(8).seed(3);
+
+    /** The class is the sign of the first feature, and the opposite in the west. */
+    private static Samples samples(long seed, int... rows) {
+        int[] sites = IntStream.range(0, rows.length)
+                .flatMap(site -> IntStream.range(0, rows[site]).map(k -> site))
+                .toArray();
+        Random random = new Random(seed);
+        float[] features = new float[2 * sites.length];
+        for (int k = 0; k < features.length; k++) features[k] = (float) random.nextGaussian();
+        int[] labels = new int[sites.length];
+        Arrays.setAll(labels, k -> (features[2 * k] > 0) == (sites[k] == 2) ? 0 : 1);
+        return new Samples(features, labels).of(sites);
+    }
+
+    private static Dataset data(Samples train, Samples test) {
+        return new Dataset("sites", List.of(2), List.of("0", "1"), train, test).clients(SITES);
+    }
+
+    private static Samples rowsOf(Samples all, int site) {
+        return all.at(IntStream.range(0, all.size())
+                .filter(k -> all.subjects()[k] == site)
+                .toArray());
+    }
+
+    private static double[] hits(TrainedModel model, int site) {
+        Samples rows = rowsOf(DATA.test(), site);
+        List<String> predicted = model.predict(rows).labels();
+        return IntStream.range(0, rows.size())
+                .mapToDouble(k -> predicted.get(k).equals("" + rows.labels()[k]) ? 1 : 0)
+                .toArray();
+    }
+
+    private static double accuracy(TrainedModel model, int site) {
+        return Arrays.stream(hits(model, site)).average().orElseThrow();
+    }
+
+    private static double[] column(Table table, String name) {
+        return table.numberColumn(name).asDoubleArray();
+    }
+
+    /** Batch normalisation makes the second model run on the engine, with statistics of each client's own. */
+    @Test
+    void everyModelIsScoredOnEverySite() {
+        Experiment normalised = RING.localStatistics().model(SiteScoresTest::normalised);
+        for (Experiment experiment : List.of(RING, normalised))
+            try (Run run = experiment.metric(new OwnTestScores()).run(3)) {
+                Table table = SiteScores.table(run), own = run.measure(new OwnTestScores());
+                assertArrayEquals(new double[] {7, 300, 12}, column(table, "test rows"));
+                assertArrayEquals(new double[] {7, 300, 12}, column(own, "ownTestRows"));
+                for (int site = 0; site < 3; site++) {
+                    assertEquals(accuracy(run.model(), site), column(table, "mean model")[site], 1e-12);
+                    assertEquals(accuracy(run.model(1), site), column(table, "client 1 (north)")[site], 1e-12);
+                    assertEquals(accuracy(run.model(site), site), column(own, "ownAccuracy")[site], 1e-12);
+                }
+                assertArrayEquals(
+                        column(own, "ownLoss"), run.history().last().values().get("ownLoss"));
+            }
+    }
+
+    private static SequentialBlock normalised() {
+        return new SequentialBlock()
+                .add(Linear.builder().setUnits(4).build())
+                .add(BatchNorm.builder().build())
+                .add(Activation::relu)
+                .add(Linear.builder().setUnits(2).build());
+    }
+
+    @Test
+    void aClientWithAllSitesHasTheUsualScores() {
+        try (Run run = RING.centralized().metric(new OwnTestScores()).run(2)) {
+            assertEquals(run.accuracy(), run.value("ownAccuracy"), 1e-12);
+            assertEquals(run.value("loss"), run.value("ownLoss"), 1e-6);
+        }
+        try (Run run =
+                RING.topology(Topology.complete(2)).partition(new BySubject()).run(0)) {
+            assertEquals(
+                    319,
+                    Arrays.stream(column(run.measure(new OwnTestScores()), "ownTestRows"))
+                            .sum());
+        }
+    }
+
+    @Test
+    void attackersHaveNoScores() {
+        try (Run run = RING.attack(1, new SignFlip()).run(1)) {
+            List<String> honest = SiteScores.table(run).columnNames().subList(3, 5);
+            double[] rows = honest.stream()
+                    .mapToDouble(name -> new int[] {7, 300, 12}[name.charAt(7) - '0'])
+                    .toArray();
+            assertArrayEquals(rows, column(run.measure(new OwnTestScores()), "ownTestRows"));
+            assertTrue(refusal(() -> SiteGains.of(run)).contains("honest clients"));
+        }
+    }
+
+    @Test
+    void theGainIsPairedByTestRow() {
+        try (Run run = RING.run(20);
+                Run alone = RING.algorithm(new LocalOnly()).run(20)) {
+            SiteGains gains = SiteGains.of(run);
+            for (int site = 0; site < 3; site++) {
+                ConfidenceInterval expected =
+                        ConfidenceInterval.paired(hits(run.model(site), site), hits(alone.model(site), site));
+                assertEquals(expected.mean(), gains.gain(SITES.get(site)).mean(), 1e-9);
+                assertEquals(expected.low(), column(gains.table(), "low")[site], 1e-9);
+                assertEquals(accuracy(alone.model(site), site), column(gains.table(), "alone")[site], 1e-12);
+            }
+            assertTrue(gains.gain("west").mean() < 0, gains.toString());
+            assertArrayEquals(new double[] {7, 300, 12}, column(gains.table(), "test rows"));
+            assertEquals(gains.toString(), SiteGains.of(run, alone).toString());
+            assertEquals("gain in accuracy over training alone", gains.chart().title());
+        }
+    }
+
+    @Test
+    void trainingAloneDiffersOnlyInTheNetwork() {
+        Experiment steps = RING.localSteps(3).trainWith(new Momentum(0.5)).differentStarts();
+        Experiment server = steps.topology(Topology.federated(3, 1)).algorithm(new FedAvg(0.3));
+        assertAlone(steps.algorithm(new LocalOnly(0.3)), server.availability(a -> a.churn(0.3)));
+        assertAlone(steps.algorithm(new LocalOnly(0.3)), steps.gossipSgd(0.3).channel(c -> c.delay(1)));
+        assertAlone(RING.euclideanAdam().availability(a -> a.split(0, 9, 0).split(0, 9, 1)), RING.euclideanAdam());
+        Experiment normalised = RING.model(SiteScoresTest::normalised);
+        assertAlone(normalised.localStatistics().algorithm(new LocalOnly()), normalised);
+    }
+
+    private static void assertAlone(Experiment expected, Experiment together) {
+        try (Run run = together.run(3);
+                Run alone = TrainingAlone.after(run);
+                Run other = expected.run(3)) {
+            for (int i = 0; i < 3; i++)
+                assertArrayEquals(other.models()[i], alone.models()[i], 1e-6, together.toString());
+            assertEquals(other.value("loss"), alone.value("loss"), 1e-5);
+            assertEquals(0, alone.history().last().messages());
+        }
+    }
+
+    @Test
+    void aLowerErrorIsAGain() {
+        Dataset numbers = Dataset.numeric("numbers", List.of(2), numeric(DATA.train()), numeric(samples(1, 7, 9, 12)))
+                .clients(SITES);
+        Experiment linear = RING.data(numbers).model("linear");
+        try (Run trained = linear.run(30);
+                Run untrained = linear.run(0)) {
+            double[] after = column(trained.measure(new OwnTestScores()), "ownRmse");
+            double[] before = column(untrained.measure(new OwnTestScores()), "ownRmse");
+            ConfidenceInterval gain = SiteGains.of(trained, untrained).gain("west");
+            assertEquals(before[2] - after[2], gain.mean(), 1e-5);
+            assertTrue(0 < gain.low() && gain.low() < gain.mean(), gain.toString());
+        }
+    }
+
+    private static Samples numeric(Samples rows) {
+        float[] targets = new float[rows.size()];
+        for (int k = 0; k < targets.length; k++) targets[k] = 5 + rows.features()[2 * k];
+        return Samples.numeric(rows.features(), targets, targets.length).of(rows.subjects());
+    }
+
+    @Test
+    void aSiteWithoutTestRowsHasNoScore() {
+        try (Run run = RING.data(data(DATA.train(), samples(1, 1, 0, 5))).run(1)) {
+            assertTrue(SiteScores.table(run).column("mean model").isMissing(1));
+            SiteGains gains = SiteGains.of(run);
+            assertArrayEquals(new double[] {1, 0, 5}, column(gains.table(), "test rows"));
+            assertTrue(Double.isNaN(gains.gain("north").mean())
+                    && Double.isNaN(gains.gain("east").low()));
+            assertFalse(gains.chart().json().isEmpty());
+            refused(
+                    "OwnTestScores() needs test rows for every client, got none of north; SiteScores.table(run) scores the other sites",
+                    () -> run.measure(new OwnTestScores()));
+        }
+    }
+
+    @Test
+    void whatHasNoSitesOrNoBaselineIsRefused() {
+        Experiment measured = RING.metric(new OwnTestScores());
+        refused(
+                "OwnTestScores() needs data that name their sites, got digits; use new Csv(file, label).clients(column),"
+                        + " or new PersonalAccuracy() for data that a partition splits",
+                () -> measured.data(new Digits(100, 20, 0)));
+        refused(
+                "OwnTestScores() needs clients that have whole sites, got east at several clients;"
+                        + " use partition(new ByClient()) or partition(new BySubject())",
+                () -> measured.partition(new Iid()));
+        refused(
+                "OwnTestScores() needs test rows that name their sites, got those of sites without; give the test file the"
+                        + " column of clients(column), or leave out test(file)",
+                () -> measured.data(data(DATA.train(), DATA.test().of())));
+        try (Run task = RING.consensusOnly().run(1);
+                Run diLoCo = RING.topology(Topology.federated(3, 3))
+                        .algorithm(new DiLoCo())
+                        .run(1);
+                Run other = RING.data(data(DATA.train(), samples(2, 5, 5, 5))).run(0)) {
+            assertTrue(
+                    refusal(() -> SiteGains.of(task)).startsWith("SiteGains.of(run) needs data that name their sites"));
+            refused(
+                    "SiteGains.of(run) needs an algorithm that also runs without links, got new DiLoCo(); run your own"
+                            + " baseline, such as algorithm(new LocalOnly(0.1)), and call SiteGains.of(run, alone)",
+                    () -> SiteGains.of(diLoCo));
+            refused(
+                    "SiteGains.of(run, alone) needs clients that trained alone, got 6 messages; use algorithm(new LocalOnly(0.1))",
+                    () -> SiteGains.of(diLoCo, diLoCo));
+            assertTrue(refusal(() -> SiteGains.of(diLoCo, other)).contains("the same data"));
+        }
+    }
+}
