@@ -62,7 +62,7 @@ find_interpreter() { # sets interpreter: a Python for exec and job, which need n
 
 find_frontend() { # sets frontend
   for frontend in lab notebook; do
-    "$jupyter" "$frontend" --version >/dev/null 2>&1 && return
+    "${jupyter:-false}" "$frontend" --version >/dev/null 2>&1 && return
   done
   return 1
 }

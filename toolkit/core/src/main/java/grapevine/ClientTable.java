@@ -63,7 +63,7 @@ final class ClientTable {
         clients.addRoles(latest);
         latest.values().forEach(clients::addMetric);
         clients.addMetric("distanceFromMean", clients.distances);
-        return NumberFormats.plain(clients.table);
+        return NumberFormats.brief(clients.table);
     }
 
     /** A table of one measurement, with the true numbers of its clients: attackers and untested ones have no row. */

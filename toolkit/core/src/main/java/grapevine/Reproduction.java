@@ -198,6 +198,12 @@ public final class Reproduction {
         return table;
     }
 
+    /** The folder of its results. */
+    @Override
+    public String toString() {
+        return "Reproduction with its results in " + folder;
+    }
+
     private Path file(String name, String ending) {
         require(
                 name != null && NAME.matcher(name).matches(),

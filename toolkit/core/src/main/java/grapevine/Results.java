@@ -438,7 +438,7 @@ public final class Results implements Drawable {
      * Sweep#reuse}, others get the tables without the data, and add algorithms without repeating these runs. The file has
      * the means over clients, and no curves.
      *
-     * @throws IllegalArgumentException if a run has code or a data set of your own, which may change unnoticed
+     * @throws IllegalArgumentException if a run has a part that {@link Sweep#saveTo} does not save
      */
     public Results publish(Path path) {
         return publish(path, false);
@@ -449,7 +449,7 @@ public final class Results implements Drawable {
         return publish(path, true);
     }
 
-    /** {@link #publishCurves} for the runs without code or a data set of the user's own; the file keeps its other runs. */
+    /** {@link #publishCurves} for the runs that have a key; the file keeps its other runs. */
     void publishSavable(Path path) {
         PublishedRuns.addTo(
                 path,
@@ -459,7 +459,7 @@ public final class Results implements Drawable {
                         .toList());
     }
 
-    /** The number of runs that no file can hold, since they have code or a data set of the user's own. */
+    /** The number of runs that no file can hold, since nothing identifies them. */
     long unsavable() {
         return all().stream()
                 .flatMap(cell -> cell.entries(false))
@@ -475,7 +475,7 @@ public final class Results implements Drawable {
         for (PublishedRuns.Entry entry : entries)
             Records.require(
                     entry.key() != null,
-                    "publish(path) needs runs without a data set or code of your own, got " + entry.name()
+                    "publish(path) needs runs without " + OwnCode.UNIDENTIFIED + ", got " + entry.name()
                             + "; csv(path) writes the measurements of any run");
         PublishedRuns.write(entries, path);
         return this;

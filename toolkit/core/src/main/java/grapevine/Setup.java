@@ -3,7 +3,6 @@ package grapevine;
 import static grapevine.core.Records.require;
 
 import grapevine.algorithms.GossipSgd;
-import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
@@ -356,11 +355,6 @@ record Setup(
                 needs + "a rule for the server's weights, got mixing(" + Quoted.of(Text.of(rule))
                         + "); use new ServerWeights(false) for equal weights or new ServerWeights(0.8, 0.1, 0.1) for given"
                         + " ones, or return MixingMatrix.server(graph, weights) from a rule of your own");
-        require(
-                !(algorithm instanceof WeighsBySamples) || (changing() == null && availability.full()),
-                Text.of(algorithm)
-                        + " needs weights by the clients' data unless all take part in every round, got mixing("
-                        + Quoted.of(Text.of(rule)) + "); leave out these weights, or use FedAvg, FedProx or FedNova");
     }
 
     private String gossip() {

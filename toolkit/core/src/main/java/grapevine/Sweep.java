@@ -263,8 +263,11 @@ public final class Sweep {
     /**
      * Saves the measurements of each run to a JSON file, and skips runs already in it with the same data, seed and
      * rounds. So a stopped sweep can continue, even in another process, and a notebook shows saved results at once.
-     * Runs with your own code or data set are always repeated, since these may have changed. If the toolkit itself has
-     * changed, delete the file.
+     * If the toolkit itself has changed, delete the file.
+     *
+     * <p>A record that was typed into a cell is found by its code, with the notebook's methods that it calls and the
+     * variables that it reads: an edit computes again, a restart does not. Runs whose changes would go unnoticed are
+     * always repeated: those with a lambda, a data set made in memory, or a class that no cell has defined.
      */
     public Sweep saveTo(Path file) {
         return with("file", Arguments.required("saveTo", file));

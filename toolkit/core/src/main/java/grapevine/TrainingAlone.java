@@ -62,6 +62,7 @@ final class TrainingAlone {
     private static Setup setup(Run run) {
         Setup together = run.experiment().setup();
         int clients = together.topology().clients();
+        require(run.lineage().changes().isEmpty(), NEEDS + "one experiment for all rounds, got a fork" + REMEDY);
         require(clients > 1, NEEDS + "several clients, got 1; use a graph with a client for each site");
         require(together.timing().clocks() == null, NEEDS + "synchronous rounds, got asynchronous()" + REMEDY);
         Setup alone = together.unsaved()

@@ -349,8 +349,8 @@ class ForkTest {
         assertEquals(
                 List.of(
                         "unchanged: 0 to 7",
-                        "learningRate(0.01) after round 3: 3 to 7",
-                        "drop(0.5) after round 5: 5 to 7"),
+                        "learningRate(0.01) from round 3: 3 to 7",
+                        "drop(0.5) from round 5: 5 to 7"),
                 curves(chart).stream()
                         .map(trace -> {
                             List<JsonElement> x = trace.getAsJsonArray("x").asList();

@@ -30,6 +30,7 @@ class ReadmeTest {
                 "README.md",
                 "CONTRIBUTING.md",
                 "docs/experiments.md",
+                "docs/exploring.md",
                 "docs/models.md",
                 "docs/sweeps.md",
                 "docs/figures.md");

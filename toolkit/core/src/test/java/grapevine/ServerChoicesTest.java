@@ -8,8 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.FedAvg;
+import grapevine.algorithms.FedSpeed;
 import grapevine.algorithms.Scaffold;
+import grapevine.core.Algorithm;
+import grapevine.core.Task;
 import grapevine.data.Digits;
+import grapevine.fixtures.WrappedTask;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.GraphSequence;
 import grapevine.graph.MixingMatrix;
@@ -109,10 +113,30 @@ class ServerChoicesTest {
                 (3 + 2 + 4 + 32) / 9.0,
                 scaffold.topology(Topology.federated(4, 4)).mixing(GIVEN),
                 200);
-        refused(
-                "new Scaffold() needs weights by the clients' data unless all take part in every round, got"
-                        + " mixing(new ServerWeights(3.0, 1.0, 1.0, 4.0)); leave out these weights, or use FedAvg, FedProx or FedNova",
-                () -> scaffold.mixing(GIVEN));
+        assertServer((3 + 2 + 4 + 32) / 9.0, scaffold.mixing(GIVEN).graphs(IN_TURN), 400);
+        assertServer((1 + 2 + 4 + 8) / 4.0, unequal(new Scaffold(0.1)).mixing(new ServerWeights(false)), 400);
+        assertServer((1 + 2 + 4 + 80) / 13.0, unequal(new Scaffold(0.1)), 400);
+        assertServer((1 + 2 + 4 + 8) / 4.0, unequal(new FedSpeed()).mixing(new ServerWeights(false)), 2000);
+    }
+
+    /** The last client has ten times the data of the others. */
+    private static Experiment unequal(Algorithm<?> algorithm) {
+        Task sized = new WrappedTask() {
+            @Override
+            public Task inner() {
+                return ((OwnTask) BOWLS.setup().learning()).task();
+            }
+
+            @Override
+            public int samples(int client) {
+                return client == 3 ? 10 : 1;
+            }
+        };
+        return BOWLS.engine("Java")
+                .task(sized)
+                .algorithm(algorithm)
+                .localSteps(2)
+                .graphs(IN_TURN);
     }
 
     /** Of 60 clients, only the participants' rows are computed, under other numbers. */

@@ -42,9 +42,6 @@ class ReadableValuesTest {
     private static final Pattern IDENTITY = Pattern.compile("@[0-9a-f]{4,}");
     private static final int LONGEST = 5000; // characters
 
-    /** Handles, which have no numbers to show. */
-    private static final Set<String> WITHOUT_TEXT = Set.of("ChartAxis", "Live", "Reproduction");
-
     /** Records whose lists do not grow with the data or the rounds. */
     private static final Set<String> SHORT_LISTS = Set.of(
             "Absence",
@@ -81,7 +78,7 @@ class ReadableValuesTest {
         assertEquals(
                 List.of(),
                 types.stream()
-                        .filter(type -> hasValues(type) && !WITHOUT_TEXT.contains(name(type)))
+                        .filter(ReadableValuesTest::hasValues)
                         .flatMap(type -> fault(type).map(fault -> name(type) + " " + fault).stream())
                         .sorted()
                         .toList());

@@ -10,6 +10,7 @@ import grapevine.core.Compression;
 import grapevine.core.Consensus;
 import grapevine.core.Metric;
 import grapevine.core.Schedule;
+import grapevine.core.StoppingRule;
 import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.data.Corruption;
@@ -68,6 +69,7 @@ class WhatThereIsTest {
         axes.put("Corruption: `corruption(...)`", Corruption.class);
         axes.put("Tasks without data: `task(...)`", Task.class);
         axes.put("Metrics: `metric(...)`, or `run.measure(...)`", Metric.class);
+        axes.put("Stopping rules: `until(...)`", StoppingRule.class);
         axes.put("Studies, which need no experiment: `study.run(steps, seed)`", Study.class);
         return axes;
     }

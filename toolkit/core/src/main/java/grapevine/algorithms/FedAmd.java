@@ -3,7 +3,6 @@ package grapevine.algorithms;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
-import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
@@ -37,7 +36,7 @@ import grapevine.internal.stored.Added;
  * @param serverRate eta_g in (3), > 0; schedules do not apply to it
  */
 public record FedAmd(double learningRate, double anchors, int batches, @Added("1.0") double serverRate)
-        implements Served<FedAmd.State>, WeighsBySamples {
+        implements Served<FedAmd.State> {
 
     /**
      * @param models X, shape (n, d)
@@ -107,7 +106,8 @@ public record FedAmd(double learningRate, double anchors, int batches, @Added("1
         return new State(
                 moved.div(mining.maximum(1e-12)).mul(serverRate).add(Served.answer(X)), // (3)
                 state.own().add(change),
-                state.mean().add(Served.answer(mixed.get(1)).mul(Served.share(round))));
+                state.mean()
+                        .add(Served.answer(mixed.get(1)).mul(round.messages().participantsShare())));
     }
 
     /** 1 for each client that is drawn as an anchor, else 0. */

@@ -1,7 +1,6 @@
 package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
@@ -32,8 +31,7 @@ import grapevine.internal.stored.Added;
  * @param longest K, the largest gap in rounds that (3) can count, >= 1
  * @param serverRate eta_g in (2), > 0; schedules do not apply to it
  */
-public record FedAu(double learningRate, int longest, @Added("1.0") double serverRate)
-        implements Served<FedAu.State>, WeighsBySamples {
+public record FedAu(double learningRate, int longest, @Added("1.0") double serverRate) implements Served<FedAu.State> {
 
     /**
      * @param models X, shape (n, d)
@@ -79,8 +77,8 @@ public record FedAu(double learningRate, int longest, @Added("1.0") double serve
     public State step(State state, Round round) {
         Local local = round.local();
         NDArray X = state.models(), Y = local.descend(X, round.scheduled(learningRate), local.steps()); // (1)
-        NDArray sum =
-                round.mix(Y.sub(X).mul(Served.ofActive(state.weight(), round))).mul(Served.share(round));
+        NDArray sum = round.mix(Y.sub(X).mul(Served.ofActive(state.weight(), round)))
+                .mul(round.messages().participantsShare());
         NDArray participants = Served.participants(round), gap = state.gap().add(1);
         NDArray ends = participants.maximum(gap.gte(longest).toType(gap.getDataType(), false)),
                 continues = ends.mul(-1).add(1);

@@ -1,7 +1,6 @@
 package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
@@ -34,7 +33,7 @@ import grapevine.internal.stored.Added;
  * @param serverRate eta_g in (2), > 0; schedules do not apply to it
  */
 public record FedFix(double learningRate, boolean fair, @Added("1.0") double serverRate)
-        implements Served<FedFix.State>, WeighsBySamples {
+        implements Served<FedFix.State> {
 
     /**
      * @param models X, shape (n, d)
@@ -73,8 +72,8 @@ public record FedFix(double learningRate, boolean fair, @Added("1.0") double ser
         Local local = round.local();
         NDArray Y = local.descend(state.sent(), round.scheduled(learningRate), local.steps()); // (1)
         NDArray moved = Y.sub(state.sent()), d = state.waited().add(1);
-        NDArray sum =
-                round.mix(fair ? moved.mul(Served.ofActive(d, round)) : moved).mul(Served.share(round));
+        NDArray sum = round.mix(fair ? moved.mul(Served.ofActive(d, round)) : moved)
+                .mul(round.messages().participantsShare());
         NDArray X = sum.mul(serverRate).add(Served.answer(state.models())); // (2)
         NDArray finished = round.messages().participating(),
                 working = finished.mul(-1).add(1);

@@ -1,7 +1,6 @@
 package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
@@ -32,8 +31,7 @@ import grapevine.core.Round;
  * @param lambda lambda in (2), the strength of the pull, >= 0
  * @param rho rho in (1), the distance to the worst point, >= 0
  */
-public record FedSpeed(double learningRate, double lambda, double rho)
-        implements Served<FedSpeed.State>, WeighsBySamples {
+public record FedSpeed(double learningRate, double lambda, double rho) implements Served<FedSpeed.State> {
     private static final double TINY = 1e-12; // avoids division by zero
 
     /**
@@ -79,7 +77,8 @@ public record FedSpeed(double learningRate, double lambda, double rho)
             return y.sub(G.add(pull).mul(round.scheduled(learningRate))); // (2)
         });
         NDArray average = round.mix(Y), moved = Y.sub(X).mul(round.messages().participating());
-        NDArray mean = state.mean().add(Served.answer(average.sub(X)).mul(Served.share(round)));
+        NDArray mean = state.mean()
+                .add(Served.answer(average.sub(X)).mul(round.messages().participantsShare()));
         return new State(average.add(mean), state.held().add(moved), mean); // (3), (4)
     }
 }

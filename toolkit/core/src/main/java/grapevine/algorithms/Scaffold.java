@@ -2,7 +2,6 @@ package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.algorithms.internal.WeighsBySamples;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
@@ -29,7 +28,7 @@ import java.util.Arrays;
  *
  * @param learningRate eta, > 0
  */
-public record Scaffold(double learningRate) implements Served<Scaffold.State>, WeighsBySamples {
+public record Scaffold(double learningRate) implements Served<Scaffold.State> {
 
     /**
      * @param models X, shape (n, d)
@@ -67,7 +66,8 @@ public record Scaffold(double learningRate) implements Served<Scaffold.State>, W
         return new State(
                 mixed.get(0),
                 state.own().add(change),
-                state.common().add(Served.answer(mixed.get(1)).mul(Served.share(round)))); // (3)
+                state.common()
+                        .add(Served.answer(mixed.get(1)).mul(round.messages().participantsShare()))); // (3)
     }
 
     /** (X_t - Y) / (H eta), with each client's own H. */

@@ -60,13 +60,4 @@ interface Served<S extends Record & Algorithm.State> extends Algorithm<S> {
     static NDArray answer(NDArray mixed) {
         return mixed.get(new NDIndex().addSliceDim(0, 1));
     }
-
-    /**
-     * The participants' share of all data, sum_{i in S} N_i / N. Multiplied by their mean, it gives their part of the
-     * mean over all clients.
-     */
-    static NDArray share(Round round) {
-        NDArray participants = round.messages().participating();
-        return participants.mul(round.local().samples()).sum().div(round.local().totalSamples());
-    }
 }

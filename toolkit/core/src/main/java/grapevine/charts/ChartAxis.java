@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.internal.figure.Range;
 import grapevine.charts.internal.figure.Words;
 import grapevine.charts.internal.render.StillAxis;
+import grapevine.core.Quoted;
 import java.util.Arrays;
 import java.util.List;
 
@@ -93,5 +94,13 @@ public final class ChartAxis {
             if (trace.has("fill")) numbers.set(i, numbers.numberNode(lowest));
             else numbers.setNull(i);
         }
+    }
+
+    /** What it changes. */
+    @Override
+    public String toString() {
+        return "ChartAxis" + (title == null ? "" : " " + Quoted.of(title))
+                + (range == null ? "" : " from " + range.low() + " to " + range.high())
+                + (log == null ? "" : log ? ", logarithmic" : ", linear");
     }
 }

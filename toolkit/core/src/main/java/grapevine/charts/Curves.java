@@ -9,7 +9,6 @@ import grapevine.charts.internal.figure.Words;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
@@ -83,7 +82,7 @@ public final class Curves {
         String title = Quantity.words(metric) + " over " + Quantity.over(axis);
         Plot plot = new Plot(title, runs.values(), Theme.height(runs.size()));
         plot.layout.put("hovermode", "x");
-        Range height = draw(plot, runs.values(), curves, metric, chosen);
+        Range height = draw(plot, runs, curves, metric, chosen);
         String marks = Branches.mark(plot, runs, row -> row.on(axis) / unit.size(), height);
         String bands = Words.subtitle(plot.layout);
         Words.subtitle(plot.layout, bands.isEmpty() || marks.isEmpty() ? bands + marks : bands + "; " + marks);
@@ -98,7 +97,7 @@ public final class Curves {
     }
 
     /** Draws the curves with their bands, and the axis beside them, whose range it returns. */
-    private static Range draw(Plot plot, Collection<History> runs, List<Series> curves, String metric, Band chosen) {
+    private static Range draw(Plot plot, Map<String, History> runs, List<Series> curves, String metric, Band chosen) {
         List<Series.Point> points =
                 curves.stream().flatMap(curve -> curve.points().stream()).toList();
         Band band = chosen != null ? chosen : Band.of(curves.size(), points);
@@ -110,10 +109,13 @@ public final class Curves {
         for (Series curve : curves) {
             surrounded |= curve.surroundings(plot, band, height);
             int rows = curve.points().size();
-            curve.means(plot, Plot.mode(rows), height, 2.2, rows == 1 ? 9 : 6);
+            History history = runs.get(curve.name());
+            boolean branch = rows > 1 && !history.subject().changes().isEmpty(); // has dots if its whole run would
+            curve.means(
+                    plot, Plot.mode(branch ? measured(history, metric).size() : rows), height, 2.2, rows == 1 ? 9 : 6);
         }
         height.write(plot.axis("y", Quantity.words(metric)));
-        if (surrounded) Words.subtitle(plot.layout, band.describe(runs, points));
+        if (surrounded) Words.subtitle(plot.layout, band.describe(runs.values(), points));
         return height;
     }
 

@@ -124,6 +124,13 @@ public final class Live {
         return String.join(" · ", parts);
     }
 
+    /** The title, and the rounds that are shown. */
+    @Override
+    public String toString() {
+        return "Live " + (title.isEmpty() ? "" : title + " ") + "from round " + from
+                + (rounds == UNKNOWN ? "" : " to " + rounds);
+    }
+
     private static String duration(double seconds) {
         if (seconds < 9.95) return String.format(Locale.ROOT, "%.1f s", seconds);
         long whole = Math.round(seconds);

@@ -73,4 +73,14 @@ public interface Messages extends DeprecatedMix {
 
     /** 1 for each client that takes part in this round and 0 for the others, shape (n, 1). */
     NDArray participating();
+
+    /**
+     * The weight that a server gives this round's participants together if all clients take part, in [0, 1]: by default
+     * their share of the data. Multiplied by their mean, it gives their part of the mean over all clients.
+     *
+     * @throws UnsupportedOperationException by default; the rounds of an experiment support it
+     */
+    default NDArray participantsShare() {
+        throw new UnsupportedOperationException("participantsShare() needs the round of an experiment, got " + this);
+    }
 }

@@ -22,7 +22,7 @@ public record Subject(String method, List<String> setting, boolean overSeeds, @A
     public record Change(int round, String label) {
         @Override
         public String toString() {
-            return label + " after round " + round;
+            return label + " from round " + round;
         }
     }
 

@@ -2,6 +2,7 @@ package grapevine.graph;
 
 import grapevine.graph.internal.GraphFile;
 import grapevine.graph.internal.NamedGraph;
+import grapevine.internal.notes.UserNotes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -283,7 +284,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
 
     private static Topology fromFile(String call, Path file, boolean directed) {
         NamedGraph graph = GraphFile.read(file, directed);
-        graph.notes().forEach(System.err::println);
+        graph.notes().forEach(UserNotes::print);
         return new Topology(call + "(" + GraphFile.expression(file) + ")", graph.neighbors());
     }
 

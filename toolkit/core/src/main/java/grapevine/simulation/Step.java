@@ -8,8 +8,11 @@ import grapevine.core.Local;
 import grapevine.core.Messages;
 import grapevine.core.Records;
 import grapevine.core.Round;
+import grapevine.graph.MixingMatrix;
+import grapevine.graph.ServerWeights;
 import grapevine.machine.internal.fusion.Fusion;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -178,5 +181,17 @@ final class Step extends LocalStep implements Round, Messages {
         double[] there = new double[clients.length];
         if (learning) for (int row : participants()) there[row] = 1;
         return column(there);
+    }
+
+    @Override
+    public NDArray participantsShare() {
+        if (!plan.served() || plan.mixing().rule().equals(new ServerWeights()))
+            return participating().mul(samples()).sum().div(totalSamples());
+        MixingMatrix ofAll = plan.mixing().usual();
+        return participating()
+                .mul(column(Arrays.stream(clients)
+                        .mapToDouble(i -> ofAll.weight(0, i))
+                        .toArray()))
+                .sum();
     }
 }

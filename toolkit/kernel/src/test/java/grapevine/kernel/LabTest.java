@@ -92,6 +92,14 @@ class LabTest {
     }
 
     @Test
+    void aMissingJupyterHasNoFrontend() throws Exception {
+        Process shell = new ProcessBuilder("sh", "-uc", ". toolkit/kernel/src/lab/tools.sh; find_frontend || echo none")
+                .directory(folder.toFile())
+                .start();
+        assertEquals("none", shell.inputReader(StandardCharsets.UTF_8).readLine());
+    }
+
+    @Test
     void theSystemsJemallocIsFoundOnArm() throws Exception {
         Path library = Files.createFile(file("lib/libjemalloc.so.2"));
         program("uname", "echo aarch64");

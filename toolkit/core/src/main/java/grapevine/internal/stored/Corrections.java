@@ -12,6 +12,10 @@ public final class Corrections {
             classes("Bristle", "Dimat", "GeometricMedian", "JustOneByte", "Kafal", "Krum", "Ocfl", "Spes", "SybilWall"),
             List.of(
                     new Part("KlAdam", "new KlAdam\\(|\\.klAdam\\(", false),
+                    new Part(
+                            "ServerWeights(false)",
+                            "new ServerWeights\\(false\\).*new (Scaffold|FedSpeed|FedAmd|FedAu|FedFix)\\(",
+                            false),
                     new Part("convNet", "(?i)\\.model\\(\" *convNet", false),
                     new Part( // by name, or as the default model for masks
                             "uNet", "(?i)\\.model\\(\" *uNet|^(?!.*\\.model\\().*new (Polyps|KvasirSeg)\\(", true)));
