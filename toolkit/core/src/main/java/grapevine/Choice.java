@@ -44,6 +44,11 @@ record Choice(String axis, Object value, Object usual) {
         return value instanceof Channel || value instanceof Availability || value instanceof Timing;
     }
 
+    /** How such a function begins: {@code (c -> c}, with the first letter of the axis. */
+    String lambda() {
+        return "(" + axis.charAt(0) + " -> " + axis.charAt(0);
+    }
+
     boolean inSubtitle() {
         return !UNTOLD.contains(axis);
     }

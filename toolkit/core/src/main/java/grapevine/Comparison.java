@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,40 +137,24 @@ public final class Comparison implements AutoCloseable, Drawable {
     /** Repeats the runs shown in a PNG, PDF or SVG of a comparison; see {@link Run#from}. */
     public static Comparison from(Path picture) {
         Origin origin = Origin.from(Comparison.class, picture);
-        if (origin.runs().stream().anyMatch(part -> part.forks() != null)) return forksFrom(origin);
-        Comparison again = of(Origin.experiments(origin.runs()).toArray(Experiment[]::new))
-                .names(origin.runs().stream().map(Origin.Part::name).toArray(String[]::new));
-        Iterator<Origin.Part> parts = origin.runs().iterator();
-        Map<Run, Integer> rounds = new HashMap<>();
-        for (Run run : again.runs.values()) rounds.put(run, parts.next().rounds());
+        Map<String, Run> runs = new LinkedHashMap<>();
+        Map<Run, Integer> rounds = new HashMap<>(); // still to do
+        try {
+            for (Origin.Part part : origin.runs()) {
+                Run run = Run.atLastFork(part);
+                runs.put(unused(part.name(), runs), run);
+                rounds.put(run, part.rounds() - run.rounds());
+            }
+        } catch (RuntimeException refused) {
+            runs.values().forEach(Run::close);
+            throw refused;
+        }
+        Comparison again = new Comparison(Collections.unmodifiableMap(runs));
         int all = rounds.values().stream().mapToInt(Integer::intValue).sum();
-        int end = Collections.max(rounds.values());
+        int end = origin.runs().stream().mapToInt(Origin.Part::rounds).max().orElseThrow();
         again.shown(Live.start("", all), end, (run, progress) -> run.run(rounds.get(run), progress));
         origin.compare(again.parts());
         return again;
-    }
-
-    private static Comparison forksFrom(Origin origin) {
-        Live live = Live.start(
-                "", origin.runs().stream().mapToInt(Origin.Part::rounds).sum());
-        Map<String, Run> runs = new LinkedHashMap<>();
-        Comparison again = new Comparison(Collections.unmodifiableMap(runs));
-        try {
-            for (Origin.Part part : origin.runs()) {
-                int before = again.rounds();
-                IntConsumer progress = round -> live.update(before + round, part.name(), () -> null);
-                runs.put(part.name(), Replay.quietly(part.lineage(), part.experiment(), part.rounds(), progress));
-            }
-        } finally {
-            Map<String, History> newest = again.histories(Run::newest);
-            live.finish(again.rounds(), "", () -> newest.isEmpty() ? null : chart(newest, 0));
-        }
-        origin.compare(again.parts());
-        return again;
-    }
-
-    private int rounds() {
-        return runs.values().stream().mapToInt(Run::rounds).sum();
     }
 
     /** Runs each experiment for this many more rounds, >= 0, one experiment after the other. */

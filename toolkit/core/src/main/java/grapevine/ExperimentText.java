@@ -40,7 +40,7 @@ final class ExperimentText {
                 return "." + shortcut.getName() + "(" + Text.joined(shortcut, arguments) + ")";
         }
         String change = choice.takesChanges() ? Text.changes((Record) usual, (Record) value) : null;
-        return "." + axis + (change != null ? lambda(axis) + change : "(" + Text.of(value)) + ")";
+        return "." + axis + (change != null ? choice.lambda() + change : "(" + Text.of(value)) + ")";
     }
 
     /** Such as {@code .ring(8)}, or {@code .on(...)} if {@link Experiment} has no such method. */
@@ -51,11 +51,6 @@ final class ExperimentText {
                 .anyMatch(
                         m -> Modifier.isStatic(m.getModifiers()) && m.getName().equals(method) && !method.equals("on"));
         return named ? "." + graph.name() : ".on(" + Text.of(graph) + ")";
-    }
-
-    /** Such as {@code (c -> c}, with the first letter of the axis. */
-    static String lambda(String axis) {
-        return "(" + axis.charAt(0) + " -> " + axis.charAt(0);
     }
 
     /** The arguments for a shortcut to this value: none, or the value's components; null if it does not fit. */

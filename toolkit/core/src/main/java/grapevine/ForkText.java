@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,9 +18,12 @@ final class ForkText {
     private static final Set<String> OBSERVING = Set.of("metric", "evaluateEvery", "draws");
 
     private final Setup after;
+    private final BiFunction<Choice, Setup, String> plainCall;
     private final List<Choice> added, replaced, dropped;
 
-    private ForkText(Setup before, Setup after) {
+    /** @param plainCall writes the call that sets a value which had its default */
+    ForkText(Setup before, Setup after, BiFunction<Choice, Setup, String> plainCall) {
+        this.plainCall = plainCall;
         this.after = after;
         added = without(Choice.all(after), Choice.all(before));
         Map<Boolean, List<Choice>> gone = without(Choice.all(before), Choice.all(after)).stream()
@@ -35,19 +39,16 @@ final class ForkText {
         return rest;
     }
 
-    /** Such as {@code e -> e.learningRate(0.03)}. No call takes a choice back, so then it is the whole experiment. */
-    static String code(Setup before, Setup after) {
-        ForkText change = new ForkText(before, after);
-        if (!change.dropped.isEmpty() || change.added.isEmpty()) return "e -> " + Experiment.of(after);
-        return "e -> e" + change.added.stream().map(change::call).collect(Collectors.joining());
+    /** Such as {@code .learningRate(0.03)}; empty if a choice is taken back, which no call does. */
+    Optional<String> calls() {
+        if (!dropped.isEmpty() || added.isEmpty()) return Optional.empty();
+        return Optional.of(added.stream().map(this::call).collect(Collectors.joining()));
     }
 
     /** Such as {@code learningRate(0.03)}; empty if only measurements change. */
-    static String label(Setup before, Setup after) {
-        ForkText change = new ForkText(before, after);
+    String label() {
         return Stream.concat(
-                        training(change.added).map(change::label),
-                        training(change.dropped).map(choice -> "without " + choice.label()))
+                        training(added).map(this::label), training(dropped).map(choice -> "without " + choice.label()))
                 .collect(Collectors.joining(", "));
     }
 
@@ -59,10 +60,8 @@ final class ForkText {
         if (choice.value() instanceof Topology graph) return ".topology(" + Text.of(graph) + ")";
         Optional<String> rate = onlyRate(choice);
         if (rate.isPresent()) return "." + rate.get();
-        if (!choice.takesChanges() || earlier(choice).isEmpty()) return ExperimentText.call(choice, after);
-        String value = withers(choice)
-                .map(calls -> ExperimentText.lambda(choice.axis()) + calls)
-                .orElse("(" + Text.of(choice.value()));
+        if (!choice.takesChanges() || earlier(choice).isEmpty()) return plainCall.apply(choice, after);
+        String value = withers(choice).map(calls -> choice.lambda() + calls).orElse("(" + Text.of(choice.value()));
         return "." + choice.axis() + value + ")";
     }
 

@@ -7,10 +7,10 @@ import com.google.gson.JsonParseException;
 import grapevine.core.Subject;
 import grapevine.internal.stored.Persistent;
 import grapevine.simulation.NetworkSettings;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -23,37 +23,31 @@ record Lineage(List<Fork> forks) {
      * A change of the experiment.
      *
      * @param round the number of rounds done before it
-     * @param code the argument of {@link Run#fork}
+     * @param code the argument of {@code fork}
      * @param label the change in charts; empty if only measurements changed
-     * @param before the experiment until then; throws if it was saved with code that is not there
+     * @param before the settings until then; throws if they were saved with code that is not there
      * @param saved the same for files
      */
-    record Fork(int round, String code, String label, Supplier<Experiment> before, Supplier<JsonObject> saved) {}
+    record Fork(int round, String code, String label, Supplier<Setup> before, Supplier<JsonObject> saved) {}
 
     boolean isEmpty() {
         return forks.isEmpty();
     }
 
     /** These forks and one more. */
-    Lineage then(int round, Setup before, Setup after) {
-        Fork fork = new Fork(
-                round,
-                ForkText.code(before, after),
-                DataFiles.withoutFolders(ForkText.label(before, after), after),
-                () -> Experiment.of(before),
-                () -> Saved.write(before, Path.of("")));
+    Lineage then(Fork fork) {
         return new Lineage(Stream.concat(forks.stream(), Stream.of(fork)).toList());
     }
 
     /** The network of a round before the last fork; null for later rounds. */
     NetworkSettings network(int round) {
         for (Fork fork : forks)
-            if (round < fork.round()) return fork.before().get().setup().network();
+            if (round < fork.round()) return fork.before().get().network();
         return null;
     }
 
-    /** The experiments before the forks, except those whose code is not there. */
-    Stream<Experiment> readable() {
+    /** The settings before the forks, except those whose code is not there. */
+    Stream<Setup> readable() {
         return forks.stream().flatMap(fork -> {
             try {
                 return Stream.of(fork.before().get());
@@ -72,20 +66,25 @@ record Lineage(List<Fork> forks) {
     }
 
     /** The call that makes the experiment with which the run began. */
-    String firstCall(Experiment last) {
-        return isEmpty() ? last.toString() : Saved.call(forks.get(0).saved().get());
+    String firstCall(Object last) {
+        return isEmpty() ? last.toString() : call(forks.get(0).saved().get());
     }
 
-    /** The calls that make the run. */
-    String code(Experiment last, int rounds) {
+    private static String call(JsonObject saved) {
+        return saved.get("call").getAsString();
+    }
+
+    /** The calls that make the run, whose experiment is now the last. */
+    String code(Object last, int rounds) {
         StringBuilder code = new StringBuilder(firstCall(last));
-        int done = 0;
+        int done = isEmpty() ? rounds : forks.get(0).round();
+        code.append(run(done));
         for (Fork fork : forks) {
-            if (fork.round() > done || fork == forks.get(0)) code.append(run(fork.round() - done));
+            if (fork.round() > done) code.append(run(fork.round() - done));
             code.append(".fork(").append(fork.code()).append(')');
             done = fork.round();
         }
-        return code + (rounds > done || isEmpty() ? run(rounds - done) : "");
+        return code + (rounds > done ? run(rounds - done) : "");
     }
 
     private static String run(int rounds) {
@@ -106,34 +105,34 @@ record Lineage(List<Fork> forks) {
     }
 
     /**
-     * Reads forks. Their experiments are made only when they are needed, so a run goes on without the code that it has
+     * Reads forks. Their settings are made only when they are needed, so a run goes on without the code that it has
      * left behind.
      *
      * @param json null: there are none
-     * @param last the settings after the last fork, whose data and own parts the earlier ones share
      * @param rounds the number of rounds done
+     * @param reader of the settings before a fork
      */
-    static Lineage read(JsonElement json, Setup last, int rounds, OwnCode own) {
+    static Lineage read(JsonElement json, int rounds, Function<JsonObject, Setup> reader) {
         if (json == null) return NONE;
         List<Fork> forks = new ArrayList<>();
         for (JsonElement element : json.getAsJsonArray()) {
             JsonObject fork = element.getAsJsonObject(), before = fork.getAsJsonObject("before");
             int round = fork.get("round").getAsInt();
             int earliest = forks.isEmpty() ? 0 : forks.get(forks.size() - 1).round();
-            if (round < earliest || round > rounds || Saved.call(before).isEmpty())
+            if (round < earliest || round > rounds || call(before).isEmpty())
                 throw new JsonParseException("a fork after round " + round);
             forks.add(new Fork(
                     round,
                     fork.get("code").getAsString(),
                     fork.get("label").getAsString(),
-                    once(() -> Experiment.of(Saved.readBeforeFork(before, last, own))),
+                    once(() -> reader.apply(before)),
                     () -> before));
         }
         return new Lineage(List.copyOf(forks));
     }
 
-    private static Supplier<Experiment> once(Supplier<Experiment> read) {
-        AtomicReference<Experiment> known = new AtomicReference<>();
+    private static Supplier<Setup> once(Supplier<Setup> read) {
+        AtomicReference<Setup> known = new AtomicReference<>();
         return () -> known.updateAndGet(before -> before != null ? before : read.get());
     }
 }

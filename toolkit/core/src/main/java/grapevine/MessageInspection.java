@@ -5,6 +5,7 @@ import grapevine.core.internal.ReceivedMessage;
 import grapevine.simulation.Simulation;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.function.IntConsumer;
 
 /**
@@ -12,36 +13,53 @@ import java.util.function.IntConsumer;
  * copy that repeats the run.
  */
 final class MessageInspection implements AutoCloseable {
-    private final Run run;
-    private Run copy; // has logged the run's last round; null: none
+    private static final String NEXT_ROUND = "; the run keeps its messages from now on, so call run(1) and ask again";
 
-    MessageInspection(Run run) {
-        this.run = run;
+    private final Setup setup;
+    private final Lineage lineage;
+    private final Simulation<?> loop;
+    private Simulation<?> copy; // has logged the run's last round; null: none
+
+    MessageInspection(Setup setup, Lineage lineage, Simulation<?> loop) {
+        this.setup = setup;
+        this.lineage = lineage;
+        this.loop = loop;
     }
 
     /** @param call for the error message */
     List<ReceivedMessage> received(String call, int client) {
-        run.loop().logMessages();
-        if (run.rounds() == 0) return List.of();
-        return run.loop().received(client).orElseGet(() -> {
-            if (copy == null) copy = repeated(call);
-            return copy.loop().received(client).orElseThrow();
+        loop.logMessages();
+        if (loop.round() == 0) return List.of();
+        return loop.received(client).orElseGet(() -> {
+            if (copy == null) repeat(call);
+            return copy.received(client).orElseThrow();
         });
     }
 
-    private Run repeated(String call) {
-        Live live = Live.start("repeating the run for its messages", run.rounds());
-        IntConsumer progress = round -> live.update(round, "", () -> null);
-        Run again = Replay.quietly(run.lineage(), run.experiment(), run.rounds() - 1, progress);
-        again.loop().logMessages();
-        again.run(1, progress);
-        live.finish(again.rounds(), "", () -> null);
-        boolean whole = again.rounds() == run.rounds();
-        if (whole && Arrays.equals(models(again.loop()), models(run.loop()))) return again;
-        again.close();
-        throw new IllegalStateException(call + " needs to repeat the run, got "
-                + (whole ? "other models, as after a change of its code or data" : "an interrupt")
-                + "; the run keeps its messages from now on, so call run(1) and ask again");
+    private void repeat(String call) {
+        Live live = Live.start("repeating the run for its messages", loop.round());
+        int[] done = {0};
+        IntConsumer progress = round -> {
+            done[0] = round;
+            live.update(round, "", () -> null);
+        };
+        boolean same = false;
+        try {
+            copy = Simulations.repeat(lineage, setup, loop.round() - 1, progress);
+            copy.logMessages();
+            copy.run(1, progress);
+            if (copy.round() < loop.round()) throw new CancellationException();
+            same = Arrays.equals(models(copy), models(loop));
+        } catch (CancellationException interrupted) {
+            throw new IllegalStateException(
+                    call + " needs to repeat the run, got an interrupt" + NEXT_ROUND, interrupted);
+        } finally {
+            live.finish(done[0], "", () -> null);
+            if (!same) close();
+        }
+        if (!same)
+            throw new IllegalStateException(call
+                    + " needs to repeat the run, got other models, as after a change of its code or data" + NEXT_ROUND);
     }
 
     private static double[] models(Simulation<?> loop) {

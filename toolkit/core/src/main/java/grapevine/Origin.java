@@ -134,8 +134,7 @@ record Origin(
 
     /** The settings of a run and of those from which it was forked, as far as their code is there. */
     private static Stream<Setup> setups(Part run) {
-        return Stream.concat(Stream.of(run.experiment()), run.lineage().readable())
-                .map(Experiment::setup);
+        return Stream.concat(Stream.of(run.experiment().setup()), run.lineage().readable());
     }
 
     /**
@@ -159,11 +158,9 @@ record Origin(
                     TypeToken.getParameterized(Map.class, String.class, Double.class)
                             .getType());
             int rounds = part.get("rounds").getAsInt();
-            Lineage forks = Lineage.read(part.get("forks"), setup, rounds, own);
+            Lineage forks = Saved.readForks(part.get("forks"), setup, rounds, own);
             for (Lineage.Fork fork : forks.forks())
-                OwnCode.edited(
-                                fork.saved().get().get("chosen"),
-                                fork.before().get().setup())
+                OwnCode.edited(fork.saved().get().get("chosen"), fork.before().get())
                         .forEach(edited);
             return new Part(part.get("name").getAsString(), rounds, checksum, last, Experiment.of(setup), forks);
         };

@@ -20,7 +20,6 @@ import grapevine.core.Classifier;
 import grapevine.core.History;
 import grapevine.core.Metric;
 import grapevine.core.NotFinite;
-import grapevine.core.Records;
 import grapevine.core.Snapshot;
 import grapevine.core.StoppingRule;
 import grapevine.core.Task;
@@ -37,7 +36,6 @@ import grapevine.machine.internal.gpu.Devices;
 import grapevine.metrics.ClassificationReport;
 import grapevine.metrics.DrawsPredictive;
 import grapevine.metrics.Prediction;
-import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import grapevine.tasks.Autoencoder;
 import grapevine.tasks.Classification;
@@ -97,7 +95,7 @@ public final class Run implements AutoCloseable, Drawable {
     private final String device;
     private final Supplier<ModelDescription> describe; // null for a task
     private final FailedTraining failedTraining;
-    private final MessageInspection messages = new MessageInspection(this);
+    private final MessageInspection messages;
     private boolean begunInFormat3;
     private boolean warned; // of the failed training that still lasts
     private Stopping stopping; // of the last call with a rule; null: none
@@ -114,10 +112,8 @@ public final class Run implements AutoCloseable, Drawable {
         this.data = experiment.setup().learning().checksum();
         this.failedTraining =
                 experiment.setup().failedTraining(experiment.setup().seed());
-        Plan plan = experiment.setup().plan();
-        if (!lineage.isEmpty())
-            plan = Records.with(plan, "subject", Records.with(plan.subject(), "changes", lineage.changes()));
-        this.loop = rounds ? Simulation.forRounds(plan, initialModel) : Simulation.of(plan, initialModel);
+        this.loop = Simulations.start(experiment.setup(), lineage, initialModel, rounds);
+        this.messages = new MessageInspection(experiment.setup(), lineage, loop);
         this.device =
                 Devices.name(Devices.of(Engine.getEngine(experiment.setup().runsOn())));
         this.describe = experiment.setup().learning() instanceof FromData from
@@ -183,7 +179,10 @@ public final class Run implements AutoCloseable, Drawable {
     /** Starts to watch a rule; if it is the last one again, that keeps its best round. */
     synchronized Stopping watch(StoppingRule rule) {
         if (stopping != null && stopping.rule.equals(rule)) return stopping;
-        Stopping next = new Stopping(Arguments.required("until", rule), this);
+        Stopping next = new Stopping(
+                Arguments.required("until", rule),
+                loop,
+                () -> Simulations.start(experiment.setup(), lineage, null, false));
         if (stopping != null) stopping.close();
         stopping = next;
         return stopping;
@@ -203,7 +202,7 @@ public final class Run implements AutoCloseable, Drawable {
         if (stopping == null || stopping.best() == null)
             throw new IllegalStateException("best() needs a run that has watched for its best round, got one that has"
                     + " not; call until(new EarlyStopping(patience))");
-        return stopping.best().copyTo(null);
+        return continuing(stopping.best(), unsaved(), lineage, false);
     }
 
     /**
@@ -219,37 +218,44 @@ public final class Run implements AutoCloseable, Drawable {
     public synchronized Run fork(UnaryOperator<Experiment> change) {
         Experiment next = Arguments.required("fork", change).apply(unsaved());
         require(next != null, "fork(change) needs a change that gives an experiment, got null");
-        return forkTo(next, UserNotes::print);
+        ForkRules.check(experiment.setup(), next.setup());
+        Setup before = experiment.setup().unsaved(), after = next.setup().unsaved();
+        boolean changed = !before.equals(after);
+        Run fork =
+                continuing(loop, next, changed ? lineage.then(Saved.fork(rounds(), before, after)) : lineage, changed);
+        fork.begunInFormat3 = begunInFormat3;
+        return fork;
     }
 
     private Experiment unsaved() {
         return Experiment.of(experiment.setup().unsaved());
     }
 
-    /** @param notes gets a sentence for each thing that the fork cannot carry over */
-    synchronized Run forkTo(Experiment next, Consumer<String> notes) {
-        ForkRules.check(experiment.setup(), next.setup());
-        Setup before = experiment.setup().unsaved(), after = next.setup().unsaved();
-        boolean changed = !before.equals(after);
-        Run fork = new Run(next, changed ? lineage.then(rounds(), before, after) : lineage, null, false);
+    /** A new run that goes on from a simulation, and says what it cannot carry over. */
+    private static Run continuing(Simulation<?> from, Experiment next, Lineage lineage, boolean changed) {
+        Run run = new Run(next, lineage, null, false);
         try {
-            fork.begunInFormat3 = begunInFormat3;
-            fork.loop.forked(fork.lineage::network, 0);
-            List<String> lost = fork.loop.continueFrom(loop);
-            if (changed) fork.loop.markFork(loop);
-            lost.forEach(notes);
-            return fork;
+            List<String> lost = run.loop.continueFrom(from);
+            if (changed) run.loop.markFork(from);
+            lost.forEach(UserNotes::print);
+            return run;
         } catch (RuntimeException | Error refused) {
-            fork.close();
+            run.close();
             throw refused;
         }
     }
 
-    /** A copy of this run: an earlier copy that is overwritten, or a new one if that is null. */
-    synchronized Run copyTo(Run earlier) {
-        if (earlier == null) return forkTo(unsaved(), note -> {});
-        earlier.loop.continueFrom(loop);
-        return earlier;
+    /** The run of a picture, repeated up to its last fork; one without forks is at its start. */
+    static Run atLastFork(Origin.Part stored) {
+        if (stored.lineage().isEmpty()) return of(stored.experiment(), stored.rounds() > 0);
+        List<Lineage.Fork> forks = stored.lineage().forks();
+        int rounds = forks.get(forks.size() - 1).round();
+        Live live = Live.start("before the last fork", rounds);
+        try (Simulation<?> past = Simulations.repeat(
+                stored.lineage(), stored.experiment().setup(), rounds, round -> live.update(round, "", () -> null))) {
+            live.finish(rounds, "", () -> null);
+            return continuing(past, stored.experiment(), stored.lineage(), false);
+        }
     }
 
     /**
@@ -259,10 +265,6 @@ public final class Run implements AutoCloseable, Drawable {
     public Comparison compare(Run... others) {
         return Comparison.of(Stream.concat(Stream.of(this), Stream.of(Arguments.required("compare", others)))
                 .toArray(Run[]::new));
-    }
-
-    Simulation<?> loop() {
-        return loop;
     }
 
     Lineage lineage() {
@@ -725,7 +727,8 @@ public final class Run implements AutoCloseable, Drawable {
     public static Run from(Path picture) {
         Origin origin = Origin.from(Run.class, picture);
         Origin.Part stored = origin.runs().get(0);
-        Run again = Replay.upTo(stored.lineage(), stored.experiment(), stored.rounds(), Run::run);
+        Run again = atLastFork(stored);
+        again.run(stored.rounds() - again.rounds());
         origin.compare(List.of(again.part("")));
         return again;
     }
@@ -791,7 +794,8 @@ public final class Run implements AutoCloseable, Drawable {
                         checkpoint.experiment().getAsJsonObject(), saved, typed == null ? null : typed.setup())));
         JsonObject json = checkpoint.experiment().getAsJsonObject();
         Lineage lineage = reading(
-                saved, () -> Lineage.read(json.get(FORKS), experiment.setup(), checkpoint.round(), OwnCode.NOTEBOOK));
+                saved,
+                () -> Saved.readForks(json.get(FORKS), experiment.setup(), checkpoint.round(), OwnCode.NOTEBOOK));
         Run run = new Run(experiment, lineage, null, false);
         try {
             if (!lineage.isEmpty())

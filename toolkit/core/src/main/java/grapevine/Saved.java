@@ -68,7 +68,7 @@ final class Saved {
         return defaults;
     }
 
-    static String call(JsonObject json) {
+    private static String call(JsonObject json) {
         return json.get("call").getAsString();
     }
 
@@ -190,8 +190,24 @@ final class Saved {
         return read(json, file, data, new SettingsJson(own), null);
     }
 
+    /** A fork after this many rounds, as files hold it. */
+    static Lineage.Fork fork(int round, Setup before, Setup after) {
+        ForkText text = new ForkText(before, after, ExperimentText::call);
+        return new Lineage.Fork(
+                round,
+                "e -> " + text.calls().map(calls -> "e" + calls).orElseGet(() -> ExperimentText.of(after)),
+                DataFiles.withoutFolders(text.label(), after),
+                () -> before,
+                () -> write(before, Path.of("")));
+    }
+
+    /** Reads the forks of a run that has these settings after this many rounds; null: it has none. */
+    static Lineage readForks(JsonElement forks, Setup last, int rounds, OwnCode own) {
+        return Lineage.read(forks, rounds, before -> readBeforeFork(before, last, own));
+    }
+
     /** Reads the setup that a fork changed; it has the data of a later one, and may share its own parts. */
-    static Setup readBeforeFork(JsonObject json, Setup later, OwnCode own) {
+    private static Setup readBeforeFork(JsonObject json, Setup later, OwnCode own) {
         JsonObject same = json.deepCopy();
         same.getAsJsonObject("chosen").add("learning", element(later.learning()));
         same.getAsJsonObject("defaults").remove("model");

@@ -185,7 +185,7 @@ final class SettingsJson {
                 Class<?> type = Class.forName(binary, false, SettingsJson.class.getClassLoader());
                 if (type.isRecord() && expected.isAssignableFrom(type)) return type.asSubclass(Record.class);
             } catch (ClassNotFoundException | LinkageError e) {
-                continue; // not in this package
+                // It is not in this package, and may be in the next.
             }
         throw foreign(name, what);
     }

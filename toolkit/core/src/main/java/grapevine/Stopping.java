@@ -6,24 +6,32 @@ import grapevine.core.Quoted;
 import grapevine.core.StoppingRule;
 import grapevine.internal.code.Text;
 import grapevine.internal.notes.UserNotes;
+import grapevine.simulation.Simulation;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /** Applies a {@link StoppingRule} to the measurements of a run, and keeps a copy of the run at its best one. */
 final class Stopping implements AutoCloseable {
     final StoppingRule rule;
-    private final Run run;
+    private final Simulation<?> loop;
+    private final Supplier<Simulation<?>> another;
     private Measurement last, best;
-    private Run copy;
+    private Simulation<?> copy;
 
-    /** Rejects a rule whose metric the run does not measure. */
-    Stopping(StoppingRule rule, Run run) {
-        History history = run.history();
+    /**
+     * Rejects a rule whose metric the run does not measure.
+     *
+     * @param another starts a simulation with the same settings
+     */
+    Stopping(StoppingRule rule, Simulation<?> loop, Supplier<Simulation<?>> another) {
+        History history = loop.history();
         String metric = String.valueOf(rule.metric());
         if (!history.metrics().contains(metric))
             throw new IllegalArgumentException("until(rule) needs a metric that the run measures, one of "
                     + String.join(", ", history.metrics()) + ", got " + Quoted.of(metric) + remedy(metric));
         this.rule = rule;
-        this.run = run;
+        this.loop = loop;
+        this.another = another;
     }
 
     private static String remedy(String metric) {
@@ -34,15 +42,16 @@ final class Stopping implements AutoCloseable {
     boolean stops(Measurement now) {
         last = now;
         if (rule.improves(now, best)) {
-            copy = run.copyTo(copy);
+            if (copy == null) copy = another.get();
+            copy.continueFrom(loop);
             best = now;
         }
         return rule.stops(now, best);
     }
 
     /** The run at the best measurement, which later ones overwrite; null if the rule names none. */
-    Run best() {
-        return copy;
+    Simulation<?> best() {
+        return best == null ? null : copy;
     }
 
     /** Says where the run ended: a note if the rule stopped it, else a warning. */

@@ -269,7 +269,8 @@ class ForkTest {
             Run run = randomForks(random).save(folder.resolve("fork.run"));
             Run resumed = Run.resume(folder.resolve("fork.run")), copy = run.fork(e -> e);
             assertEquals(run.toString(), resumed.toString());
-            Run repeated = Replay.quietly(resumed.lineage(), resumed.experiment(), resumed.rounds(), round -> {});
+            Run repeated = Run.atLastFork(resumed.part(""));
+            repeated.run(run.rounds() - repeated.rounds());
             run.run(6);
             for (Run other : List.of(resumed, copy, repeated)) assertSameRun(run, other.run(6));
         }
@@ -326,7 +327,7 @@ class ForkTest {
         Run run = own.run(2).fork(e -> e.learningRate(2).metric(new TrainingLoss()));
         run.save(folder.resolve("a.run"));
         Run resumed = run.experiment().resume(folder.resolve("a.run"));
-        assertEquals(own, resumed.lineage().forks().get(0).before().get());
+        assertEquals(own.setup(), resumed.lineage().forks().get(0).before().get());
     }
 
     private static List<JsonObject> traces(Chart chart) {
