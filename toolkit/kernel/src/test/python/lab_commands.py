@@ -212,8 +212,11 @@ class Commands(LabCase):
         self.lab("exec", "-", typed=cell + """
             var lazy = Experiment.ring(4).consensusOnly().algorithm(new Lazy(0.1));
             lazy.run(2).fork(e -> e.gossipSgd()).run(2).chart().save(Path.of("fork.svg"));
-            lazy.run(2).save(Path.of("lazy.run"));
-            Sweep.of(lazy).algorithm("lazy", e -> e).run(2).chart().save(Path.of("sweep.svg"));
+            var run = lazy.run(2);
+            var results = Sweep.of(lazy).algorithm("lazy", e -> e).run(2);
+            SECRET = 7; // files name the value with which they ran
+            run.save(Path.of("lazy.run"));
+            results.chart().save(Path.of("sweep.svg"));
         """)
         self.assertNotIn("SECRET", (self.folder / "sweep.svg").read_text("utf-8"))
         repeat = """
@@ -221,12 +224,13 @@ class Commands(LabCase):
         """
         resume = 'System.out.println(Run.resume(Path.of("lazy.run")).run(1));'
         script = repeat + cell + repeat + 'Run.from(Path.of("fork.svg"));' + resume + "SECRET = 1;" + repeat + resume
+        script += cell.replace("mul(SECRET)", "div(SECRET)") + repeat + resume
         said = self.lab("exec", "-", typed=script)
         self.assertIn("Results.from(path) needs the code of Lazy, its algorithm, got none; run the cell", said)
         self.assertEqual(2, said.count("final numbers equal the picture's"), said)
-        self.assertIn("needs the code of Lazy that made the picture, got other code", said)
-        self.assertEqual(2, said.count("new Lazy(0.1)) after 3 rounds"), said)
-        self.assertEqual(1, said.count("The code of Lazy, or a variable that it reads, has changed"), said)
+        self.assertEqual(2, said.count("needs the code of Lazy that made the picture, got other code"), said)
+        self.assertEqual(3, said.count("new Lazy(0.1)) after 3 rounds"), said)
+        self.assertEqual(2, said.count("The code of Lazy, or a variable that it reads, has changed"), said)
 
     def test_install_gives_jupyter_a_kernel(self):
         self.lab("install")

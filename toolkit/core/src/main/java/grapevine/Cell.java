@@ -47,6 +47,7 @@ final class Cell implements LatexTable.Entry {
     private final int rounds;
     private final double given;
     private final long budget;
+    private final Map<String, String> code; // the hashes of own records when the sweep began
     private String data; // its checksum, from the data or from a published run
     private final Map<String, Finished> finished = new LinkedHashMap<>(); // by the name of the job
     final Set<String> notes = new LinkedHashSet<>(); // about published runs
@@ -82,6 +83,7 @@ final class Cell implements LatexTable.Entry {
         this.experiment = sweep.experiment(setting, algorithm);
         this.name = SweepParts.cellName(setting, algorithm);
         this.rounds = rounds;
+        this.code = OwnCode.hashes(experiment.setup());
         List<Long> seeds = Arrays.stream(sweep.parts.seeds()).boxed().toList();
         this.runs = new TreeMap<>(Comparator.comparing(seeds::indexOf));
         this.given =
@@ -285,7 +287,7 @@ final class Cell implements LatexTable.Entry {
         Experiment rated = Double.isNaN(given) ? experiment : experiment.learningRate(given);
         List<Measurement> last = runs.values().stream().map(History::last).toList();
         boolean complete = !last.isEmpty() && done() == size();
-        return new Origin.Part(name, rounds, data, complete ? FinalNumbers.of(average(last)) : null, rated);
+        return new Origin.Part(name, rounds, data, complete ? FinalNumbers.of(average(last)) : null, rated, null, code);
     }
 
     /** The scores of the learning rates that neither diverged nor failed. */

@@ -59,6 +59,7 @@ final class ClaimRuns {
     ClaimRuns(Claim.Parts claim, Map<Role, Contender> contenders) {
         this.claim = claim;
         this.contenders = contenders;
+        if (claim.file() != null) requireOwnTexts();
         this.saved = new SavedRuns(claim.file());
         if (contenders.values().stream()
                         .flatMap(one -> one.data().stream())
@@ -67,6 +68,19 @@ final class ClaimRuns {
                 > 1)
             System.err.println(
                     "The contenders have different data; their scores compare only if the test examples are the same.");
+    }
+
+    /** Saved runs of trials are found by their texts. */
+    private void requireOwnTexts() {
+        Map<String, Contender.Trial> trials = new HashMap<>();
+        for (Contender one : contenders.values()) {
+            if (one.parts.trial() == null) continue;
+            Contender.Trial other = trials.putIfAbsent(one.parts.code(), one.parts.trial());
+            if (other != null && !other.equals(one.parts.trial()))
+                throw new IllegalArgumentException(
+                        "saveTo(path) needs another text for each trial, got " + Quoted.of(one.parts.code())
+                                + " twice; say in Contender.of(name, code, trial) how they differ");
+        }
     }
 
     Table pilot() {

@@ -61,6 +61,10 @@ final class ClientTable {
         if (setup.learning() instanceof FromData)
             clients.table.addColumns(IntColumn.create("examples", clients.all().map(loop.task()::samples)));
         clients.addRoles(latest);
+        if (setup.graph().participants() > 0)
+            clients.table.addColumns(BooleanColumn.create("took part", loop.participated()));
+        if (clients.measured.tested().length < clients.measured.honest().length)
+            clients.table.setName("clients, of whom " + clients.measured.tested().length + " are tested");
         latest.values().forEach(clients::addMetric);
         clients.addMetric("distanceFromMean", clients.distances);
         return NumberFormats.brief(clients.table);

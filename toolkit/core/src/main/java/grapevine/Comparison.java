@@ -8,13 +8,11 @@ import grapevine.charts.Tables;
 import grapevine.core.History;
 import grapevine.core.NotFinite;
 import grapevine.core.StoppingRule;
-import grapevine.core.Subject;
 import grapevine.internal.Arguments;
 import grapevine.internal.report.ThinnedHistory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -83,23 +81,11 @@ public final class Comparison implements AutoCloseable, Drawable {
                                 .distinct()
                                 .count()
                         == 1;
-        for (Run run : given)
-            runs.put(unused(related ? ownChanges(run, runs.values()) : labels.get(runs.size()), runs), run);
+        if (related)
+            labels = ForkText.labels(
+                    Arrays.stream(given).map(run -> run.lineage().changes()).toList());
+        for (Run run : given) runs.put(unused(labels.get(runs.size()), runs), run);
         return new Comparison(Collections.unmodifiableMap(runs));
-    }
-
-    private static String ownChanges(Run run, Collection<Run> earlier) {
-        List<Subject.Change> changes = run.lineage().changes();
-        int shared = changes.size() - 1; // its last change is named in any case
-        while (shared > 0 && !beginsAny(changes.subList(0, shared), earlier)) shared--;
-        return changes.isEmpty()
-                ? "unchanged"
-                : changes.stream().skip(shared).map(Object::toString).collect(Collectors.joining("; "));
-    }
-
-    private static boolean beginsAny(List<Subject.Change> changes, Collection<Run> runs) {
-        return runs.stream()
-                .anyMatch(run -> Collections.indexOfSubList(run.lineage().changes(), changes) == 0);
     }
 
     /** Labels each experiment by the settings in which it differs from the others, or else by its algorithm. */
@@ -177,11 +163,11 @@ public final class Comparison implements AutoCloseable, Drawable {
         for (Run run : runs.values()) run.watch(rule);
         Map<Run, Boolean> ended = new HashMap<>();
         shown(Live.open("", 0), 0, (run, progress) -> {
-            boolean stopped = run.until(run.watch(rule), progress);
+            boolean stopped = run.until(rule, progress);
             if (!Thread.currentThread().isInterrupted()) ended.put(run, stopped);
         });
         runs.forEach((label, run) -> {
-            if (ended.containsKey(run)) run.watch(rule).report(label + ": ", ended.get(run));
+            if (ended.containsKey(run)) run.reportStop(label + ": ", ended.get(run));
         });
         return this;
     }

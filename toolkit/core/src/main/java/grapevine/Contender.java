@@ -8,6 +8,7 @@ import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Source;
 import grapevine.internal.Arguments;
+import grapevine.internal.code.CodeHash;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,8 @@ public final class Contender {
     /**
      * Any other computation.
      *
-     * @param code says what is computed, with all its settings; {@link Claim#saveTo} finds its runs by this text
+     * @param code says what is computed, with all its settings; {@link Claim#saveTo} finds its runs by this text and,
+     *     if the trial was typed into a cell, by its code
      */
     public static Contender of(String name, String code, Trial trial) {
         for (Object given : new Object[] {name, code, trial}) Arguments.required("of", given);
@@ -206,7 +208,10 @@ public final class Contender {
 
     /** Identifies a run among saved ones; null if nothing identifies its experiment. */
     String key(double value, long seed, boolean heldOut, String measured) {
-        if (parts.trial != null) return parts.code + " " + List.of(value, seed, heldOut, measured);
+        Object function = parts.trial != null ? parts.trial : parts.measure;
+        Optional<String> code = CodeHash.isFromCell(function) ? CodeHash.ofFunction(function) : Optional.of("");
+        if (code.isEmpty()) return null;
+        if (parts.trial != null) return parts.code + " " + List.of(value, seed, heldOut, measured) + code.get();
         Setup setup = experiment(value, seed, heldOut).setup();
         // Release 07a7cf10 saved costs in which the short last batch of an epoch counted as a full one.
         boolean recounted = measured.endsWith(" " + GRADIENTS)
@@ -217,6 +222,7 @@ public final class Contender {
                         + length()
                         + measured
                         + (parts.measure != null)
+                        + code.get()
                         + (recounted ? " as drawn" : ""));
     }
 

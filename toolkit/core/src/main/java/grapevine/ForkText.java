@@ -1,14 +1,17 @@
 package grapevine;
 
 import grapevine.core.Records;
+import grapevine.core.Subject.Change;
 import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,6 +53,35 @@ final class ForkText {
         return Stream.concat(
                         training(added).map(this::label), training(dropped).map(choice -> "without " + choice.label()))
                 .collect(Collectors.joining(", "));
+    }
+
+    /**
+     * A label for each of several branches: the changes after it has left those before it. They name their rounds only if
+     * labels would be equal otherwise.
+     */
+    static List<String> labels(List<List<Change>> branches) {
+        List<String> brief = labels(branches, Change::label);
+        return brief.stream().distinct().count() == brief.size() ? brief : labels(branches, Change::toString);
+    }
+
+    private static List<String> labels(List<List<Change>> branches, Function<Change, String> text) {
+        List<String> labels = new ArrayList<>();
+        for (List<Change> changes : branches) {
+            int shared = changes.size() - 1; // the last change is named in any case
+            while (shared > 0 && !leavesAfter(shared, changes, branches.subList(0, labels.size()))) shared--;
+            labels.add(
+                    changes.isEmpty()
+                            ? "unchanged"
+                            : changes.stream().skip(shared).map(text).collect(Collectors.joining(", ")));
+        }
+        return labels;
+    }
+
+    /** Whether a branch follows one of the others through this many changes, and for some rounds after them. */
+    private static boolean leavesAfter(int shared, List<Change> changes, List<List<Change>> others) {
+        return changes.get(shared - 1).round() < changes.get(shared).round()
+                && others.stream()
+                        .anyMatch(other -> Collections.indexOfSubList(other, changes.subList(0, shared)) == 0);
     }
 
     private static Stream<Choice> training(List<Choice> choices) {

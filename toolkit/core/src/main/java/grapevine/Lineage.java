@@ -34,6 +34,11 @@ record Lineage(List<Fork> forks) {
         return forks.isEmpty();
     }
 
+    /** The number of rounds done at the last fork, or 0. */
+    int lastRound() {
+        return isEmpty() ? 0 : forks.get(forks.size() - 1).round();
+    }
+
     /** These forks and one more. */
     Lineage then(Fork fork) {
         return new Lineage(Stream.concat(forks.stream(), Stream.of(fork)).toList());

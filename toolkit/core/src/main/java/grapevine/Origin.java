@@ -73,6 +73,7 @@ record Origin(
      * @param last the final mean of each metric; empty if they are not known
      * @param experiment after the last fork
      * @param forks null: none
+     * @param code the hashes with which own records ran, by name; null: there are none
      */
     record Part(
             String name,
@@ -80,12 +81,8 @@ record Origin(
             String data,
             Map<String, Double> last,
             Experiment experiment,
-            @Added Lineage forks) {
-        /** A run without forks. */
-        Part(String name, int rounds, String data, Map<String, Double> last, Experiment experiment) {
-            this(name, rounds, data, last, experiment, null);
-        }
-
+            @Added Lineage forks,
+            @Added Map<String, String> code) {
         Lineage lineage() {
             return forks == null ? Lineage.NONE : forks;
         }
@@ -94,6 +91,7 @@ record Origin(
         Part {
             experiment = Experiment.of(experiment.setup().unsaved());
             if (last == null) last = Map.of();
+            if (code != null && code.isEmpty()) code = null;
             if (forks != null && forks.isEmpty()) forks = null;
             last.values().forEach(Objects::requireNonNull);
         }
@@ -146,6 +144,11 @@ record Origin(
         JsonDeserializer<Part> read = (json, type, context) -> {
             JsonObject part = json.getAsJsonObject();
             String checksum = part.get("data").getAsString();
+            Map<String, String> code = context.deserialize(
+                    part.get("code"),
+                    TypeToken.getParameterized(Map.class, String.class, String.class)
+                            .getType());
+            if (code != null) OwnCode.withHashes(part.getAsJsonObject("experiment"), code);
             Setup setup = Saved.read(
                     part.getAsJsonObject("experiment"),
                     null,
@@ -162,7 +165,7 @@ record Origin(
             for (Lineage.Fork fork : forks.forks())
                 OwnCode.edited(fork.saved().get().get("chosen"), fork.before().get())
                         .forEach(edited);
-            return new Part(part.get("name").getAsString(), rounds, checksum, last, Experiment.of(setup), forks);
+            return new Part(part.get("name").getAsString(), rounds, checksum, last, Experiment.of(setup), forks, code);
         };
         JsonSerializer<Lineage> writeForks = (forks, type, context) -> forks.json();
         return new GsonBuilder()

@@ -11,6 +11,7 @@ import grapevine.internal.code.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -19,35 +20,65 @@ import java.util.stream.Stream;
  * CodeHash}, never the code.
  *
  * @param named the classes with a simple name, the newest first
+ * @param olderVersions whether a class counts that a later cell has defined again
  */
-record OwnCode(Function<String, List<Class<?>>> named) {
+record OwnCode(Function<String, List<Class<?>>> named, boolean olderVersions) {
     /** What the cells of this notebook have defined. */
-    static final OwnCode NOTEBOOK = new OwnCode(CellTypes::named);
+    static final OwnCode NOTEBOOK = new OwnCode(CellTypes::named, false);
 
     /** The parts whose changes would go unnoticed, for messages. */
     static final String UNIDENTIFIED =
-            "a data set or lambda of your own, a class that no cell has defined, or code that"
+            "a data set of your own, a lambda as model or metric, a class that no cell has defined, or code that"
                     + " reads a variable which is no plain value";
 
     /** What these settings use. */
     static OwnCode of(Setup... setups) {
-        return new OwnCode(name -> Stream.of(setups)
-                .flatMap(OwnCode::records)
-                .<Class<?>>map(Record::getClass)
-                .filter(type -> Text.name(type).equals(name))
-                .toList());
+        return new OwnCode(
+                name -> Stream.of(setups)
+                        .flatMap(OwnCode::records)
+                        .<Class<?>>map(Record::getClass)
+                        .filter(type -> Text.name(type).equals(name))
+                        .toList(),
+                true);
     }
 
-    /** The record class that has this hash, or else the newest of its name. */
-    Optional<Class<? extends Record>> find(String name, String hash, Class<?> expected) {
-        List<Class<?>> fitting = named.apply(name).stream()
+    /** The same for the rounds before a fork, which may have gone on with the edited cell. */
+    OwnCode withOlderVersions() {
+        return new OwnCode(named, true);
+    }
+
+    /**
+     * The record class that has this hash, or else the newest of its name.
+     *
+     * @param known a class of that name which comes before the newest; null: none
+     */
+    Optional<Class<? extends Record>> find(String name, String hash, Class<?> expected, Class<?> known) {
+        List<Class<?>> fitting = Stream.concat(Stream.ofNullable(known), named.apply(name).stream())
                 .filter(type -> type.isRecord() && expected.isAssignableFrom(type))
                 .toList();
         return fitting.stream()
-                .filter(type -> CodeHash.of(type).equals(Optional.of(hash)))
+                .filter(type -> olderVersions && CodeHash.of(type).equals(Optional.of(hash)))
                 .findFirst()
                 .or(() -> fitting.stream().findFirst())
                 .map(type -> type.asSubclass(Record.class));
+    }
+
+    /** The present hash of each own record that has one, by its name. */
+    static Map<String, String> hashes(Setup setup) {
+        Map<String, String> hashes = new TreeMap<>();
+        records(setup).map(Record::getClass).distinct().forEach(type -> CodeHash.of(type)
+                .ifPresent(hash -> hashes.put(Text.name(type), hash)));
+        return hashes;
+    }
+
+    /** Gives stored settings the hashes with which they ran, since variables may have changed; returns them. */
+    static JsonObject withHashes(JsonObject settings, Map<String, String> hashes) {
+        for (JsonObject json :
+                objects(settings).filter(part -> part.has(SettingsJson.HASH)).toList()) {
+            String hash = hashes.get(json.get(SettingsJson.NAME).getAsString());
+            if (hash != null) json.addProperty(SettingsJson.HASH, hash);
+        }
+        return settings;
     }
 
     /** The records within a value that the toolkit does not ship. */

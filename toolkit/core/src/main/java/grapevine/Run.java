@@ -20,6 +20,7 @@ import grapevine.core.Classifier;
 import grapevine.core.History;
 import grapevine.core.Metric;
 import grapevine.core.NotFinite;
+import grapevine.core.Schedule;
 import grapevine.core.Snapshot;
 import grapevine.core.StoppingRule;
 import grapevine.core.Task;
@@ -28,6 +29,7 @@ import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
 import grapevine.internal.Arguments;
+import grapevine.internal.code.Text;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
@@ -96,9 +98,10 @@ public final class Run implements AutoCloseable, Drawable {
     private final Supplier<ModelDescription> describe; // null for a task
     private final FailedTraining failedTraining;
     private final MessageInspection messages;
+    private final Stopping stopping;
     private boolean begunInFormat3;
     private boolean warned; // of the failed training that still lasts
-    private Stopping stopping; // of the last call with a rule; null: none
+    private Map<String, String> code; // the hashes of own records, as they were in the last rounds
 
     /**
      * @param initialModel null: the task's own start, which also serves a run that is about to be restored
@@ -114,6 +117,8 @@ public final class Run implements AutoCloseable, Drawable {
                 experiment.setup().failedTraining(experiment.setup().seed());
         this.loop = Simulations.start(experiment.setup(), lineage, initialModel, rounds);
         this.messages = new MessageInspection(experiment.setup(), lineage, loop);
+        this.stopping = new Stopping(experiment.setup(), lineage, loop);
+        this.code = OwnCode.hashes(experiment.setup());
         this.device =
                 Devices.name(Devices.of(Engine.getEngine(experiment.setup().runsOn())));
         this.describe = experiment.setup().learning() instanceof FromData from
@@ -169,39 +174,34 @@ public final class Run implements AutoCloseable, Drawable {
      * @throws IllegalArgumentException if the run does not measure the rule's metric
      */
     public synchronized Run until(StoppingRule rule) {
-        Stopping watching = watch(rule);
+        watch(rule);
         boolean[] stopped = {false};
-        shown(Live.open("", loop.round()), 0, progress -> stopped[0] = until(watching, progress));
-        if (!Thread.currentThread().isInterrupted()) watching.report("", stopped[0]);
+        shown(Live.open("", loop.round()), 0, progress -> stopped[0] = until(rule, progress));
+        if (!Thread.currentThread().isInterrupted()) reportStop("", stopped[0]);
         return this;
     }
 
-    /** Starts to watch a rule; if it is the last one again, that keeps its best round. */
-    synchronized Stopping watch(StoppingRule rule) {
-        if (stopping != null && stopping.rule.equals(rule)) return stopping;
-        Stopping next = new Stopping(
-                Arguments.required("until", rule),
-                loop,
-                () -> Simulations.start(experiment.setup(), lineage, null, false));
-        if (stopping != null) stopping.close();
-        stopping = next;
-        return stopping;
+    synchronized void watch(StoppingRule rule) {
+        stopping.watch(Arguments.required("until", rule));
     }
 
-    synchronized boolean until(Stopping watching, IntConsumer afterRound) {
+    /** Runs until the rule that is watched stops it, and returns whether it did. */
+    synchronized boolean until(StoppingRule rule, IntConsumer afterRound) {
         boolean[] stopped = {false};
-        running(afterRound, told -> stopped[0] = loop.until(watching::stops, watching.rule.maxRounds(), told));
+        running(afterRound, told -> stopped[0] = loop.until(stopping::stops, rule.maxRounds(), told));
         return stopped[0];
     }
 
+    synchronized void reportStop(String label, boolean stopped) {
+        stopping.report(label, stopped);
+    }
+
     /**
-     * A copy of the run as it was at the best measurement of {@code until(new EarlyStopping(patience))}. Its {@link
-     * #model()} is the best model. Saving this run does not save that one.
+     * A copy of the run as it was at its best measurement since the last fork, by the rule of {@code until(new
+     * EarlyStopping(patience))}. Its {@link #model()} is the best model. If that round was done outside such a call, the
+     * run is repeated up to it.
      */
     public synchronized Run best() {
-        if (stopping == null || stopping.best() == null)
-            throw new IllegalStateException("best() needs a run that has watched for its best round, got one that has"
-                    + " not; call until(new EarlyStopping(patience))");
         return continuing(stopping.best(), unsaved(), lineage, false);
     }
 
@@ -221,9 +221,13 @@ public final class Run implements AutoCloseable, Drawable {
         ForkRules.check(experiment.setup(), next.setup());
         Setup before = experiment.setup().unsaved(), after = next.setup().unsaved();
         boolean changed = !before.equals(after);
-        Run fork =
-                continuing(loop, next, changed ? lineage.then(Saved.fork(rounds(), before, after)) : lineage, changed);
+        Run fork = continuing(
+                loop, next, changed ? lineage.then(Saved.fork(rounds(), before, code, after)) : lineage, changed);
         fork.begunInFormat3 = begunInFormat3;
+        Schedule schedule = after.training().schedule();
+        if (!schedule.equals(before.training().schedule()) && schedule.factor(rounds()) == 0)
+            System.err.println(Text.of(schedule) + " gives the learning rate 0 in round " + rounds()
+                    + ", since it counts from the start of the first run.");
         return fork;
     }
 
@@ -248,13 +252,10 @@ public final class Run implements AutoCloseable, Drawable {
     /** The run of a picture, repeated up to its last fork; one without forks is at its start. */
     static Run atLastFork(Origin.Part stored) {
         if (stored.lineage().isEmpty()) return of(stored.experiment(), stored.rounds() > 0);
-        List<Lineage.Fork> forks = stored.lineage().forks();
-        int rounds = forks.get(forks.size() - 1).round();
-        Live live = Live.start("before the last fork", rounds);
-        try (Simulation<?> past = Simulations.repeat(
-                stored.lineage(), stored.experiment().setup(), rounds, round -> live.update(round, "", () -> null))) {
-            live.finish(rounds, "", () -> null);
-            return continuing(past, stored.experiment(), stored.lineage(), false);
+        Lineage lineage = stored.lineage();
+        try (Simulation<?> past = Simulations.repeatShown(
+                "before the last fork", lineage, stored.experiment().setup(), lineage.lastRound())) {
+            return continuing(past, stored.experiment(), lineage, false);
         }
     }
 
@@ -337,6 +338,7 @@ public final class Run implements AutoCloseable, Drawable {
     /** Saves the run when due, and keeps it if it fails. Saving errors are thrown even after an interrupt. */
     private void running(IntConsumer afterRound, Consumer<IntConsumer> running) {
         messages.close();
+        if (!code.isEmpty()) code = OwnCode.hashes(experiment.setup());
         Saving saving = experiment.setup().checkpointEvery();
         RuntimeException[] unsaved = {null};
         try {
@@ -464,7 +466,8 @@ public final class Run implements AutoCloseable, Drawable {
 
     /**
      * The messages that a client received in the last round, after compression, attacks and faults: a row for each array
-     * of each message. With a server they are those that reached the server.
+     * of each message. With a server they are those that reached the server. The weight is the link's in W, which a defence
+     * may ignore.
      *
      * <p>Runs keep no messages until they are asked for some. So the first call repeats the run on a copy, which takes as
      * long as the run did; after further rounds the answer is there at once. Nothing is counted twice.
@@ -716,7 +719,7 @@ public final class Run implements AutoCloseable, Drawable {
         History history = newest();
         boolean measured = !history.rows().isEmpty() && history.last().round() == rounds();
         Map<String, Double> last = measured ? FinalNumbers.of(history.last()) : null;
-        return new Origin.Part(name, rounds(), data, last, experiment, lineage);
+        return new Origin.Part(name, rounds(), data, last, experiment, lineage, code);
     }
 
     /**
@@ -760,7 +763,7 @@ public final class Run implements AutoCloseable, Drawable {
     private void write(Path path) throws IOException {
         boolean interrupted = Thread.interrupted(); // engines may refuse to copy arrays in an interrupted thread
         try {
-            JsonObject json = Saved.write(experiment.setup(), path, data, begunInFormat3);
+            JsonObject json = OwnCode.withHashes(Saved.write(experiment.setup(), path, data, begunInFormat3), code);
             if (!lineage.isEmpty()) {
                 json.add(FORKS, lineage.json());
                 json.addProperty(ALGORITHM_START, loop.algorithmStart());
@@ -825,7 +828,7 @@ public final class Run implements AutoCloseable, Drawable {
     @Override
     public synchronized void close() {
         FAILED.compareAndSet(this, null);
-        if (stopping != null) stopping.close();
+        stopping.close();
         messages.close();
         loop.close();
     }

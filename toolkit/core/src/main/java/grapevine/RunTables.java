@@ -95,7 +95,7 @@ final class RunTables {
                 IntColumn.create("array"),
                 IntColumn.create("numbers"),
                 DoubleColumn.create("norm"),
-                DoubleColumn.create("weight"),
+                DoubleColumn.create("link weight"),
                 StringColumn.create("fault"));
         for (ReceivedMessage message : messages)
             for (int part = 0; part < message.parts().size(); part++) {
@@ -104,7 +104,7 @@ final class RunTables {
                 for (int k = 0; k < counts.length; k++) table.intColumn(k).append(counts[k]);
                 double norm = Math.sqrt(Arrays.stream(numbers).map(x -> x * x).sum());
                 table.doubleColumn("norm").append(rounded(norm));
-                table.doubleColumn("weight").append(rounded(message.weight()));
+                table.doubleColumn("link weight").append(rounded(message.weight()));
                 table.stringColumn("fault").append(message.fault());
             }
         return NumberFormats.plain(table);

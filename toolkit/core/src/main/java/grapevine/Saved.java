@@ -190,20 +190,20 @@ final class Saved {
         return read(json, file, data, new SettingsJson(own), null);
     }
 
-    /** A fork after this many rounds, as files hold it. */
-    static Lineage.Fork fork(int round, Setup before, Setup after) {
+    /** A fork after this many rounds, as files hold it; the own records before it ran with these hashes. */
+    static Lineage.Fork fork(int round, Setup before, Map<String, String> code, Setup after) {
         ForkText text = new ForkText(before, after, ExperimentText::call);
         return new Lineage.Fork(
                 round,
                 "e -> " + text.calls().map(calls -> "e" + calls).orElseGet(() -> ExperimentText.of(after)),
                 DataFiles.withoutFolders(text.label(), after),
                 () -> before,
-                () -> write(before, Path.of("")));
+                () -> OwnCode.withHashes(write(before, Path.of("")), code));
     }
 
     /** Reads the forks of a run that has these settings after this many rounds; null: it has none. */
     static Lineage readForks(JsonElement forks, Setup last, int rounds, OwnCode own) {
-        return Lineage.read(forks, rounds, before -> readBeforeFork(before, last, own));
+        return Lineage.read(forks, rounds, before -> readBeforeFork(before, last, own.withOlderVersions()));
     }
 
     /** Reads the setup that a fork changed; it has the data of a later one, and may share its own parts. */

@@ -159,9 +159,9 @@ final class SettingsJson {
     /** The class of a record from a notebook. Only its name and hash are stored, so it has to be here already. */
     private Class<? extends Record> typed(JsonObject json, Class<?> expected, String what, Record alike) {
         String name = json.get(NAME).getAsString();
-        if (alike != null) return alike.getClass();
+        if (alike != null && !json.has(HASH)) return alike.getClass();
         if (!json.has(HASH)) throw foreign(name, what);
-        return own.find(name, json.get(HASH).getAsString(), expected)
+        return own.find(name, json.get(HASH).getAsString(), expected, alike == null ? null : alike.getClass())
                 .orElseThrow(() -> new IllegalArgumentException(
                         "Run.resume(path) needs the code of " + Quoted.of(name) + ", its " + what
                                 + ", got none; run the cell that defines it, or make the experiment again and call"

@@ -1,5 +1,6 @@
 package grapevine;
 
+import grapevine.charts.Live;
 import grapevine.core.Records;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
@@ -51,6 +52,20 @@ final class Simulations {
         } catch (RuntimeException | Error failed) {
             loop.close();
             throw failed;
+        }
+    }
+
+    /** The same with a line of progress. */
+    static Simulation<?> repeatShown(String title, Lineage lineage, Setup last, int rounds) {
+        Live live = Live.start(title, rounds);
+        int[] done = {0};
+        try {
+            return repeat(lineage, last, rounds, round -> {
+                done[0] = round;
+                live.update(round, "", () -> null);
+            });
+        } finally {
+            live.finish(done[0], "", () -> null);
         }
     }
 

@@ -8,30 +8,34 @@ import grapevine.internal.code.Text;
 import grapevine.internal.notes.UserNotes;
 import grapevine.simulation.Simulation;
 import java.util.Locale;
-import java.util.function.Supplier;
 
-/** Applies a {@link StoppingRule} to the measurements of a run, and keeps a copy of the run at its best one. */
+/**
+ * Applies a {@link StoppingRule} to the measurements of a run since its last fork, and finds the run at the best one.
+ * While a rule watches, each improvement is copied; a round that was not is repeated when it is asked for.
+ */
 final class Stopping implements AutoCloseable {
-    final StoppingRule rule;
+    private final Setup setup;
+    private final Lineage lineage;
     private final Simulation<?> loop;
-    private final Supplier<Simulation<?>> another;
+    private StoppingRule rule; // of the last call; null: none
     private Measurement last, best;
-    private Simulation<?> copy;
+    private Simulation<?> copy; // at a round that was the best; null: none
 
-    /**
-     * Rejects a rule whose metric the run does not measure.
-     *
-     * @param another starts a simulation with the same settings
-     */
-    Stopping(StoppingRule rule, Simulation<?> loop, Supplier<Simulation<?>> another) {
+    Stopping(Setup setup, Lineage lineage, Simulation<?> loop) {
+        this.setup = setup;
+        this.lineage = lineage;
+        this.loop = loop;
+    }
+
+    /** Begins to watch a rule; rejects one whose metric the run does not measure. */
+    void watch(StoppingRule next) {
         History history = loop.history();
-        String metric = String.valueOf(rule.metric());
+        String metric = String.valueOf(next.metric());
         if (!history.metrics().contains(metric))
             throw new IllegalArgumentException("until(rule) needs a metric that the run measures, one of "
                     + String.join(", ", history.metrics()) + ", got " + Quoted.of(metric) + remedy(metric));
-        this.rule = rule;
-        this.loop = loop;
-        this.another = another;
+        rule = next;
+        review(loop.recorded());
     }
 
     private static String remedy(String metric) {
@@ -39,19 +43,38 @@ final class Stopping implements AutoCloseable {
         return metric.startsWith("validation") ? "; validation(0.1) holds out examples before the first round" : "";
     }
 
+    private void review(History history) {
+        best = null;
+        for (Measurement row : history.rows())
+            if (row.round() >= lineage.lastRound() && rule.improves(row, best)) best = row;
+    }
+
     boolean stops(Measurement now) {
         last = now;
-        if (rule.improves(now, best)) {
-            if (copy == null) copy = another.get();
+        if (rule.improves(now, best)) best = now;
+        if (best != null && best.round() == now.round()) {
+            if (copy == null) copy = Simulations.start(setup, lineage, null, false);
             copy.continueFrom(loop);
-            best = now;
         }
         return rule.stops(now, best);
     }
 
-    /** The run at the best measurement, which later ones overwrite; null if the rule names none. */
+    /** The run at its best measurement so far, which later calls may overwrite. */
     Simulation<?> best() {
-        return best == null ? null : copy;
+        Measurement watched = best; // may be the end of a call, which the history does not keep
+        if (rule != null) review(loop.history());
+        if (watched != null && best != null && !rule.improves(best, watched)) best = watched;
+        if (best == null)
+            throw new IllegalStateException("best() needs a rule that says what is best, got none;"
+                    + " call until(new EarlyStopping(patience))");
+        if (best.round() == loop.round()) return loop;
+        if (copy != null && copy.round() == best.round()) return copy;
+        close();
+        copy = Simulations.repeatShown("repeating the run up to its best round", lineage, setup, best.round());
+        if (copy.latest().mean(rule.metric()) == best.mean(rule.metric())) return copy;
+        close();
+        throw new IllegalStateException("best() needs to repeat the run up to round " + best.round()
+                + ", got other numbers, as after a change of its code or data");
     }
 
     /** Says where the run ended: a note if the rule stopped it, else a warning. */
@@ -59,9 +82,10 @@ final class Stopping implements AutoCloseable {
         String end = stopped
                 ? "Stopped after round " + last.round()
                 : Text.of(rule) + " was not met by round " + last.round();
+        String since = lineage.isEmpty() ? " It" : " Since the fork, it";
         String kept = best == null
                 ? ""
-                : " It was best after round " + best.round() + ", at " + value(best) + "; best() is that run.";
+                : since + " was best after round " + best.round() + ", at " + value(best) + "; best() is that run.";
         (stopped ? UserNotes.stream() : System.err)
                 .println(label + end + ": " + rule.metric() + " is " + value(last) + "." + kept);
     }
@@ -70,8 +94,10 @@ final class Stopping implements AutoCloseable {
         return String.format(Locale.ROOT, "%.4g", row.mean(rule.metric()));
     }
 
+    /** Frees the copy. */
     @Override
     public void close() {
         if (copy != null) copy.close();
+        copy = null;
     }
 }

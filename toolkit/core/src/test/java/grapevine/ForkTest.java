@@ -348,10 +348,7 @@ class ForkTest {
         Run lossy = slow.fork(e -> e.channel(c -> c.drop(0.5)));
         Chart chart = run.run(2).compare(slow, lossy).run(2).chart("error");
         assertEquals(
-                List.of(
-                        "unchanged: 0 to 7",
-                        "learningRate(0.01) from round 3: 3 to 7",
-                        "drop(0.5) from round 5: 5 to 7"),
+                List.of("unchanged: 0 to 7", "learningRate(0.01): 3 to 7", "drop(0.5): 5 to 7"),
                 curves(chart).stream()
                         .map(trace -> {
                             List<JsonElement> x = trace.getAsJsonArray("x").asList();
@@ -365,6 +362,27 @@ class ForkTest {
                 "[3.0,3.0,null,5.0,5.0,null]", all.get(all.size() - 1).get("x").toString());
         Chart strangers = BOWLS.learningRate(0.2).run(5).compare(slow).chart("error");
         assertEquals(0, curves(strangers).get(1).getAsJsonArray("x").get(0).getAsInt());
+    }
+
+    @Test
+    void branchesAreLabelledByWhatTellsThemApartAndBeginOnTheirTrunk() {
+        Run run = BOWLS.evaluateEvery(10).run(3), early = run.fork(e -> e.batch(2));
+        Run both = early.fork(e -> e.learningRate(0.5)), late = run.run(2).fork(e -> e.batch(2));
+        assertEquals(
+                List.of("batch(2)", "batch(2), learningRate(0.5)"),
+                List.copyOf(early.compare(both).runs().keySet()));
+        assertEquals(
+                List.of("batch(2) from round 3", "batch(2) from round 5"),
+                List.copyOf(early.compare(late).runs().keySet()));
+        List<JsonObject> curves = curves(run.compare(both).run(10).chart("error"));
+        assertEquals("[0.0,3.0,10.0,15.0]", curves.get(0).get("x").toString());
+        assertEquals(
+                curves.get(0).getAsJsonArray("y").get(1),
+                curves.get(1).getAsJsonArray("y").get(0));
+        assertEquals(
+                List.of(
+                        "new CosineDecay(15) gives the learning rate 0 in round 15, since it counts from the start of the first run."),
+                warningsOf(() -> run.fork(e -> e.schedule(new CosineDecay(15)))));
     }
 
     @Test

@@ -19,6 +19,7 @@ import grapevine.consensus.CoordinateMedian;
 import grapevine.core.Algorithm;
 import grapevine.core.Round;
 import grapevine.data.Digits;
+import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.Topology;
 import grapevine.metrics.PersonalAccuracy;
 import grapevine.tasks.Agreement;
@@ -119,7 +120,7 @@ class LookInsideTest {
                 Table messages = run.received(i);
                 for (int row = 0; row < messages.rowCount(); row++) {
                     double sent = run.received(i, messages.intColumn("sender").get(row))[0][0];
-                    expected += messages.doubleColumn("weight").get(row) * (sent - before[i][0]);
+                    expected += messages.doubleColumn("link weight").get(row) * (sent - before[i][0]);
                 }
                 assertEquals(expected, after[i][0], 1e-3, "weights are shown with four digits");
             }
@@ -172,10 +173,32 @@ class LookInsideTest {
     }
 
     @Test
+    void aDuplicatedShareIsMarkedAndWeighsTwice() {
+        Table messages = Experiment.star(9)
+                .consensusOnly()
+                .mixing(new ColumnStochasticWeights())
+                .algorithm(new PushSum())
+                .channel(c -> c.duplicate(0.5))
+                .run(1)
+                .received(0);
+        assertEquals(2, messages.stringColumn("fault").countUnique());
+        for (int row = 0; row < messages.rowCount(); row++)
+            assertEquals(
+                    messages.getString(row, "fault").equals("duplicated") ? 1 : 0.5,
+                    messages.doubleColumn("link weight").get(row));
+    }
+
+    @Test
     void withAServerAllClientsSeeWhatItReceived() {
         Run run = DIGITS.topology(Topology.federated(8, 3)).run(2);
         List<Integer> senders = run.received(0).intColumn("sender").asList();
         assertEquals(3, senders.size());
+        Table clients = run.clients();
+        assertEquals(
+                senders,
+                clients.where(clients.booleanColumn("took part").isTrue())
+                        .intColumn(0)
+                        .asList());
         assertEquals(senders, run.received(7).intColumn("sender").asList());
         double mean =
                 senders.stream().mapToDouble(j -> run.received(0, j)[0][400]).sum() / 3;

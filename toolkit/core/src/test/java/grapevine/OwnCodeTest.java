@@ -89,6 +89,32 @@ class OwnCodeTest {
     }
 
     @Test
+    void aClaimNoticesEditsOfItsFunctionsAndRefusesEqualTexts() throws IOException {
+        try (NotebookCells cells = session("double sign() { return 1; }")) {
+            cells.run(
+                    """
+                    Contender trial(String text, double value) {
+                        return Contender.of("trial " + value, text, (p, seed, heldOut) -> new Contender.Outcome(sign() * value, 1000));
+                    }
+                    Claim claim(Contender system) {
+                        return Claim.that("better").untuned().seeds(0, 1).saveTo(folder.resolve("claim.json"))
+                                .system(system).rival(trial("b", 2)).control(trial("c", 1.5)).floor(trial("d", 1));
+                    }
+                    void is(Verdict verdict, Contender system) {
+                        org.junit.jupiter.api.Assertions.assertEquals(verdict, claim(system).highest("error").run().verdict());
+                    }
+                    is(Verdict.HOLDS, trial("a", 3));
+                    is(Verdict.DOES_NOT_HOLD, trial("a", 0));
+                    is(Verdict.HOLDS, Contender.of("SGD", bowls, 1).measuredBy(run -> 3));
+                    is(Verdict.DOES_NOT_HOLD, Contender.of("SGD", bowls, 1).measuredBy(run -> 0));
+                    double sign() { return -1; }
+                    is(Verdict.DOES_NOT_HOLD, trial("a", 3));
+                    org.junit.jupiter.api.Assertions.assertThrows(IllegalArgumentException.class, () -> claim(trial("b", 3)).run());
+                    """);
+        }
+    }
+
+    @Test
     void codeThatReadsAVariableWhichIsNoPlainValueIsNotSaved() throws IOException {
         String pull =
                 "var dice = new java.util.Random(); double pull(double eta) { return eta * dice.nextDouble(); }\n";

@@ -170,7 +170,7 @@ class PublishedSweepTest {
     @Test
     void codeOfOnesOwnIsNotPublished() {
         refused(
-                "publish(path) needs runs without a data set or lambda of your own, a class that no cell has defined, or code"
+                "publish(path) needs runs without a data set of your own, a lambda as model or metric, a class that no cell has defined, or code"
                         + " that reads a variable which is no plain value, got gossip, seed 0; csv(path) writes"
                         + " the measurements of any run",
                 () -> Sweep.of(SweepTest.bowl())

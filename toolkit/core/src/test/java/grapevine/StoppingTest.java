@@ -88,6 +88,21 @@ class StoppingTest {
     }
 
     @Test
+    void theBestRoundIsThatOfTheWholeRunSinceItsLastFork() {
+        EarlyStopping rule = new EarlyStopping("miss", 2, false);
+        Run patient = HALVING.until(rule).until(new EarlyStopping("miss", 5, false));
+        assertEquals(List.of(7, 2), List.of(patient.rounds(), patient.best().rounds()));
+        Run late = HALVING.run(6).until(rule);
+        assertEquals(List.of(6, 12.0), List.of(late.rounds(), late.best().models()[0][0]));
+        assertEquals(2, HALVING.until(rule.maxRounds(1)).run(4).best().rounds());
+        assertEquals(
+                2,
+                HALVING.evaluateEvery(5).until(rule.maxRounds(2)).run(3).best().rounds());
+        Run slower = late.fork(e -> e.learningRate(0.1)).until(rule);
+        assertEquals(List.of(8, 6), List.of(slower.rounds(), slower.best().rounds()));
+    }
+
+    @Test
     void aComparisonStopsEachRunByItself() {
         Comparison both = HALVING.compare(new GossipSgd(0.5), new GossipSgd(1)).until(new MetricAbove("x", 14));
         assertEquals(

@@ -27,8 +27,9 @@ import java.util.Set;
  *
  * <p>Per round: 1 gradient, 1 message of d + 1 floats per link.
  *
- * <p>Faults: with column-stochastic weights, delayed, reordered and withheld messages are not lost, and clients agree
- * on the mean. With dropped or duplicated messages they agree on another value. In pairwise exchanges each client sends
+ * <p>Faults: with {@code new ColumnStochasticWeights()}, delayed, reordered and withheld messages are not lost, and clients
+ * agree on the mean. With the default weights of an undirected graph, a delay favours the clients with more neighbours.
+ * With dropped or duplicated messages they agree on another value. In pairwise exchanges each client sends
  * half of its sum, which amounts to averaging; there, reordered messages change the mean. See {@link
  * grapevine.channel.Channel}.
  *

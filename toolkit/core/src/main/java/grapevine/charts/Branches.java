@@ -8,6 +8,7 @@ import grapevine.core.Measurement;
 import grapevine.core.Subject.Change;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,18 +25,28 @@ final class Branches {
     /** The measured rows of each run, from the last one that it shares with a run before it. */
     static Map<String, List<Measurement>> ownRows(Map<String, History> runs, String metric) {
         Map<String, List<Measurement>> own = new LinkedHashMap<>();
-        List<History> earlier = new ArrayList<>();
         runs.forEach((name, history) -> {
-            int from = earlier.stream()
-                    .mapToInt(other -> shared(history, other, metric))
-                    .max()
-                    .orElse(0);
             List<Measurement> rows = Curves.measured(history, metric);
-            int first = (int) rows.stream().filter(row -> row.round() <= from).count() - 1;
-            own.put(name, rows.subList(Math.max(0, first), rows.size()));
-            earlier.add(history);
+            String trunk = own.keySet().stream()
+                    .max(Comparator.comparingInt(other -> shared(history, runs.get(other), metric)))
+                    .orElse(null);
+            int from = trunk == null ? 0 : shared(history, runs.get(trunk), metric);
+            if (from > 0) {
+                rows = withRound(from, rows, own.get(trunk));
+                own.put(trunk, withRound(from, own.get(trunk), rows));
+                rows = rows.stream().filter(row -> row.round() >= from).toList();
+            }
+            own.put(name, rows);
         });
         return own;
+    }
+
+    /** A run that goes on keeps no measurement at the round of a fork, so it gets the other's. */
+    private static List<Measurement> withRound(int round, List<Measurement> rows, List<Measurement> other) {
+        if (rows.stream().anyMatch(row -> row.round() == round)) return rows;
+        return Stream.concat(rows.stream(), other.stream().filter(row -> row.round() == round))
+                .sorted(Comparator.comparingInt(Measurement::round))
+                .toList();
     }
 
     /** The last change of either run up to which both have the same numbers; 0 if there is none. */

@@ -102,7 +102,10 @@ final class MessageLog {
                             1 + (late ? call.before() : call.round()),
                             earlier,
                             one.weight(),
-                            fault(changed == null ? null : one.odd(), attackers.get(sender)),
+                            fault(
+                                    changed == null ? null : one.odd(),
+                                    attackers.get(sender),
+                                    !late && duplicated(call, client, one)),
                             parts.stream().map(Rows::doubles).toList()));
                 }
             }
@@ -148,7 +151,13 @@ final class MessageLog {
                 .toList();
     }
 
-    private static String fault(Delivery.Odd odd, boolean attacker) {
+    private static boolean duplicated(Call call, int client, Arrival one) {
+        FaultDraws draws = call.damaged().faultDraws();
+        int receiver = Arrays.binarySearch(call.clients(), client);
+        return draws != null && draws.happens("duplicates", draws.channel.duplicate(), receiver, one.row());
+    }
+
+    private static String fault(Delivery.Odd odd, boolean attacker, boolean duplicated) {
         String onLink = odd == null
                 ? ""
                 : switch (odd.kind()) {
@@ -156,7 +165,7 @@ final class MessageLog {
                     case FLIPPED -> "bit flipped";
                     case CORRUPTED -> "corrupted";
                 };
-        return Stream.of(attacker ? "from an attacker" : "", onLink)
+        return Stream.of(attacker ? "from an attacker" : "", onLink, duplicated ? "duplicated" : "")
                 .filter(words -> !words.isEmpty())
                 .collect(Collectors.joining(", "));
     }

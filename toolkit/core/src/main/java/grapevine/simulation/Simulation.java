@@ -382,6 +382,12 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         return logged ? Optional.of(execution.log.to(client)) : Optional.empty();
     }
 
+    /** Whether each client took part in the last round of a synchronous run; before the first, none did. */
+    public boolean[] participated() {
+        if (execution.round == 0) return new boolean[plan.clients()];
+        return plan.mixing().participating(plan.streams(), execution.round - 1);
+    }
+
     public Task task() {
         return plan.task();
     }

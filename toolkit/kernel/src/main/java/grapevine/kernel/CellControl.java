@@ -5,6 +5,8 @@ import grapevine.kernel.internal.jshell.Stopwatch;
 import grapevine.kernel.internal.jshell.Variables;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import jdk.jshell.execution.DirectExecutionControl;
@@ -25,6 +27,7 @@ final class CellControl extends DirectExecutionControl implements ExecutionContr
     private final Variables variables = new Variables();
     private final Housekeeper housekeeper = new Housekeeper();
     private final Stopwatch stopwatch = new Stopwatch();
+    private final List<String> loaded = new ArrayList<>();
     private Object value;
     private Throwable thrown;
 
@@ -51,6 +54,25 @@ final class CellControl extends DirectExecutionControl implements ExecutionContr
     /** The variables of the cells. */
     Variables variables() {
         return variables;
+    }
+
+    @Override
+    public void load(ClassBytecodes[] classes)
+            throws ClassInstallException, NotImplementedException, EngineTerminationException {
+        super.load(classes);
+        for (ClassBytecodes code : classes) loaded.add(code.name());
+    }
+
+    /** Returns the classes that were loaded since the last call. */
+    List<Class<?>> takeLoaded() {
+        List<Class<?>> classes = new ArrayList<>();
+        try {
+            for (String name : loaded) classes.add(findClass(name));
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("Bug: a compiled cell cannot be found", e);
+        }
+        loaded.clear();
+        return classes;
     }
 
     /** Returns the value of the last statement, once. */

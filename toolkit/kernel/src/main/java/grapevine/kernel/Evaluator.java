@@ -19,6 +19,7 @@ import jdk.jshell.Snippet.SubKind;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.SourceCodeAnalysis;
 import jdk.jshell.UnresolvedReferenceException;
+import jdk.jshell.VarSnippet;
 
 /** Runs cells, one at a time; each can use what earlier ones declared. */
 final class Evaluator {
@@ -187,7 +188,9 @@ final class Evaluator {
     private Optional<Failure> run(Piece piece, List<Snippet> declared, Consumer<Object> show) {
         Display.begin();
         classFiles.tidy();
-        for (SnippetEvent event : imports.eval(piece.source())) {
+        List<SnippetEvent> events = imports.eval(piece.source());
+        keepVariables(events);
+        for (SnippetEvent event : events) {
             if (event.causeSnippet() != null) continue; // an older declaration, updated after a new one
             Snippet snippet = event.snippet();
             origins.remember(snippet, piece);
@@ -208,6 +211,20 @@ final class Evaluator {
             }
         }
         return Optional.empty();
+    }
+
+    /** Variables keep their values when a class or method that made them is defined again. */
+    private void keepVariables(List<SnippetEvent> events) {
+        List<Class<?>> compiled = control.takeLoaded();
+        List<String> lost = new ArrayList<>();
+        for (SnippetEvent event : events)
+            if (event.causeSnippet() != null
+                    && event.status().isActive()
+                    && event.snippet() instanceof VarSnippet variable
+                    && !control.variables().keep(variable.name(), compiled)) lost.add(variable.name());
+        if (!lost.isEmpty())
+            System.out.println(
+                    "These variables are null, since their type was defined again: " + String.join(", ", lost));
     }
 
     /**

@@ -3,11 +3,14 @@ package grapevine.kernel;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** The text of a value: that of its class, but with the contents of arrays, even inside records. */
+/** The text of a value: that of its class, but with the contents of arrays, even inside records, lists and maps. */
 final class ValueText {
 
     /** The length up to which an array is shown whole. */
@@ -15,6 +18,9 @@ final class ValueText {
 
     /** How many elements of a longer array are shown. */
     private static final int BEGINNING = 10;
+
+    /** The size up to which the elements of a list or map are looked at. */
+    private static final int LARGEST = 1000;
 
     private final Set<Object> open = Collections.newSetFromMap(new IdentityHashMap<>());
     private int room = 1000;
@@ -28,13 +34,21 @@ final class ValueText {
     private String text(Object value) {
         if (!isOpened(value)) return String.valueOf(value);
         if (!open.add(value)) return "[...]"; // it contains itself
-        String text = value instanceof Record ? ofRecord(value) : ofArray(value);
+        String text = value.getClass().isArray() ? ofArray(value) : withContents(value);
         open.remove(value);
         return text;
     }
 
     private static boolean isOpened(Object value) {
-        return value instanceof Record || value != null && value.getClass().isArray();
+        return value instanceof Record
+                || isContainer(value)
+                || value != null && value.getClass().isArray();
+    }
+
+    private static boolean isContainer(Object value) {
+        return value instanceof Collection<?> all
+                ? all.size() <= LARGEST
+                : value instanceof Map<?, ?> map && map.size() <= LARGEST;
     }
 
     /** The elements of an array, with the rows of a matrix below each other. */
@@ -52,15 +66,20 @@ final class ValueText {
         return text.append("]").toString();
     }
 
-    /** The record's own text, with the contents of arrays where Java writes only their type and hash code. */
-    private String ofRecord(Object value) {
+    /** The value's own text, with the contents of arrays where Java writes only their type and hash code. */
+    private String withContents(Object value) {
         String text = String.valueOf(value);
-        for (Field field : value.getClass().getDeclaredFields()) {
-            if (Modifier.isStatic(field.getModifiers()) || !field.trySetAccessible()) continue;
-            Object part = get(field, value);
-            if (isOpened(part)) text = text.replace(String.valueOf(part), text(part));
-        }
+        for (Object part : parts(value)) if (isOpened(part)) text = text.replace(String.valueOf(part), text(part));
         return text;
+    }
+
+    private static Collection<?> parts(Object value) {
+        if (value instanceof Collection<?> all) return all;
+        if (value instanceof Map<?, ?> map) return map.values();
+        return Stream.of(value.getClass().getDeclaredFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
+                .map(field -> get(field, value))
+                .toList();
     }
 
     private static Object get(Field field, Object owner) {

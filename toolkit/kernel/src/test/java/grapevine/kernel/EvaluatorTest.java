@@ -55,6 +55,19 @@ public class EvaluatorTest {
     }
 
     @Test
+    void aVariableKeepsItsValueWhenARecordThatMadeItIsDefinedAgain() {
+        value("record Edited(int x) {} var made = List.of(new Edited(3).x()); int doubled = 2 * new Edited(4).x();");
+        value("Edited own = new Edited(5); int twice() { return 2 * doubled; }");
+        value("record Edited(int x) { int y() { return 0; } }");
+        assertEquals("[3] 8 16 null", value("made + \" \" + doubled + \" \" + twice() + \" \" + own"));
+    }
+
+    @Test
+    void arraysInListsAndMapsShowTheirContents() {
+        assertEquals("{a=[[1.0, 2.0]]}", ValueText.of(Map.of("a", List.of(new double[] {1, 2}))));
+    }
+
+    @Test
     void whatAStatementMakesAndThrowsAwayIsPassedOnButNotWhatIsKept() {
         List<String> results = new ArrayList<>(), discarded = new ArrayList<>();
         String code =

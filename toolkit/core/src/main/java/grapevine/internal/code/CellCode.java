@@ -39,9 +39,24 @@ public final class CellCode {
 
     /** Adds a class and those that it refers to, unless they come from a jar or folder, which all machines have. */
     public void add(Class<?> type) {
+        add(type, false);
+    }
+
+    /**
+     * Adds the class in which a lambda was written. Its whole statement counts, but only what its lambdas refer to is
+     * added, and not the variable that it declares.
+     */
+    void addAround(Class<?> lambda) {
+        Class<?> host = lambda.getNestHost();
+        add(host, true);
+        variables.removeIf(field -> field.getDeclaringClass() == host);
+        classes.put(host.getName(), bytes(host));
+    }
+
+    private void add(Class<?> type, boolean withLambdas) {
         if (!typed(type) || classes.containsKey(type.getName())) return;
         Set<String> types = new LinkedHashSet<>();
-        classes.put(type.getName(), compiled(type, types));
+        classes.put(type.getName(), compiled(type, types, withLambdas));
         for (String name : types) {
             Class<?> used = load(name.replace('/', '.'), type.getClassLoader());
             if (!typed(used) && used.getClassLoader() == type.getClassLoader()) fromAddedJars.add(used);
@@ -72,7 +87,7 @@ public final class CellCode {
      *
      * @param types receives the names of the classes that it refers to
      */
-    private static byte[] compiled(Class<?> type, Set<String> types) {
+    private static byte[] compiled(Class<?> type, Set<String> types, boolean withLambdas) {
         Remapper names = new Remapper(Opcodes.ASM9) {
             @Override
             public String map(String name) {
@@ -84,18 +99,23 @@ public final class CellCode {
         ClassVisitor rest = new ClassVisitor(Opcodes.ASM9, new ClassRemapper(writer, names)) {
             @Override
             public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
-                return name.contains(COMPUTES) ? null : super.visitMethod(access, name, type, generic, thrown);
+                boolean computes = withLambdas ? name.equals(COMPUTES) : name.contains(COMPUTES);
+                return computes ? null : super.visitMethod(access, name, type, generic, thrown);
             }
         };
+        new ClassReader(bytes(type)).accept(rest, 0);
+        return writer.toByteArray();
+    }
+
+    private static byte[] bytes(Class<?> type) {
         String file = type.getName().replace('.', '/') + ".class";
         try (InputStream code = type.getClassLoader().getResourceAsStream(file)) {
             if (code == null)
                 throw new IllegalArgumentException(
                         "on(cluster) needs a kernel that knows the code of " + Text.name(type) + "; Grapevine's does");
-            new ClassReader(code).accept(rest, 0);
+            return code.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return writer.toByteArray();
     }
 }

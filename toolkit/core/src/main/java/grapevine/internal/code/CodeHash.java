@@ -39,7 +39,8 @@ import org.objectweb.asm.commons.Remapper;
 /**
  * Identifies what a class that was typed into a cell does: its bytecode, that of the notebook's classes and methods that
  * it uses, the values of the notebook's variables that they read, and the jars that the notebook added for them. Comments,
- * layout, the names of local variables and the order of cells do not count. Neither do files that the code reads.
+ * layout, the names of local variables and the order of cells do not count. Neither do files or system properties that
+ * the code reads.
  */
 public final class CodeHash {
     private static final Pattern SNIPPET = Pattern.compile("\\$JShell\\$\\d+[A-Z]*"); // numbered anew in each session
@@ -63,13 +64,25 @@ public final class CodeHash {
                 .substring(0, DIGITS));
     }
 
+    /** Whether the code of a value, such as a lambda, was typed into a cell. */
+    public static boolean isFromCell(Object value) {
+        return value != null && SNIPPET.matcher(value.getClass().getName()).find();
+    }
+
+    /** The same for a function from a cell, with the values that it has captured; for a lambda, with its statement. */
+    public static Optional<String> ofFunction(Object function) {
+        return new CodeHash().ofValue(function, 0).map(text -> DigestUtils.sha256Hex(text)
+                .substring(0, DIGITS));
+    }
+
     /** The hash of some classes, and their static fields, whose values may change. */
     private record Code(String hash, List<Field> fields) {
         static Optional<Code> of(Class<?> type) {
             if (!SNIPPET.matcher(type.getName()).find()) return Optional.empty();
             CellCode cells = new CellCode();
             try {
-                cells.add(type);
+                if (type.isHidden()) cells.addAround(type);
+                else cells.add(type);
             } catch (IllegalArgumentException kernelHidesItsCode) {
                 return Optional.empty();
             }
@@ -125,17 +138,21 @@ public final class CodeHash {
     }
 
     private Optional<String> ofClass(Class<?> type) {
-        if (!visited.add(type)) return Optional.of(type.getSimpleName());
+        if (!visited.add(type)) return Optional.of("seen");
         return CODE.get(type).flatMap(code -> joined(code.fields().stream().map(this::ofField))
                 .map(values -> code.hash() + values));
     }
 
     /** A constant that is no plain value, such as a comparator, follows from the code that makes it. */
     private Optional<String> ofField(Field field) {
+        Optional<String> value = ofValue(read(field, null), 0);
+        return Modifier.isFinal(field.getModifiers()) ? value.or(() -> Optional.of("made")) : value;
+    }
+
+    private static Object read(Field field, Object owner) {
         try {
             field.setAccessible(true);
-            Optional<String> value = ofValue(field.get(null), 0);
-            return Modifier.isFinal(field.getModifiers()) ? value.or(() -> Optional.of("made")) : value;
+            return field.get(owner);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("Bug: cannot read " + field, e);
         }
@@ -188,9 +205,13 @@ public final class CodeHash {
             return Optional.of(map.entrySet().stream()
                     .map(entry -> Arrays.asList(entry.getKey(), entry.getValue()))
                     .toList());
-        return value instanceof Record made
-                ? Optional.of(new ArrayList<>(Records.components(made).values()))
-                : Optional.empty();
+        if (value instanceof Record made)
+            return Optional.of(new ArrayList<>(Records.components(made).values()));
+        if (!isFromCell(value) || !value.getClass().isHidden()) return Optional.empty();
+        return Optional.of(Arrays.stream(value.getClass().getDeclaredFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .map(field -> read(field, value))
+                .toList());
     }
 
     /** The order of {@code Set.of} and {@code Map.of} differs from session to session. */

@@ -1,5 +1,6 @@
 package grapevine.kernel.internal.jshell;
 
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -19,6 +20,28 @@ public final class Variables {
             if (field.getName().matches("\\$\\d+")) empty(field);
             else declared(field);
         }
+    }
+
+    /**
+     * Gives a variable its value again. JShell compiles it anew, and so empties it, when something that its declaration
+     * names is defined again.
+     *
+     * @param compiled the classes that were compiled with it
+     * @return false if the value is lost, since it does not have the variable's new type
+     */
+    public boolean keep(String name, List<Class<?>> compiled) {
+        Object value = value(name);
+        for (Class<?> cell : compiled)
+            for (Field field : cell.getDeclaredFields())
+                if (cell.getEnclosingClass() == null && field.getName().equals(name)) {
+                    Class<?> type =
+                            MethodType.methodType(field.getType()).wrap().returnType();
+                    field.setAccessible(true);
+                    if (type.isInstance(value)) set(field, value);
+                    declared(field);
+                    return value == null || type.isInstance(value);
+                }
+        return true;
     }
 
     /** The value of a variable; null if there is none. */
