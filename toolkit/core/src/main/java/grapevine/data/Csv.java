@@ -46,6 +46,8 @@ import java.util.stream.Stream;
  * @param columns the names of all columns; empty: those in the file
  * @param skipLines the number of lines above the table; null: inferred
  * @param legacy whether the file is read as the first releases did
+ * @param quotes whether quotes enclose cells; null: inferred
+ * @param sheet the sheet of a workbook; null: inferred
  */
 public record Csv(
         Path file,
@@ -66,7 +68,9 @@ public record Csv(
         @Added Boolean header,
         @Added("[]") List<String> columns,
         @Added Integer skipLines,
-        @Added("false") boolean legacy)
+        @Added("false") boolean legacy,
+        @Added Boolean quotes,
+        @Added String sheet)
         implements Source {
 
     public Csv {
@@ -79,7 +83,7 @@ public record Csv(
         missing = new CellFormat(decimal, dayFirst, missing).missing();
         TableSources.given("target(target)", target);
         TableOptions.check(label, leaveOut, keep, clients);
-        Dialect dialect = new Dialect(separator, charset, header, skipLines, columns, false);
+        Dialect dialect = new Dialect(separator, charset, header, skipLines, columns, false, quotes, sheet);
         columns = dialect.columns();
         boolean basic = dialect.equals(Dialect.AUTO)
                 && keep.isEmpty()
@@ -89,6 +93,51 @@ public record Csv(
         Records.require(
                 !legacy || basic,
                 "legacy(true) needs no options but words, leaveOut and fillMissing, got others; call legacy(false)");
+    }
+
+    /** With choices about the form of the file. */
+    public Csv(
+            Path file,
+            String label,
+            long seed,
+            List<String> words,
+            List<String> leaveOut,
+            boolean fillMissing,
+            List<String> keep,
+            List<String> missing,
+            Target target,
+            String clients,
+            Path test,
+            String decimal,
+            Boolean dayFirst,
+            String separator,
+            String charset,
+            Boolean header,
+            List<String> columns,
+            Integer skipLines,
+            boolean legacy) {
+        this(
+                file,
+                label,
+                seed,
+                words,
+                leaveOut,
+                fillMissing,
+                keep,
+                missing,
+                target,
+                clients,
+                test,
+                decimal,
+                dayFirst,
+                separator,
+                charset,
+                header,
+                columns,
+                skipLines,
+                legacy,
+                null,
+                null);
     }
 
     /** With choices about columns and missing values. */
@@ -216,6 +265,16 @@ public record Csv(
         return Records.with(this, "skipLines", lines);
     }
 
+    /** Whether quotes enclose cells. If not, they are text like any other character. */
+    public Csv quotes(boolean enclose) {
+        return Records.with(this, "quotes", enclose);
+    }
+
+    /** The sheet of an Excel workbook, by its name. */
+    public Csv sheet(String name) {
+        return Records.with(this, "sheet", TableSources.given("sheet(name)", name));
+    }
+
     /**
      * Reads without guesses, as the first releases did. A run that they saved gets this setting if its encoding would change otherwise.
      *
@@ -272,7 +331,7 @@ public record Csv(
     }
 
     Dialect dialect() {
-        return new Dialect(separator, charset, header, skipLines, columns, false);
+        return new Dialect(separator, charset, header, skipLines, columns, false, quotes, sheet);
     }
 
     @Override

@@ -2,6 +2,7 @@ package grapevine.data.internal.tables;
 
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -16,12 +17,21 @@ import java.util.Objects;
  * @param skipLines the number of lines above the table
  * @param columns names for the columns; empty if none are given
  * @param hint whether this describes another file, so that it applies only where inference fails
+ * @param quotes whether quotes enclose cells, instead of being text
+ * @param sheet the name of the sheet in a workbook
  */
 @Persistent("model files and job files")
 public record Dialect(
-        String separator, String charset, Boolean header, Integer skipLines, List<String> columns, boolean hint) {
+        String separator,
+        String charset,
+        Boolean header,
+        Integer skipLines,
+        List<String> columns,
+        boolean hint,
+        @Added Boolean quotes,
+        @Added String sheet) {
     /** Everything is inferred. */
-    public static final Dialect AUTO = new Dialect(null, null, null, null, List.of(), false);
+    public static final Dialect AUTO = new Dialect(null, null, null, null, List.of(), false, null, null);
 
     public Dialect {
         Records.require(
@@ -44,6 +54,6 @@ public record Dialect(
 
     /** For files of new rows, given the names of all columns of the training file. */
     public Dialect asHint(List<String> names) {
-        return new Dialect(separator, charset, header, null, hasHeader() ? columns : names, true);
+        return new Dialect(separator, charset, header, null, hasHeader() ? columns : names, true, quotes, sheet);
     }
 }

@@ -27,8 +27,7 @@ public final class NamedColumns {
     /** Reads these columns of a file; the first identifies the header. */
     public static NamedColumns of(Path file, List<String> names) {
         return withoutOptions(() -> new NamedColumns(
-                new CsvReader(file, Dialect.AUTO, selection(names), MemoryBudget.ofHeap(), NamedColumns::print)
-                        .read()));
+                TableFiles.read(file, Dialect.AUTO, selection(names), MemoryBudget.ofHeap(), NamedColumns::print)));
     }
 
     /** Copies these columns of a table. */

@@ -60,8 +60,7 @@ public record TableEncoding(
     /** The features of the rows of a file in any dialect. */
     public float[] encode(Path file) {
         Report report = new Report();
-        return encodeAndTell(
-                new CsvReader(file, dialect, selection(), MemoryBudget.ofHeap(), report::note).read(), report);
+        return encodeAndTell(TableFiles.read(file, dialect, selection(), MemoryBudget.ofHeap(), report::note), report);
     }
 
     /** The features of the rows of a table. */

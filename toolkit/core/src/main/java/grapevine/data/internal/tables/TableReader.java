@@ -79,13 +79,12 @@ public final class TableReader {
         List<TextTable> tables = new ArrayList<>();
         MemoryBudget left = budget;
         for (Path file : files(path, test)) {
-            TextTable table = new CsvReader(
-                            file,
-                            dialect,
-                            selection,
-                            left,
-                            folder ? note -> report.note("{}: " + note, name(file)) : report::note)
-                    .read();
+            TextTable table = TableFiles.read(
+                    file,
+                    dialect,
+                    selection,
+                    left,
+                    folder ? note -> report.note("{}: " + note, name(file)) : report::note);
             Records.require(!folder || table.rows() > 0, table.name() + " needs at least 1 row, got none");
             tables.add(table);
             left = left.minus(table);
@@ -100,7 +99,7 @@ public final class TableReader {
         MemoryBudget left = budget;
         for (TextTable table : tables) left = left.minus(table);
         MemoryBudget rest = left;
-        return selection -> new CsvReader(test, hint, selection, rest, testReport::note).read();
+        return selection -> TableFiles.read(test, hint, selection, rest, testReport::note);
     }
 
     /** Reads one column as texts, with the classes and clients that {@link #read(Path, Path)} gives their rows. */
