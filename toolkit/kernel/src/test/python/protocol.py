@@ -251,11 +251,17 @@ def stdin(driver):
     show("interrupted", {"reply": driver.reply(request)})
     client.input("late")
     typed("after the interrupt", "new Scanner(System.in).nextLine()", "right")
+    busy = tempfile.NamedTemporaryFile(delete=False)
+    busy.close()
     reading = ('var seen = new java.util.concurrent.ArrayBlockingQueue<String>(2);\n'
                'var reader = new Thread(() -> { for (int i = 0; i < 2; i++) try { System.in.read(); } '
-               'catch (Exception e) { seen.add(e.getMessage()); } }); reader.start();')
+               'catch (Exception e) { seen.add(e.getMessage()); } '
+               f'new java.io.File({json.dumps(busy.name)}).delete(); }}); reader.start();')
     request, _ = driver.behind_a_gate("", lambda: [client.get_stdin_msg(timeout=PATIENCE)], reading, allow_stdin=True)
     driver.reply(request)
+    deadline = time.monotonic() + PATIENCE
+    while os.path.exists(busy.name) and time.monotonic() < deadline:  # both reads come before the next cell
+        time.sleep(0.01)
     show("thread", driver.run('seen.take() + "; " + seen.take()'))
 
 

@@ -6,6 +6,7 @@ import com.google.gson.JsonPrimitive;
 import grapevine.checkpoint.internal.Format3;
 import grapevine.core.Records;
 import grapevine.data.Csv;
+import grapevine.data.CsvTexts;
 import grapevine.data.LibSvm;
 import grapevine.data.Source;
 import grapevine.data.Target;
@@ -43,6 +44,9 @@ final class EarlierReaders {
                 setup,
                 with(setup, ImageSizes::defaults),
                 legacyModel(setup),
+                with(setup, EarlierReaders::unpaired),
+                with(setup, EarlierReaders::quoted),
+                with(setup, source -> quoted(unpaired(source))),
                 with(setup, EarlierReaders::format4),
                 with(setup, EarlierReaders::format3));
         if (readers.stream().allMatch(setup::equals)) return setup;
@@ -67,6 +71,21 @@ final class EarlierReaders {
         } catch (IllegalArgumentException refused) {
             return false; // if no reader fits, loading the data reports this
         }
+    }
+
+    /** Release 07a7cf10 took each file of a folder for a client. */
+    private static Source unpaired(Source source) {
+        return withTable(source, csv -> csv.pairs(false));
+    }
+
+    /** It also let quotes enclose cells in every file. */
+    private static Source quoted(Source source) {
+        return withTable(source, csv -> csv.quotes() == null ? csv.quotes(true) : csv);
+    }
+
+    private static Source withTable(Source source, UnaryOperator<Csv> change) {
+        if (source instanceof CsvTexts texts) return change.apply(texts.table()).texts(texts.column());
+        return source instanceof Csv csv && !csv.legacy() ? change.apply(csv) : source;
     }
 
     private static Source format4(Source source) {
@@ -104,6 +123,7 @@ final class EarlierReaders {
         String type = json.get("record").getAsString();
         if (type.equals("UngroupedSplit")) return json.get("source");
         if (type.equals("Csv") || type.equals("Exported")) json.remove(LEGACY);
+        if (type.equals("Csv")) List.of("pairs", "quotes").forEach(json::remove);
         if (type.equals("ImageFolder")) json.remove("thumbnails");
         if (type.equals("Leaf")) json.asMap().remove("imageSize", new JsonPrimitive(LeafReader.IMAGE_SIZE));
         if (type.equals("StartingWeights")) json.remove("adapterConfig");

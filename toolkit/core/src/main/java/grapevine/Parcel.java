@@ -57,6 +57,7 @@ final class Parcel {
         /** Leaves out the metadata of a data set where no measurement depends on them, as in earlier jobs. */
         private static Map<String, Object> stored(Record made) {
             Map<String, Object> parts = Records.components(made);
+            if (made instanceof Metadata) parts.put("findings", List.of());
             if (made instanceof Dataset data
                     && data.clients().isEmpty()
                     && data.metadata().targetScale().equals(Scaling.NONE)) parts.put("metadata", null);

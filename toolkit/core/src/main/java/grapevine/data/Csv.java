@@ -3,10 +3,15 @@ package grapevine.data;
 import grapevine.core.Records;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Reading;
+import grapevine.data.internal.tables.CellEdits;
+import grapevine.data.internal.tables.CellEdits.GapMark;
+import grapevine.data.internal.tables.CellEdits.Replacement;
+import grapevine.data.internal.tables.CellEdits.Rescaling;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Dialect;
+import grapevine.data.internal.tables.RowChoices;
+import grapevine.data.internal.tables.SiteFiles;
 import grapevine.data.internal.tables.TableOptions;
-import grapevine.data.internal.tables.TableReader;
 import grapevine.internal.stored.Added;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +21,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * A table of your own: a CSV file with one column of labels, and numbers, dates or words in the others.
+ * A table of your own: a CSV, Excel, Parquet, JSON or ARFF file with one column of labels, and numbers, dates or words in the others.
  *
  * <pre>{@code
  *   new Csv(Path.of("penguins.csv"), "species").clients("island").leaveOut("year").fillMissing(true)
@@ -27,7 +32,7 @@ import java.util.stream.Stream;
  * Separator, encoding, header and types are inferred; each guess is printed with the call that overrules it. In a cell,
  * {@link #load} shows what was read. A file that has changed is read again.
  *
- * @param file the file, as it is or gzip'ed, or a folder with a file for each client
+ * @param file the file, or a folder with files for each client
  * @param label the name of the column of labels
  * @param seed of the split into training and test rows
  * @param words columns of words, even if they look like numbers or missing values
@@ -48,6 +53,16 @@ import java.util.stream.Stream;
  * @param legacy whether the file is read as the first releases did
  * @param quotes whether quotes enclose cells; null: inferred
  * @param sheet the sheet of a workbook; null: inferred
+ * @param files patterns that choose the files of a folder; empty: its tables
+ * @param pairs whether a name such as east_test.csv marks the test rows of a site
+ * @param replace cells that are replaced
+ * @param missingIn marks for a missing value in single columns
+ * @param rescale numbers that are converted to another unit
+ * @param dropUnlabelled whether rows without a label are left out
+ * @param holdOutLatest the columns of time, if the latest rows are for testing; otherwise empty
+ * @param holdOutLastRows whether the last rows of the table are for testing
+ * @param holdOutGroups the column whose values are held out whole, or null
+ * @param window how several rows make an example; null if each is one
  */
 public record Csv(
         Path file,
@@ -70,7 +85,17 @@ public record Csv(
         @Added Integer skipLines,
         @Added("false") boolean legacy,
         @Added Boolean quotes,
-        @Added String sheet)
+        @Added String sheet,
+        @Added("[]") List<String> files,
+        @Added("true") boolean pairs,
+        @Added("[]") List<Replacement> replace,
+        @Added("[]") List<GapMark> missingIn,
+        @Added("[]") List<Rescaling> rescale,
+        @Added("false") boolean dropUnlabelled,
+        @Added("[]") List<String> holdOutLatest,
+        @Added("false") boolean holdOutLastRows,
+        @Added String holdOutGroups,
+        @Added Window window)
         implements Source {
 
     public Csv {
@@ -83,9 +108,22 @@ public record Csv(
         missing = new CellFormat(decimal, dayFirst, missing).missing();
         TableSources.given("target(target)", target);
         TableOptions.check(label, leaveOut, keep, clients);
+        CellEdits edits = new CellEdits(replace, missingIn, rescale);
+        replace = edits.replacements();
+        missingIn = edits.gaps();
+        rescale = edits.rescalings();
+        holdOutLatest = TableSources.names("holdOutLatest", holdOutLatest);
+        RowChoices rows = TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window);
+        rows.check(label, test != null);
+        files = SiteFiles.checked(files);
         Dialect dialect = new Dialect(separator, charset, header, skipLines, columns, false, quotes, sheet);
         columns = dialect.columns();
         boolean basic = dialect.equals(Dialect.AUTO)
+                && edits.equals(CellEdits.NONE)
+                && rows.equals(RowChoices.NONE)
+                && !dropUnlabelled
+                && files.isEmpty()
+                && pairs
                 && keep.isEmpty()
                 && missing.isEmpty()
                 && target == Target.AUTO
@@ -136,6 +174,16 @@ public record Csv(
                 columns,
                 skipLines,
                 legacy,
+                null,
+                null,
+                List.of(),
+                true,
+                List.of(),
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                false,
                 null,
                 null);
     }
@@ -223,7 +271,99 @@ public record Csv(
         return Records.with(this, "dayFirst", first);
     }
 
-    /** Tests on this file, encoded like the training rows, instead of on a random fifth. */
+    /**
+     * Replaces cells of a column before anything else is read, such as {@code replace("smoker", "Y", "yes")}. A cell
+     * changes at most once, so two calls can swap two codes.
+     *
+     * @param clients the sites whose rows change; none: all
+     */
+    public Csv replace(String column, String from, String to, String... clients) {
+        return Records.with(
+                this,
+                "replace",
+                TableSources.plus(replace, new Replacement(column, from, to, TableSources.and(List.of(), clients))));
+    }
+
+    /**
+     * A mark for a missing value in one column, such as 0 where nothing was measured.
+     *
+     * @param clients the sites that use it; none: all
+     */
+    public Csv missingIn(String column, String mark, String... clients) {
+        return Records.with(
+                this,
+                "missingIn",
+                TableSources.plus(missingIn, new GapMark(column, mark, TableSources.and(List.of(), clients))));
+    }
+
+    /**
+     * Multiplies the numbers of a column, such as {@code rescale("height", 0.01, "west")} for a site that uses centimetres.
+     *
+     * @param clients the sites whose rows change; none: all
+     */
+    public Csv rescale(String column, double factor, String... clients) {
+        return rescale(column, factor, 0, clients);
+    }
+
+    /** Multiplies the numbers of a column and then adds an offset, as for degrees Fahrenheit. */
+    public Csv rescale(String column, double factor, double offset, String... clients) {
+        return Records.with(
+                this,
+                "rescale",
+                TableSources.plus(
+                        rescale, new Rescaling(column, factor, offset, TableSources.and(List.of(), clients))));
+    }
+
+    /** Leaves out rows without a label, and test rows with a label that the training rows lack. A note has their number. */
+    public Csv dropUnlabelled(boolean drop) {
+        return Records.with(this, "dropUnlabelled", drop);
+    }
+
+    /**
+     * Tests on the latest fifth of each client's rows, instead of a random fifth.
+     *
+     * @param columns of dates or numbers, such as "time" or "year", "month". They are no features unless you {@link #keep} them
+     * @throws IllegalArgumentException together with test rows or {@link #holdOutGroups}
+     */
+    public Csv holdOutLatest(String... columns) {
+        return Records.with(this, "holdOutLatest", TableSources.and(List.of(), columns));
+    }
+
+    /** Tests on the last fifth of each client's rows, for a series that is in order but has no column of time. */
+    public Csv holdOutLastRows(boolean last) {
+        return Records.with(this, "holdOutLastRows", last);
+    }
+
+    /**
+     * Tests on all rows of a random fifth of each client's groups, such as patients. The column is no feature unless you {@link #keep} it.
+     *
+     * @throws IllegalArgumentException together with test rows or {@link #holdOutLatest}
+     */
+    public Csv holdOutGroups(String column) {
+        return Records.with(this, "holdOutGroups", TableSources.given("holdOutGroups(column)", column));
+    }
+
+    /** Makes each example from several consecutive rows. Unless you choose other test rows, they are the last fifth. */
+    public Csv window(Window window) {
+        return Records.with(this, "window", TableSources.given("window(window)", window));
+    }
+
+    /**
+     * Chooses the files of a folder by patterns such as {@code *.txt}. A pattern with a slash reaches into subfolders,
+     * each of which is a site.
+     *
+     * @throws IllegalArgumentException if a pattern is no glob
+     */
+    public Csv files(String... patterns) {
+        return Records.with(this, "files", TableSources.and(files, patterns));
+    }
+
+    /** Whether east_test.csv beside east_train.csv holds the test rows of the site east. If not, each file is a client. */
+    public Csv pairs(boolean pair) {
+        return Records.with(this, "pairs", pair);
+    }
+
+    /** Tests on this file, or on a folder with a file for each client, instead of on a random fifth. */
     public Csv test(Path file) {
         return Records.with(this, "test", TableSources.given("test(file)", file));
     }
@@ -306,15 +446,17 @@ public record Csv(
 
     /** Changes whenever one of the files is written. */
     List<?> states() {
-        return Stream.concat(TableReader.files(file, test).stream(), Stream.ofNullable(test))
-                .map(Csv::state)
-                .toList();
+        return siteFiles().all().stream().map(Csv::state).toList();
+    }
+
+    SiteFiles siteFiles() {
+        return new SiteFiles(file, test, files, pairs);
     }
 
     /** Reads the file anew, and prints no notes. */
     Dataset read() {
         if (legacy) return CsvFile.read(this);
-        return TableSources.read(options(), dialect(), reader -> reader.read(file, test));
+        return TableSources.read(options(), dialect(), reader -> reader.read(siteFiles()));
     }
 
     TableOptions options() {
@@ -327,7 +469,10 @@ public record Csv(
                 fillMissing,
                 TableSources.numeric(target),
                 clients,
-                new CellFormat(decimal, dayFirst, missing));
+                new CellFormat(decimal, dayFirst, missing),
+                new CellEdits(replace, missingIn, rescale),
+                dropUnlabelled,
+                TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window));
     }
 
     Dialect dialect() {
@@ -336,7 +481,9 @@ public record Csv(
 
     @Override
     public Partition partition() {
-        return clients != null || Files.isDirectory(file) ? new ByClient() : Source.super.partition();
+        return clients != null || (Files.isDirectory(file) && siteFiles().namesSites())
+                ? new ByClient()
+                : Source.super.partition();
     }
 
     /** Changes whenever the file is written. */

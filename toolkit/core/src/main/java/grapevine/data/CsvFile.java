@@ -140,7 +140,14 @@ final class CsvFile {
                 Metadata.NONE.with(
                         "encoding",
                         new TableEncoding(
-                                csv.label(), fitted, csv.fillMissing(), List.of(), Dialect.AUTO.asHint(List.of()))));
+                                csv.label(),
+                                fitted,
+                                csv.fillMissing(),
+                                List.of(),
+                                Dialect.AUTO.asHint(List.of()),
+                                null,
+                                null,
+                                null)));
     }
 
     /** The same examples with a feature for each word. */

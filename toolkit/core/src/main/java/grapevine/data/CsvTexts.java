@@ -38,6 +38,7 @@ public record CsvTexts(Csv table, String column) implements TextSource {
                 "texts(column) needs another column than the label, the clients and those left out, got "
                         + Quoted.of(column));
         require(table.target() != Target.NUMBER, "texts(column) needs labels that are classes, got Target.NUMBER");
+        require(table.window() == null, "texts(column) needs single rows, got a Window");
         require(!table.legacy(), "texts(column) needs today's reader, got legacy(true)");
     }
 
@@ -54,7 +55,7 @@ public record CsvTexts(Csv table, String column) implements TextSource {
 
     private Texts read() {
         TextRows rows = TableSources.withReader(
-                table.options(), table.dialect(), reader -> reader.readTexts(table.file(), table.test(), column));
+                table.options(), table.dialect(), reader -> reader.readTexts(table.siteFiles(), column));
         Notes.print(rows.name(), rows.notes());
         return new Texts(rows.name(), rows.classes(), rows.clients(), examples(rows.train()), examples(rows.test()));
     }

@@ -8,6 +8,7 @@ import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A data set in memory: examples with a class each. They may have masks too, which mark an object in an image, or
@@ -135,13 +136,15 @@ public record Dataset(
 
     /** What the reader guessed or warns of, a line each. */
     public List<String> notes() {
-        return metadata.notes();
+        return Stream.concat(metadata.notes().stream(), metadata.findings().stream())
+                .toList();
     }
 
     /** The same data set with these notes. */
     public Dataset notes(List<String> lines) {
         requireAll(name, "notes", lines);
-        return new Dataset(name, shape, classes, train, test, metadata.with("notes", lines));
+        return new Dataset(
+                name, shape, classes, train, test, metadata.with("notes", lines).with("findings", List.of()));
     }
 
     /**

@@ -2,11 +2,14 @@ package grapevine.data;
 
 import grapevine.core.Records;
 import grapevine.data.internal.sampling.HoldOut;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Holds out a share of another source's training examples and tests on them, for choices that must not depend on its
- * test examples. Copies of an example stay together.
+ * test examples. Copies of an example stay together. If a table tests on its latest rows or on whole groups, so does this.
  *
  * @param source the examples
  * @param share the share of the training examples that is held out, in (0, 1)
@@ -21,16 +24,29 @@ public record HeldOut(Source source, double share, long seed) implements Derived
 
     @Override
     public Dataset change(Dataset all) {
-        List<int[]> parts = positions(all.train());
+        List<int[]> parts = positions(all);
         return all.with(all.train().at(parts.get(1)), all.train().at(parts.get(0)));
     }
 
     /** The positions that are held out, and those that remain. */
-    List<int[]> positions(Samples from) {
+    List<int[]> positions(Dataset data) {
+        Samples from = data.train();
         int size = from.size(), held = (int) Math.ceil(share * size);
         Records.require(
                 held != size,
                 "HeldOut(source, share, seed) needs examples that are left for training, got " + size + " in all");
+        List<Integer> cuts = data.metadata().cuts();
+        if (cuts.indexOf(size) > 0) {
+            int cut = Collections.min(
+                    cuts.subList(0, cuts.indexOf(size)), Comparator.comparingInt(at -> Math.abs(size - held - at)));
+            return List.of(
+                    IntStream.range(cut, size).toArray(),
+                    IntStream.range(0, cut).toArray());
+        }
+        if (!cuts.isEmpty())
+            System.err.println(
+                    data.name()
+                            + ": warning: the validation examples are drawn at random, unlike the test rows, so their scores flatter");
         List<int[]> parts = HoldOut.positions(from.features(), from.width(), size, held, seed);
         Records.require(
                 parts.get(0).length != 0,

@@ -105,7 +105,7 @@ public record IndexPartition(Path file) implements Partition {
         /** The index that each remaining example had before. */
         @Override
         public int[] groups(Dataset dataset) {
-            return validation.positions(all()).get(1);
+            return validation.positions(validation.source().load()).get(1);
         }
 
         @Override
@@ -135,7 +135,7 @@ public record IndexPartition(Path file) implements Partition {
         @Override
         public int[] pooled(int examples) {
             int[] listed = partition.pooled(all().size()),
-                    before = validation.positions(all()).get(1);
+                    before = validation.positions(validation.source().load()).get(1);
             return IntStream.range(0, before.length)
                     .filter(k -> Arrays.binarySearch(listed, before[k]) >= 0)
                     .toArray();

@@ -2,10 +2,16 @@ package grapevine.data;
 
 import grapevine.core.Records;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.tables.CellEdits;
+import grapevine.data.internal.tables.CellEdits.GapMark;
+import grapevine.data.internal.tables.CellEdits.Replacement;
+import grapevine.data.internal.tables.CellEdits.Rescaling;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.MemoryTable;
+import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.TableOptions;
+import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.List;
 import tech.tablesaw.api.Table;
@@ -14,7 +20,7 @@ import tech.tablesaw.api.Table;
  * A tablesaw table of your own, read by the same rules as a {@link Csv}.
  *
  * <pre>{@code
- *   new TableSource(table.dropRowsWithMissingValues(), "species").clients("island")
+ *   new TableSource(table, "species").clients("island").fillMissing(true)
  * }</pre>
  *
  * <p>A saved run does not contain the table: make the experiment again and call {@code experiment.resume(path)}.
@@ -32,6 +38,14 @@ import tech.tablesaw.api.Table;
  * @param test the test rows; null: a random fifth
  * @param decimal the decimal mark; null: inferred
  * @param dayFirst the order of day and month; null: inferred
+ * @param replace cells that are replaced
+ * @param missingIn marks for a missing value in single columns
+ * @param rescale numbers that are converted to another unit
+ * @param dropUnlabelled whether rows without a label are left out
+ * @param holdOutLatest the columns of time, if the latest rows are for testing; otherwise empty
+ * @param holdOutLastRows whether the last rows of the table are for testing
+ * @param holdOutGroups the column whose values are held out whole, or null
+ * @param window how several rows make an example; null if each is one
  */
 public record TableSource(
         MemoryTable table,
@@ -46,7 +60,15 @@ public record TableSource(
         String clients,
         MemoryTable test,
         String decimal,
-        Boolean dayFirst)
+        Boolean dayFirst,
+        @Added("[]") List<Replacement> replace,
+        @Added("[]") List<GapMark> missingIn,
+        @Added("[]") List<Rescaling> rescale,
+        @Added("false") boolean dropUnlabelled,
+        @Added("[]") List<String> holdOutLatest,
+        @Added("false") boolean holdOutLastRows,
+        @Added String holdOutGroups,
+        @Added Window window)
         implements Source {
 
     public TableSource {
@@ -59,6 +81,52 @@ public record TableSource(
         missing = new CellFormat(decimal, dayFirst, missing).missing();
         TableSources.given("target(target)", target);
         TableOptions.check(label, leaveOut, keep, clients);
+        CellEdits edits = new CellEdits(replace, missingIn, rescale);
+        replace = edits.replacements();
+        missingIn = edits.gaps();
+        rescale = edits.rescalings();
+        holdOutLatest = TableSources.names("holdOutLatest", holdOutLatest);
+        RowChoices rows = TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window);
+        rows.check(label, test != null);
+    }
+
+    /** With choices about columns, missing values and test rows. */
+    public TableSource(
+            MemoryTable table,
+            String label,
+            long seed,
+            List<String> words,
+            List<String> leaveOut,
+            boolean fillMissing,
+            List<String> keep,
+            List<String> missing,
+            Target target,
+            String clients,
+            MemoryTable test,
+            String decimal,
+            Boolean dayFirst) {
+        this(
+                table,
+                label,
+                seed,
+                words,
+                leaveOut,
+                fillMissing,
+                keep,
+                missing,
+                target,
+                clients,
+                test,
+                decimal,
+                dayFirst,
+                List.of(),
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                false,
+                null,
+                null);
     }
 
     /** Split with a seed. */
@@ -138,6 +206,83 @@ public record TableSource(
         return Records.with(this, "dayFirst", first);
     }
 
+    /**
+     * Replaces cells of a column before anything else is read, such as {@code replace("smoker", "Y", "yes")}. A cell
+     * changes at most once, so two calls can swap two codes.
+     *
+     * @param clients the sites whose rows change; none: all
+     */
+    public TableSource replace(String column, String from, String to, String... clients) {
+        return Records.with(
+                this,
+                "replace",
+                TableSources.plus(replace, new Replacement(column, from, to, TableSources.and(List.of(), clients))));
+    }
+
+    /**
+     * A mark for a missing value in one column, such as 0 where nothing was measured.
+     *
+     * @param clients the sites that use it; none: all
+     */
+    public TableSource missingIn(String column, String mark, String... clients) {
+        return Records.with(
+                this,
+                "missingIn",
+                TableSources.plus(missingIn, new GapMark(column, mark, TableSources.and(List.of(), clients))));
+    }
+
+    /**
+     * Multiplies the numbers of a column, such as {@code rescale("height", 0.01, "west")} for a site that uses centimetres.
+     *
+     * @param clients the sites whose rows change; none: all
+     */
+    public TableSource rescale(String column, double factor, String... clients) {
+        return rescale(column, factor, 0, clients);
+    }
+
+    /** Multiplies the numbers of a column and then adds an offset, as for degrees Fahrenheit. */
+    public TableSource rescale(String column, double factor, double offset, String... clients) {
+        return Records.with(
+                this,
+                "rescale",
+                TableSources.plus(
+                        rescale, new Rescaling(column, factor, offset, TableSources.and(List.of(), clients))));
+    }
+
+    /** Leaves out rows without a label, and test rows with a label that the training rows lack. A note has their number. */
+    public TableSource dropUnlabelled(boolean drop) {
+        return Records.with(this, "dropUnlabelled", drop);
+    }
+
+    /**
+     * Tests on the latest fifth of each client's rows, instead of a random fifth.
+     *
+     * @param columns of dates or numbers, such as "time" or "year", "month". They are no features unless you {@link #keep} them
+     * @throws IllegalArgumentException together with test rows or {@link #holdOutGroups}
+     */
+    public TableSource holdOutLatest(String... columns) {
+        return Records.with(this, "holdOutLatest", TableSources.and(List.of(), columns));
+    }
+
+    /** Tests on the last fifth of each client's rows, for a series that is in order but has no column of time. */
+    public TableSource holdOutLastRows(boolean last) {
+        return Records.with(this, "holdOutLastRows", last);
+    }
+
+    /**
+     * Tests on all rows of a random fifth of each client's groups, such as patients. The column is no feature unless you {@link #keep} it.
+     *
+     * @throws IllegalArgumentException together with test rows or {@link #holdOutLatest}
+     */
+    public TableSource holdOutGroups(String column) {
+        return Records.with(this, "holdOutGroups", TableSources.given("holdOutGroups(column)", column));
+    }
+
+    /** Makes each example from several consecutive rows. Unless you choose other test rows, they are the last fifth. */
+    public TableSource window(Window window) {
+        return Records.with(this, "window", TableSources.given("window(window)", window));
+    }
+
     /** Tests on these rows, encoded like the training rows, instead of on a random fifth. */
     public TableSource test(Table rows) {
         return Records.with(this, "test", new MemoryTable(TableSources.given("test(rows)", rows)));
@@ -159,7 +304,10 @@ public record TableSource(
                 fillMissing,
                 TableSources.numeric(target),
                 clients,
-                new CellFormat(decimal, dayFirst, missing));
+                new CellFormat(decimal, dayFirst, missing),
+                new CellEdits(replace, missingIn, rescale),
+                dropUnlabelled,
+                TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window));
         return Memory.recall(
                 table,
                 Arrays.asList(options, test),

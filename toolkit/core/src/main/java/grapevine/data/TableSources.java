@@ -3,6 +3,7 @@ package grapevine.data;
 import grapevine.core.Records;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.EncodedTable;
+import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.Scaling;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.TableReader;
@@ -27,6 +28,19 @@ final class TableSources {
         return more == null
                 ? null
                 : Stream.concat(before.stream(), Arrays.stream(more)).toList();
+    }
+
+    static <T> List<T> plus(List<T> before, T more) {
+        return Stream.concat(before.stream(), Stream.of(more)).toList();
+    }
+
+    static RowChoices rows(List<String> times, boolean last, String groups, Window window) {
+        Records.require(
+                times.isEmpty() || !last, "a table needs holdOutLatest or holdOutLastRows, got both; leave one out");
+        List<String> latest = times.isEmpty() && !last ? null : times;
+        return window == null
+                ? new RowChoices(latest, groups, 0, 0, null)
+                : new RowChoices(latest, groups, window.length(), window.horizon(), window.per());
     }
 
     static <T> T given(String call, T value) {
@@ -55,7 +69,7 @@ final class TableSources {
     }
 
     private static Dataset dataset(EncodedTable table) {
-        List<Integer> shape = List.of(table.metadata().encoding().width());
+        List<Integer> shape = table.metadata().encoding().shape();
         if (!table.classes().isEmpty())
             return new Dataset(
                     table.name(),

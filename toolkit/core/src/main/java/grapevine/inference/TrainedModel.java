@@ -40,6 +40,7 @@ public final class TrainedModel {
 
     private final Predictor predictor;
     private final InputEncoding input;
+    private volatile boolean warned;
 
     /** For the toolkit's own use; call {@code run.model()} or {@link #load(Path)}. */
     public TrainedModel(Predictor predictor) {
@@ -94,7 +95,9 @@ public final class TrainedModel {
      */
     public Predictions predict(Table table) {
         require(table != null, "predict(table) needs a table, got null");
-        return predictEncoded(input.encode(table));
+        float[] features = input.scale(input.read(table).features);
+        input.warnIfFar(features);
+        return predictEncoded(features);
     }
 
     /**
@@ -104,7 +107,7 @@ public final class TrainedModel {
      */
     public Predictions predict(Map<String, ?> row) {
         require(row != null, "predict(row) needs values by column name, got null");
-        return predictEncoded(input.encode(List.of(row)));
+        return predictEncoded(warnOnce(input.encode(List.of(row))));
     }
 
     /**
@@ -115,7 +118,7 @@ public final class TrainedModel {
      */
     public Predictions predict(double[]... examples) {
         require(examples != null, "predict(examples) needs numbers, got null");
-        return predictEncoded(input.encode(examples));
+        return predictEncoded(warnOnce(input.encode(examples)));
     }
 
     /**
@@ -176,6 +179,12 @@ public final class TrainedModel {
         require(tokens >= 1, needs + "tokens >= 1, got " + tokens);
         require(temperature >= 0 && Double.isFinite(temperature), needs + "a temperature >= 0, got " + temperature);
         return predictor.generate(prompt, tokens, new TokenSampler(temperature, seed));
+    }
+
+    /** Single examples are often predicted in a loop. */
+    private float[] warnOnce(float[] features) {
+        if (!warned) warned = input.warnIfFar(features);
+        return features;
     }
 
     private Predictions predictEncoded(float[] features) {

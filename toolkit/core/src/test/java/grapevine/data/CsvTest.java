@@ -106,7 +106,7 @@ class CsvTest {
                 "size,note,kind\n" + "1,,a\n2,n/a,b\n".repeat(5),
                 csv -> csv.fillMissing(true));
         refused(
-                "own.csv line 3 needs a label in kind, got NA; call words(\"kind\") if it is one",
+                "own.csv line 3 needs a label in kind, got NA; call dropUnlabelled(true) to leave out this row, or words(\"kind\") if it is one",
                 "colour,kind\nred,a\nblue,NA\n",
                 csv -> csv.fillMissing(true));
     }

@@ -182,7 +182,7 @@ class TableFilesTest {
                         + " leaveOut(\"length\")");
         assertCsv(
                 "length,kind\n1,a\n2,\n",
-                "own.csv line 3 needs a label in kind, got none; name one, or remove the row");
+                "own.csv line 3 needs a label in kind, got none; call dropUnlabelled(true) to leave out this row");
         assertCsv("length,kind\n1,a\n2,a\n", "own.csv needs at least 2 different labels in kind, got [a]");
         assertCsv(
                 "length,sort\n1,a\n",

@@ -117,7 +117,7 @@ class TextSourcesTest {
         assertEquals(30, texts.train().size());
         assertEquals(List.of(new Example("fine", 1, 2), new Example("so, so", 1, 0)), texts.test());
         refused(
-                "other.csv line 2 needs a label of the training rows in liked, got maybe; correct or remove the row",
+                "other.csv line 2 needs a label of the training rows in liked, got maybe; correct it, or call dropUnlabelled(true) to leave out this row",
                 table.test(write("other.csv", "review,liked\nfine,maybe\n")).texts("review")::texts);
     }
 

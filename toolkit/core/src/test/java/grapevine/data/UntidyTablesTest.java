@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.data.internal.tables.CellEdits;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Dialect;
+import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.Scaling;
+import grapevine.data.internal.tables.SiteFiles;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.TableReader;
@@ -220,7 +223,7 @@ class UntidyTablesTest {
                 assertThrows(IllegalArgumentException.class, () -> encoding.encode(List.of(Map.of("x", 1))))
                         .getMessage());
         assertEquals(
-                "t.csv line 2 needs a label of the training rows in label, got c; correct or remove the row",
+                "t.csv line 2 needs a label of the training rows in label, got c; correct it, or call dropUnlabelled(true) to leave out this row",
                 refusal(csv.test(csv("x,soil,label\n1,clay,c\n").file())));
     }
 
@@ -256,9 +259,21 @@ class UntidyTablesTest {
 
     private static String refusalInOneMegabyte(Path file) {
         TableOptions options = new TableOptions(
-                "label", 0, List.of(), List.of(), List.of(), false, null, null, new CellFormat(null, null, List.of()));
+                "label",
+                0,
+                List.of(),
+                List.of(),
+                List.of(),
+                false,
+                null,
+                null,
+                new CellFormat(null, null, List.of()),
+                CellEdits.NONE,
+                false,
+                RowChoices.NONE);
         TableReader reader = new TableReader(options, Dialect.AUTO, 1 << 20);
-        return assertThrows(IllegalArgumentException.class, () -> reader.read(file, null))
+        return assertThrows(
+                        IllegalArgumentException.class, () -> reader.read(new SiteFiles(file, null, List.of(), true)))
                 .getMessage();
     }
 

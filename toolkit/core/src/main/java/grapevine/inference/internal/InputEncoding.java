@@ -8,9 +8,13 @@ import grapevine.data.Derived;
 import grapevine.data.LibSvm;
 import grapevine.data.Source;
 import grapevine.data.internal.tables.ColumnEncoding;
+import grapevine.data.internal.tables.FeatureRanges;
 import grapevine.data.internal.tables.Metadata;
+import grapevine.data.internal.tables.NewRows;
 import grapevine.data.internal.tables.Scaling;
 import grapevine.data.internal.tables.TableEncoding;
+import grapevine.internal.notes.UserNotes;
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,9 +32,16 @@ import tech.tablesaw.api.Table;
  * @param table how named columns are encoded; null for the other kinds
  * @param firstIndex the number of the first feature in LIBSVM files
  * @param scales applied last, one per feature; empty for none
+ * @param ranges of the training features, for tables and other numbers; otherwise null
  */
 @Persistent("model files")
-public record InputEncoding(Kind kind, List<Integer> shape, TableEncoding table, int firstIndex, List<Scaling> scales) {
+public record InputEncoding(
+        Kind kind,
+        List<Integer> shape,
+        TableEncoding table,
+        int firstIndex,
+        List<Scaling> scales,
+        @Added FeatureRanges ranges) {
     private static final int MAX_FEATURES = 1 << 24;
     private static final int MAX_RANK = 8;
     private static final double ROUNDING = 1e-4; // of a pixel
@@ -59,10 +70,16 @@ public record InputEncoding(Kind kind, List<Integer> shape, TableEncoding table,
                 "a model needs 1 to " + MAX_FEATURES + " features, got the shape " + shape);
         require(
                 kind != null
-                        && (kind == Kind.TABLE ? table != null && shape.equals(List.of(table.width())) : table == null)
+                        && (kind == Kind.TABLE ? table != null && shape.equals(table.shape()) : table == null)
                         && (scales.isEmpty() || scales.size() == width)
+                        && (ranges == null || ranges.low().size() == (table == null ? 1 : table.rowWidth()))
                         && (firstIndex == 0 || firstIndex == 1),
                 "a model needs an encoding that fits the shape " + shape);
+    }
+
+    /** An encoding that knows no ranges. */
+    public InputEncoding(Kind kind, List<Integer> shape, TableEncoding table, int firstIndex, List<Scaling> scales) {
+        this(kind, shape, table, firstIndex, scales, null);
     }
 
     /** The encoding of a source's data. The supplier reads no files. */
@@ -84,7 +101,13 @@ public record InputEncoding(Kind kind, List<Integer> shape, TableEncoding table,
                 : known.encoding() != null
                         ? Kind.TABLE
                         : libSvm ? Kind.LIBSVM : hasPixels(data) ? Kind.IMAGE : Kind.NUMBERS;
-        return new InputEncoding(kind, data.shape(), known.encoding(), known.firstIndex(), known.featureScales());
+        FeatureRanges ranges = kind == Kind.IMAGE || kind == Kind.PRETRAINED
+                ? null
+                : FeatureRanges.of(
+                        data.train().features(),
+                        kind == Kind.TABLE ? known.encoding().rowWidth() : 1);
+        return new InputEncoding(
+                kind, data.shape(), known.encoding(), known.firstIndex(), known.featureScales(), ranges);
     }
 
     /** New examples enter after a pretrained model, so what comes before it does not matter. */
@@ -121,9 +144,17 @@ public record InputEncoding(Kind kind, List<Integer> shape, TableEncoding table,
         return shape.stream().reduce(1, Math::multiplyExact);
     }
 
-    /** The features of the rows of a table. */
-    public float[] encode(Table rows) {
-        return scale(namedColumns("predict(table)").encode(rows));
+    /** The rows of a table, encoded but not yet {@link #scale scaled}. */
+    public NewRows read(Table rows) {
+        return NewRows.of(namedColumns("predict(table)"), rows);
+    }
+
+    /** Prints a warning for each feature that lies far outside those of the training data, and tells whether any does. */
+    public boolean warnIfFar(float[] features) {
+        if (ranges == null) return false;
+        List<String> warnings = table == null ? ranges.warnings(features) : ranges.warnings(features, table, scales);
+        warnings.forEach(UserNotes::print);
+        return !warnings.isEmpty();
     }
 
     /** The features of rows with values by column name. */
@@ -147,6 +178,9 @@ public record InputEncoding(Kind kind, List<Integer> shape, TableEncoding table,
 
     /** For each number of an example, the change that raises its feature by 1. Columns must hold numbers. */
     public double[] units() {
+        require(
+                table == null || table.windows() == null,
+                "gradient(example, factors) needs a model of single rows, got one of windows");
         double[] units = new double[width()];
         Arrays.setAll(units, k -> scales.isEmpty() ? 1 : scales.get(k).deviation());
         for (int k = 0; table != null && k < table.columns().size(); k++) {
@@ -189,7 +223,7 @@ public record InputEncoding(Kind kind, List<Integer> shape, TableEncoding table,
     }
 
     /** Checks features as they were read, and scales them in place. */
-    float[] scale(float[] features) {
+    public float[] scale(float[] features) {
         int width = width();
         for (int k = 0; k < features.length; k++) {
             if (kind == Kind.IMAGE ? !isPixel(features[k]) : !Float.isFinite(features[k]))

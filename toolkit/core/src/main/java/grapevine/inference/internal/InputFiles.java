@@ -40,7 +40,9 @@ public final class InputFiles {
         boolean numpy = NUMPY.matcher(file.toString()).find();
         if (input.shape().size() == 3 && !numpy) return images(input, file, use);
         require(!Files.isDirectory(file), "predict(file) needs a file with " + input + ", got the folder " + file);
-        use.accept(input.scale(features(input, file, numpy)));
+        float[] features = input.scale(features(input, file, numpy));
+        input.warnIfFar(features);
+        use.accept(features);
         return List.of();
     }
 

@@ -27,7 +27,9 @@ final class TableTransfer {
     /** Whether both are models of tables with a named architecture, which then has dense layers only. */
     static boolean applies(ModelDescription saved, ModelDescription wanted) {
         return List.of(saved, wanted).stream()
-                .allMatch(model -> model.architecture() != null && model.input().table() != null);
+                .allMatch(model -> model.architecture() != null
+                        && model.input().table() != null
+                        && model.input().shape().size() == 1);
     }
 
     /** The weights for the wanted encoding; bit for bit the same if it is the saved one. */

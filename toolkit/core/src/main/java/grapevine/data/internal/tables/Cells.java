@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The text of a cell: how it is cleaned, compared and quoted in messages. */
 final class Cells {
@@ -62,12 +63,13 @@ final class Cells {
     }
 
     /** A call to paste, such as {@code words("grade")}. */
-    static String call(String method, String argument) {
-        return method + "(\""
-                + Quoted.of(argument)
-                        .replace("\\", "\\\\")
-                        .replace("\"", "\\\"")
-                        .replace("\n", "\\n") + "\")";
+    static String call(String method, String... arguments) {
+        return method + Stream.of(arguments).map(Cells::literal).collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    /** A text as Java writes it. */
+    static String literal(String text) {
+        return '"' + Quoted.of(text).replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 
     /** A cell on one line of a message. */

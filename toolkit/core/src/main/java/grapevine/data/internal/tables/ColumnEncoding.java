@@ -2,6 +2,7 @@ package grapevine.data.internal.tables;
 
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.Map;
  * @param single whether numbers are rounded to float before they are standardised
  * @param fill what replaces a missing value: the mean, or the position of the most frequent word
  * @param scaling of a number
+ * @param dottedMonthFirst whether the training rows have dates such as 12.31.2024
  */
 @Persistent("model files and job files")
 public record ColumnEncoding(
@@ -34,7 +36,8 @@ public record ColumnEncoding(
         Boolean dayFirst,
         boolean single,
         double fill,
-        Scaling scaling) {
+        Scaling scaling,
+        @Added("false") boolean dottedMonthFirst) {
 
     /** Tablesaw reads these words as booleans. */
     private static final Map<String, String> BOOLEANS = Map.of("t", "true", "y", "true", "f", "false", "n", "false");
@@ -71,12 +74,12 @@ public record ColumnEncoding(
 
     /** A column of these categories, not yet fitted. */
     public static ColumnEncoding ofWords(String name, List<String> words, boolean literal) {
-        return new ColumnEncoding(name, Type.WORDS, words, literal, "", null, null, false, 0, Scaling.NONE);
+        return new ColumnEncoding(name, Type.WORDS, words, literal, "", null, null, false, 0, Scaling.NONE, false);
     }
 
     /** A column of plain numbers, not yet fitted. */
     public static ColumnEncoding ofFloats(String name) {
-        return new ColumnEncoding(name, Type.NUMBER, List.of(), false, "", ".", null, true, 0, Scaling.NONE);
+        return new ColumnEncoding(name, Type.NUMBER, List.of(), false, "", ".", null, true, 0, Scaling.NONE, false);
     }
 
     /** Takes fill and scaling from the training values, not all of them NaN, and fills their gaps in place. */
@@ -102,7 +105,8 @@ public record ColumnEncoding(
                 dayFirst,
                 single,
                 usual,
-                type == Type.WORDS ? Scaling.NONE : Scaling.fit(training));
+                type == Type.WORDS ? Scaling.NONE : Scaling.fit(training),
+                dottedMonthFirst);
     }
 
     private double rounded(double value) {
@@ -124,12 +128,20 @@ public record ColumnEncoding(
     /** The values of new cells: numbers, or positions of words or {@link #UNKNOWN}; NaN where they are missing. */
     double[] read(TextColumn text, CellFormat format, Report report) {
         if (type == Type.WORDS) return positions(new WordColumn(List.of(text), format, literal));
-        ParsedColumn parsed = type == Type.DATE
-                ? ParsedColumn.dates(text, format, dayFirst)
-                : ParsedColumn.numbers(text, format, decimal);
+        ParsedColumn parsed =
+                type == Type.DATE ? ParsedColumn.dates(text, format, this) : ParsedColumn.numbers(text, format, this);
         boolean bare = parsed.bare == parsed.valid;
         if (bare && !unit.isEmpty() && (!text.typed || unit.equals("%")))
             report.note("read {} in " + unit + ", like the training rows", name);
+        if (bare
+                && unit.equals("%")
+                && text.typed
+                && scaling.mean() > 1
+                && parsed.valid > 0
+                && Arrays.stream(parsed.values).noneMatch(value -> Math.abs(value) > 1))
+            report.note(
+                    "warning: the numbers in {} are at most 1, but count as per cent like the training rows; if 0.4 means 40%, multiply them by 100 or give the file itself",
+                    name);
         parsed.report(report, type.needed, bare ? "" : unit, "write it as in the training rows");
         return parsed.values;
     }

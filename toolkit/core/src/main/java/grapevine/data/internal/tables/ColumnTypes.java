@@ -2,8 +2,11 @@ package grapevine.data.internal.tables;
 
 import grapevine.internal.names.NaturalOrder;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** Decides from all cells of a column what it holds. A column that cannot be used is reported as a problem. */
 record ColumnTypes(String table, TableOptions options, Report report) {
@@ -21,10 +24,12 @@ record ColumnTypes(String table, TableOptions options, Report report) {
     TypedColumn feature(List<TextColumn> parts, NumericColumn numbers) {
         if (numbers.isValid()) return numeric(numbers);
         NumericColumn dates = NumericColumn.dates(parts, options.format());
-        if (dates.isMostlyValid()) return numeric(dates);
+        if (dates.isMostlyValid() && !dates.hasMonths()) return numeric(dates);
         WordColumn words = new WordColumn(parts, options.format(), false);
         String name = parts.get(0).name();
         int count = words.words().size();
+        if (dates.isMostlyValid() && (count > MAX_WORDS || hardlyRepeat(words)))
+            return numeric(dates); // few months are categories
         boolean codes = numbers.bare() == 0 && count <= FEW && 2 * count <= words.known(); // 1st, 2nd, 3rd
         if (numbers.isMostlyValid() && !codes) return numeric(numbers);
         if (numbers.isMostlyValid()) report.note("read {} as words, since the numbers have no common unit", name);
@@ -33,6 +38,10 @@ record ColumnTypes(String table, TableOptions options, Report report) {
                 if (part.bare > 0)
                     report.problem(part.text.problem(part.firstBare, "only words", wordsOrLeaveOut(name)));
         return words(words.merged(report), false);
+    }
+
+    private static boolean hardlyRepeat(WordColumn column) {
+        return column.words().size() >= MIN_IDS && column.words().size() >= 0.9 * column.known();
     }
 
     private static String wordsOrLeaveOut(String name) {
@@ -50,6 +59,12 @@ record ColumnTypes(String table, TableOptions options, Report report) {
         column.report(
                 report,
                 wordsOrLeaveOut(name)
+                        + (column.invalid() == 0
+                                        && column.type() == ColumnEncoding.Type.NUMBER
+                                        && (options.clients() != null
+                                                || column.parts().size() > 1)
+                                ? ", or rescale(column, factor, clients) if some sites have another unit"
+                                : "")
                         + (column.invalid() > 0 && column.valid() > column.invalid()
                                 ? ", or missing(marks) if it marks a gap"
                                 : ""));
@@ -58,10 +73,7 @@ record ColumnTypes(String table, TableOptions options, Report report) {
             report.note("read {} as numbers in " + encoding.unit() + "; words(columns) overrules", name);
         if (column.type() == ColumnEncoding.Type.DATE)
             report.note("read {} as dates or times, one number each; words(columns) overrules", name);
-        else if (column.isValid()) {
-            ColumnWarnings.missingMarks(name, values, report);
-            ColumnWarnings.leadingZeros(column.parts().get(0).text, report);
-        }
+        else if (column.isValid()) ColumnWarnings.leadingZeros(column.parts().get(0).text, report);
         if (encoding.single()) for (int i = 0; i < values.length; i++) values[i] = (float) values[i];
         return new TypedColumn(encoding, values);
     }
@@ -86,7 +98,7 @@ record ColumnTypes(String table, TableOptions options, Report report) {
         if (count > most)
             report.problem(table + " needs at most " + most + " different words in " + name + ", got "
                     + column.counted() + remedy);
-        else if (!askedFor && count >= MIN_IDS && count >= 0.9 * column.known())
+        else if (!askedFor && hardlyRepeat(column))
             report.problem(table + " needs words that repeat in " + name + ", got " + count + " different ones in "
                     + column.known() + " rows, such as "
                     + Cells.shown(column.words().get(0)) + remedy);
@@ -116,15 +128,21 @@ record ColumnTypes(String table, TableOptions options, Report report) {
         if (guessed) report.note("read " + name + " as a number to predict; target(Target.CLASSES) overrules");
         if (guessed || Boolean.TRUE.equals(options.numeric())) {
             numbers.report(report, "correct it, or call target(Target.CLASSES)");
-            numbers.reportMissing(report, "a number to predict", cell -> "remove the row");
-            ColumnWarnings.missingMarks(name, numbers.values(), report);
+            if (!options.dropUnlabelled())
+                numbers.reportMissing(report, "a number to predict", cell -> drop(parts, false));
             return new TypedColumn(numbers.encoding(false), numbers.values());
         }
         WordColumn classes = new WordColumn(parts, options.format(), literal).merged(report);
         if (!literal && classes.words().size() <= Labels.MAX_CLASSES)
             ColumnWarnings.similarWords(name, classes.words(), report);
-        if (numbers.isValid() && !literal) numbers.reportMissing(report, "a label", ifUnnamed(name));
-        else classes.reportMissing(report, "a label", ifUnnamed(name));
+        UnaryOperator<String> remedy = cell -> drop(parts, literal)
+                + (cell.isEmpty() || literal ? "" : ", or " + Cells.call("words", name) + " if it is one");
+        if (options.dropUnlabelled())
+            classes.clear(parts.stream()
+                    .map(part -> UnlabelledRows.of(part, options.format(), literal))
+                    .toList());
+        else if (numbers.isValid() && !literal) numbers.reportMissing(report, "a label", remedy);
+        else classes.reportMissing(report, "a label", remedy);
         int count = classes.words().size();
         if (count > Labels.MAX_CLASSES)
             report.problem(table + " needs at most " + Labels.MAX_CLASSES + " different labels in " + name + ", got "
@@ -142,8 +160,31 @@ record ColumnTypes(String table, TableOptions options, Report report) {
         return new TypedColumn(classes);
     }
 
-    /** The column that names the clients, sorted. */
-    TypedColumn clients(List<TextColumn> parts, boolean literal) {
+    private String drop(List<TextColumn> labels, boolean literal) {
+        return UnlabelledRows.remedy(labels.stream()
+                .mapToLong(part ->
+                        UnlabelledRows.of(part, options.format(), literal).cardinality())
+                .sum());
+    }
+
+    /** The client of each row, by a column or else by its file; null if there are none. */
+    TypedColumn clients(List<TextTable> tables) {
+        if (options.clients() != null)
+            return clients(
+                    TextTable.parts(tables, options.clients()), options.isWords(tables.get(0), options.clients()));
+        List<String> names = tables.stream().map(TextTable::site).distinct().toList();
+        if (names.equals(List.of(""))) return null;
+        Map<String, Integer> numbers = new HashMap<>();
+        for (String name : names) numbers.put(name, numbers.size());
+        return new TypedColumn(
+                ColumnEncoding.ofWords("file", names, true),
+                tables.stream()
+                        .flatMapToDouble(
+                                part -> IntStream.range(0, part.rows()).mapToDouble(row -> numbers.get(part.site())))
+                        .toArray());
+    }
+
+    private TypedColumn clients(List<TextColumn> parts, boolean literal) {
         String name = parts.get(0).name();
         WordColumn clients = new WordColumn(parts, options.format(), literal).merged(report);
         clients.reportMissing(report, "a client", ifUnnamed(name));
@@ -155,7 +196,7 @@ record ColumnTypes(String table, TableOptions options, Report report) {
         return new TypedColumn(clients);
     }
 
-    /** The remedy for a cell that names no class or client. */
+    /** The remedy for a cell that names no client. */
     private static UnaryOperator<String> ifUnnamed(String name) {
         return cell ->
                 cell.isEmpty() ? "name one, or remove the row" : "call " + Cells.call("words", name) + " if it is one";

@@ -8,39 +8,10 @@ import java.util.stream.IntStream;
 
 /** Warns of cells that can be read, but probably do not mean what they are read as. */
 final class ColumnWarnings {
-    private static final int MIN_ROWS = 10, CODE_DIGITS = 4, SAMPLED_ROWS = 1000;
-    private static final Pattern NINES = Pattern.compile("-?9{2,}(\\.9+)?");
+    private static final int CODE_DIGITS = 4, SAMPLED_ROWS = 1000;
     private static final Pattern BETWEEN_LETTERS = Pattern.compile("(?<=\\p{L})(?:[ _-]|\\. ?)(?=\\p{L})");
 
     private ColumnWarnings() {}
-
-    /** Finds a mark such as -999: the smallest or largest number, further from the others than these are apart. */
-    static void missingMarks(String name, double[] values, Report report) {
-        if (values.length < MIN_ROWS) return;
-        double min = Double.POSITIVE_INFINITY, max = Double.NEGATIVE_INFINITY;
-        for (double value : values) {
-            if (value < min) min = value;
-            if (value > max) max = value;
-        }
-        for (double extreme : new double[] {min, max}) {
-            String mark = extreme == Math.rint(extreme) ? Long.toString((long) extreme) : Double.toString(extreme);
-            if (NINES.matcher(mark).matches() && standsApart(extreme, values))
-                report.note(
-                        "warning: " + mark + " is far from the other numbers in {}; call " + Cells.call("missing", mark)
-                                + " if it marks a gap",
-                        name);
-        }
-    }
-
-    private static boolean standsApart(double extreme, double[] values) {
-        double nearest = Double.POSITIVE_INFINITY, furthest = 0;
-        for (double value : values) {
-            double distance = Math.abs(value - extreme);
-            if (distance > 0 && distance < nearest) nearest = distance;
-            if (distance > furthest) furthest = distance;
-        }
-        return nearest < furthest && nearest > furthest - nearest && nearest > Math.abs(extreme) / 2;
-    }
 
     /** Finds codes such as the postcode 01067 in the first rows. Shorter ones are usually months or hours. */
     static void leadingZeros(TextColumn text, Report report) {

@@ -13,17 +13,77 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.commons.csv.CSVException;
 
 /** Reads the cells of a delimited file in one pass. Its guesses go to {@code notes}. */
-record CsvReader(Path file, Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes) {
+final class CsvReader {
+
     private static final long LARGE = 20_000_000; // bytes from which progress is shown
     private static final int CHECK_EVERY = 1 << 16; // cells
     private static final String NO_HEADER = "; if the file has no header, call columns(names) or header(false)";
 
-    /** Reads UTF-8 or the user's encoding. A file that is not UTF-8 is read again as Windows-1252. */
+    private final Path file;
+    private final Dialect dialect;
+    private final Selection selection;
+    private final MemoryBudget budget;
+    private final Consumer<String> notes;
+    private RowParser rows;
+    private boolean tabs;
+
+    CsvReader(Path file, Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes) {
+        this.file = file;
+        this.dialect = dialect;
+        this.selection = selection;
+        this.budget = budget;
+        this.notes = notes;
+    }
+
+    /** Many programs write files with tabs without quoting. If quotes break such a file or join its rows, they are text. */
     TextTable read() {
+        boolean chosen = dialect.quotes() != null && (!dialect.hint() || dialect.quotes());
+        List<String> guesses = new ArrayList<>();
+        CsvReader first = new CsvReader(
+                file,
+                dialect.with(dialect.skipLines(), chosen ? dialect.quotes() : null),
+                selection,
+                budget,
+                guesses::add);
+        BooleanSupplier mayBeText = () ->
+                !chosen && first.rows != null && first.rows.sawQuote() && (first.tabs || dialect.quotes() != null);
+        TextTable table;
+        try {
+            table = first.inAnyEncoding();
+        } catch (IllegalArgumentException refused) {
+            if (!mayBeText.getAsBoolean()) throw refused;
+            return Report.orThrow(refused, () -> withoutQuotes());
+        }
+        String joined = chosen ? null : first.rows.joined();
+        if (joined != null) {
+            String warning = "warning: quotes join " + joined + ", which look like rows";
+            try {
+                if (mayBeText.getAsBoolean()) return withoutQuotes();
+                guesses.add(warning + "; call quotes(false) if quotes are text in this file, or else quotes(true)");
+            } catch (IllegalArgumentException refused) {
+                guesses.add(warning + "; without quotes, " + refused.getMessage());
+            }
+        }
+        guesses.forEach(notes);
+        return table;
+    }
+
+    private TextTable withoutQuotes() {
+        List<String> guesses = new ArrayList<>(
+                List.of("read quotes as text, since they do not enclose cells; quotes(true) overrules"));
+        TextTable table = new CsvReader(file, dialect.with(dialect.skipLines(), false), selection, budget, guesses::add)
+                .inAnyEncoding();
+        guesses.forEach(notes);
+        return table;
+    }
+
+    /** Reads UTF-8 or the user's encoding. A file that is not UTF-8 is read again as Windows-1252. */
+    private TextTable inAnyEncoding() {
         boolean fixed = dialect.charset() != null && !dialect.hint();
         String other = Objects.requireNonNullElse(dialect.charset(), "windows-1252");
         try {
@@ -71,13 +131,16 @@ record CsvReader(Path file, Dialect dialect, Selection selection, MemoryBudget b
         CsvLayout layout = named.isPresent() ? named.get() : sniffer.byShape();
         TextTable table = emptyTable(layout, named.isPresent());
         try (TextFile text = new TextFile(file)) {
-            RowParser rows = new RowParser(text.reader(charset), layout.separator(), layout.start());
+            tabs = layout.separator().equals("\t");
+            rows = new RowParser(
+                    text.reader(charset), layout.separator(), layout.start(), !Boolean.FALSE.equals(dialect.quotes()));
             String[] header = named.isPresent() || dialect.hasHeader() ? rows.next() : null;
-            fill(table, rows, header, text);
+            fill(table, header, text);
         } catch (CSVException e) {
             throw new IllegalArgumentException(
                     name() + " needs quotes that open and close around a field, got "
-                            + e.getMessage().replaceFirst(", position: .*", ""),
+                            + e.getMessage().replaceFirst(", position: .*", "")
+                            + "; correct them, or call quotes(false) if they are text",
                     e);
         }
         table.finish(layout.separator());
@@ -118,7 +181,7 @@ record CsvReader(Path file, Dialect dialect, Selection selection, MemoryBudget b
         return table;
     }
 
-    private void fill(TextTable table, RowParser rows, String[] header, TextFile text) throws IOException {
+    private void fill(TextTable table, String[] header, TextFile text) throws IOException {
         boolean labelled = selection.needed().contains(selection.label());
         RowFilter filter =
                 new RowFilter(table, header, labelled ? table.find(selection.label()) : -1, selection.totals());

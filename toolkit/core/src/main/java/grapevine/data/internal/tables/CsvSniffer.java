@@ -22,9 +22,11 @@ final class CsvSniffer {
     private final List<String> lines = new ArrayList<>();
     private final List<String> separators = new ArrayList<>(SEPARATORS);
     private final int starts;
+    private final boolean quotes;
     private int skipped;
 
     CsvSniffer(BufferedReader text, Dialect dialect) throws IOException {
+        quotes = !Boolean.FALSE.equals(dialect.quotes());
         String fixed = dialect.hint() ? null : dialect.separator();
         int skip = Objects.requireNonNullElse(dialect.skipLines(), 0);
         long characters = 0;
@@ -112,7 +114,7 @@ final class CsvSniffer {
     private CsvLayout layout(String separator, int start, int most) throws IOException {
         List<String[]> rows = new ArrayList<>();
         String text = String.join("\n", lines.subList(start, Math.min(lines.size(), start + most + ROWS)));
-        RowParser parser = new RowParser(new BufferedReader(new StringReader(text)), separator, 0);
+        RowParser parser = new RowParser(new BufferedReader(new StringReader(text)), separator, 0, quotes);
         try {
             for (String[] row = parser.next(); row != null; row = rows.size() < most ? parser.next() : null)
                 rows.add(row);

@@ -20,19 +20,44 @@ final class DateParser {
                     + " ?(?:Z|UTC|GMT|(?<zone>[-+]\\d\\d(?::?\\d\\d)?))?)?",
             Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern MONTH = Pattern.compile(
+            "(?<year>[12]\\d{3})(?:[-/M](?<month>\\d\\d?)|[- ]?Q(?<quarter>[1-4]))|(?<name>\\d\\d?(?=/)|[a-z]{3,9})[-/ ](?<last>[12]\\d{3})",
+            Pattern.CASE_INSENSITIVE);
+
     private DateParser() {}
 
     /** NaN unless the text is a date, a time, or both; {@code dayFirst} decides about 01/02/2024. */
     static double parse(String text, boolean dayFirst) {
         if (text.length() > MAX_LENGTH || !NumberParser.hasDigit(text)) return Double.NaN;
         Matcher parts = FORM.matcher(text);
-        if (!parts.matches()) return Double.NaN;
         try {
+            if (!parts.matches()) return firstDay(text);
             return (parts.group("a") == null ? 0 : days(parts, dayFirst))
                     + (parts.group("hour") == null ? 0 : seconds(parts) / DAY);
         } catch (DateTimeException | NumberFormatException noDate) {
             return Double.NaN;
         }
+    }
+
+    /** Whether the text names a month or a quarter, such as 2021-01, Jan 2021 or 2021 Q1. */
+    static boolean isMonth(String text) {
+        return MONTH.matcher(text).matches();
+    }
+
+    private static double firstDay(String text) {
+        Matcher parts = MONTH.matcher(text);
+        if (!parts.matches()) return Double.NaN;
+        if (parts.group("last") != null) return days(parts.group("last"), parts.group("name"), "1");
+        String quarter = parts.group("quarter");
+        return days(
+                parts.group("year"),
+                quarter == null ? parts.group("month") : Integer.toString(3 * Integer.parseInt(quarter) - 2),
+                "1");
+    }
+
+    /** Whether the text begins like 31.12.2024. */
+    static boolean isDotted(String text) {
+        return text.matches("\\d{1,2}\\..*");
     }
 
     /** Whether the text is a date without a century, such as 12/31/24. */

@@ -54,6 +54,11 @@ public record Dialect(
 
     /** For files of new rows, given the names of all columns of the training file. */
     public Dialect asHint(List<String> names) {
-        return new Dialect(separator, charset, header, null, hasHeader() ? columns : names, true, quotes, sheet);
+        return new Dialect(separator, charset, header, skipLines, hasHeader() ? columns : names, true, quotes, sheet);
+    }
+
+    /** The same with other choices. */
+    Dialect with(Integer lines, Boolean enclose) {
+        return new Dialect(separator, charset, header, lines, columns, hint, enclose, sheet);
     }
 }

@@ -18,6 +18,9 @@ import java.util.stream.IntStream;
  * @param encoding how the rows of a table become features; null for other data
  * @param columns what became of each column of a table; empty for other data
  * @param pretrained if a pretrained model computed the features, a checksum of it and its inputs; otherwise null
+ * @param cuts if the test rows are the latest or whole groups, the numbers of training examples after which the rest
+ *     are such rows too, and last the number of all; otherwise empty
+ * @param findings further notes, from checks of a table. Jobs leave them out, so that a new check renames no answer
  */
 @Persistent("job files")
 public record Metadata(
@@ -28,14 +31,18 @@ public record Metadata(
         int firstIndex,
         TableEncoding encoding,
         List<ColumnSummary> columns,
-        @Added String pretrained) {
+        @Added String pretrained,
+        @Added("[]") List<Integer> cuts,
+        @Added("[]") List<String> findings) {
     /** Nothing is known. */
     public static final Metadata NONE =
-            new Metadata(List.of(), List.of(), Scaling.NONE, List.of(), 1, null, List.of(), null);
+            new Metadata(List.of(), List.of(), Scaling.NONE, List.of(), 1, null, List.of(), null, List.of(), List.of());
 
     public Metadata {
         clients = List.copyOf(clients);
         columns = List.copyOf(columns);
+        findings = List.copyOf(findings);
+        cuts = List.copyOf(cuts);
         notes = List.copyOf(notes);
         featureScales = featureScales.stream().allMatch(Scaling.NONE::equals) ? List.of() : List.copyOf(featureScales);
     }

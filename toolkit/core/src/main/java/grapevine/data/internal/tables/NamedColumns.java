@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import tech.tablesaw.api.Table;
 
 /**
@@ -26,7 +25,7 @@ public final class NamedColumns {
 
     /** Reads these columns of a file; the first identifies the header. */
     public static NamedColumns of(Path file, List<String> names) {
-        return withoutOptions(() -> new NamedColumns(
+        return Report.withoutOptions(() -> new NamedColumns(
                 TableFiles.read(file, Dialect.AUTO, selection(names), MemoryBudget.ofHeap(), NamedColumns::print)));
     }
 
@@ -75,7 +74,7 @@ public final class NamedColumns {
         ParsedColumn parsed = ParsedColumn.numbers(column, FORMAT, null);
         Report report = new Report();
         parsed.report(report, "a number > 0", parsed.unit == null || parsed.unit.isEmpty() ? "" : unit, REMEDY);
-        return withoutOptions(() -> {
+        return Report.withoutOptions(() -> {
             report.requireNoProblems();
             for (int row = 0; row < parsed.values.length; row++)
                 if (!(parsed.values[row] > 0))
@@ -87,19 +86,5 @@ public final class NamedColumns {
 
     private static void print(String note) {
         UserNotes.print("Table: " + Report.withoutOption(note));
-    }
-
-    /** Replaces the advice to call an option of {@code Csv}. */
-    private static <T> T withoutOptions(Supplier<T> read) {
-        try {
-            return read.get();
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    String.valueOf(e.getMessage())
-                            .replaceAll(
-                                    "; [^;\\n]*\\bcall \\w+\\([^;\\n]*",
-                                    "; save it in UTF-8 with a header, commas between cells and decimal points"),
-                    e);
-        }
     }
 }

@@ -63,6 +63,11 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
                         .toArray();
     }
 
+    /** Whether the first date of a file names only a month. */
+    boolean hasMonths() {
+        return parts.stream().anyMatch(part -> part.valid > 0 && DateParser.isMonth(part.text.cell(part.firstBare)));
+    }
+
     void report(Report report, String remedy) {
         for (ParsedColumn part : parts) part.report(report, type.needed, unit(), remedy);
     }
@@ -86,7 +91,8 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
                 shared(part -> part.dayFirst),
                 single,
                 0,
-                Scaling.NONE);
+                Scaling.NONE,
+                parts.stream().anyMatch(part -> part.dottedMonthFirst));
     }
 
     /** The convention that the files agree on, or null. */

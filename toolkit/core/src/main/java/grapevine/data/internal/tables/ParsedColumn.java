@@ -28,6 +28,12 @@ final class ParsedColumn {
 
     Boolean dayFirst;
 
+    /** The decimal mark that was tried. */
+    char mark = '.';
+
+    /** Whether dates have the month first and dots between their parts, which is rare. */
+    boolean dottedMonthFirst;
+
     private final List<String> guesses = new ArrayList<>();
     private String ambiguity;
 
@@ -63,9 +69,9 @@ final class ParsedColumn {
 
     /**
      * Reads numbers. The decimal mark is the user's, else the one that fits more cells, else that of the table, else
-     * {@code trained}, which is that of the training rows or null.
+     * the one that suits the training rows, whose column is {@code trained} or null.
      */
-    static ParsedColumn numbers(TextColumn text, CellFormat format, String trained) {
+    static ParsedColumn numbers(TextColumn text, CellFormat format, ColumnEncoding trained) {
         if (format.decimal() != null && !text.typed)
             return withMark(text, format, format.decimal().charAt(0));
         char mark = text.tableDecimal == ',' ? ',' : '.', other = mark == ',' ? '.' : ',';
@@ -76,7 +82,25 @@ final class ParsedColumn {
         }
         if (first.decimal == null || text.tableDecimal != 0) return first;
         int row = first.firstDifference(new NumberParser(other)::parse);
-        return row < 0 ? first : first.resolved(row, format, trained);
+        if (row < 0) return first;
+        if (trained != null && trained.type() == ColumnEncoding.Type.NUMBER) {
+            ParsedColumn second = withMark(text, format, other);
+            if (first.isNear(trained.scaling()) != second.isNear(trained.scaling()))
+                return first.isNear(trained.scaling()) ? first : second;
+        }
+        return first.resolved(row, format, trained == null ? null : trained.decimal());
+    }
+
+    /** The two readings of 1,234 are a factor of 1,000 apart, so the training rows mostly tell which is meant. */
+    private boolean isNear(Scaling trained) {
+        double usual = Math.hypot(trained.mean(), trained.deviation()),
+                size =
+                        Math.sqrt(Arrays.stream(values)
+                                .filter(Double::isFinite)
+                                .map(value -> value * value)
+                                .average()
+                                .orElse(0));
+        return size > usual / 10 && size < usual * 10;
     }
 
     /** Decides about a column read with points whose cells all look like that of this row: 1.234, or 1,234. */
@@ -110,6 +134,7 @@ final class ParsedColumn {
     private static ParsedColumn withMark(TextColumn text, CellFormat format, char mark) {
         NumberParser parser = new NumberParser(mark);
         ParsedColumn column = new ParsedColumn(text, format, parser::parse, () -> parser.unit);
+        column.mark = mark;
         if (parser.sawDecimal || parser.sawThousands) column.decimal = String.valueOf(mark);
         if (format.decimal() != null) return column;
         String overrule = " in {}; " + Cells.call("decimal", mark == ',' ? "." : ",") + " overrules";
@@ -118,9 +143,10 @@ final class ParsedColumn {
         return column;
     }
 
-    /** Reads dates. The order of day and month is the user's, else the one that fits more cells, else {@code trained}. */
-    static ParsedColumn dates(TextColumn text, CellFormat format, Boolean trained) {
+    /** Reads dates. The order of day and month is the user's, else the one that fits more cells, else that of {@code like}, which may be null. */
+    static ParsedColumn dates(TextColumn text, CellFormat format, ColumnEncoding like) {
         if (format.dayFirst() != null) return inOrder(text, format, format.dayFirst());
+        Boolean trained = like == null ? null : like.dayFirst();
         boolean order = trained == null || trained;
         ParsedColumn first = inOrder(text, format, order), second = inOrder(text, format, !order);
         int row = Arrays.mismatch(first.values, second.values);
@@ -129,13 +155,13 @@ final class ParsedColumn {
             return first;
         }
         ParsedColumn best = second.invalid < first.invalid ? second : first;
+        boolean dotted = DateParser.isDotted(text.cell(row)); // 1.2.2024 is day first nearly everywhere
         if (first.invalid == second.invalid
-                && trained == null
-                && !text.cell(row).matches("\\d+\\..*")) // 1.2.2024 is day first
-        best.ambiguity = text.problem(
-                row,
-                "a clear order of day and month",
-                "write it as 2024-12-31, or call dayFirst(true) or dayFirst(false)");
+                && (trained == null ? !dotted : dotted && !trained && !like.dottedMonthFirst()))
+            best.ambiguity = text.problem(
+                    row,
+                    "a clear order of day and month",
+                    "write it as 2024-12-31, or call dayFirst(true) or dayFirst(false)");
         best.guesses.add("read the " + (best.dayFirst ? "day" : "month") + " first in {}; dayFirst(" + !best.dayFirst
                 + ") overrules");
         return best;
@@ -144,6 +170,7 @@ final class ParsedColumn {
     private static ParsedColumn inOrder(TextColumn text, CellFormat format, boolean dayFirst) {
         ParsedColumn column = new ParsedColumn(text, format, cell -> DateParser.parse(cell.text(), dayFirst), () -> "");
         column.dayFirst = dayFirst;
+        column.dottedMonthFirst = !dayFirst && column.valid > 0 && DateParser.isDotted(text.cell(column.firstBare));
         if (column.valid > 0 && DateParser.hasShortYear(text.cell(column.firstBare)))
             column.guesses.add(
                     "read the last two digits of the dates in {} as a year from 1969 to 2068; write 2024-12-31 if that is wrong");
@@ -179,6 +206,11 @@ final class ParsedColumn {
         if (endsWithSum())
             report.note("warning: the last row holds the sum of {}; remove it if it is no example", text.name());
         for (String guess : guesses) report.note(guess, text.name());
+    }
+
+    /** Reports an unclear decimal mark, before the numbers are written anew. */
+    void reportAmbiguity(Report report) {
+        if (ambiguity != null) report.problem(ambiguity);
     }
 
     /** Whether the last value is the sum of the others, and too large to be so by chance. */

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Collects the guesses and problems of one reading, so that all are told at once. */
@@ -14,6 +15,14 @@ final class Report {
     private final Set<String> notes = new LinkedHashSet<>();
     private final Map<String, Set<String>> columnNotes = new LinkedHashMap<>();
     private final Set<String> problems = new LinkedHashSet<>();
+
+    private Report findings;
+
+    /** For what checks of the folder, the sites and the split have found; see {@link Metadata#findings}. */
+    Report findings() {
+        if (findings == null) findings = new Report();
+        return findings;
+    }
 
     void note(String line) {
         notes.add(line);
@@ -36,6 +45,32 @@ final class Report {
     /** A note without the option that overrules it. */
     static String withoutOption(String note) {
         return note.replaceFirst("; [^;]* overrules$", "");
+    }
+
+    /** Replaces an error's advice to call an option of {@code Csv}, for readers that have none. */
+    static <T> T withoutOptions(Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    String.valueOf(e.getMessage())
+                            .replaceAll(", or call (dayFirst|holdOutLastRows)\\([^;\\n]*", "")
+                            .replace("call leaveOut(columns), take", "take")
+                            .replaceAll(
+                                    "; [^;\\n]*\\bcall \\w+\\([^;\\n]*",
+                                    "; save it in UTF-8 with a header, commas between cells and decimal points"),
+                    e);
+        }
+    }
+
+    /** A second way to read what was refused. If it fails too, the first error stands. */
+    static <T> T orThrow(IllegalArgumentException first, Supplier<T> second) {
+        try {
+            return second.get();
+        } catch (IllegalArgumentException again) {
+            first.addSuppressed(again);
+            throw first;
+        }
     }
 
     List<String> notes() {

@@ -23,14 +23,23 @@ final class RowParser {
 
     private final BufferedReader text;
     private final String separator;
+    private final boolean quotes;
     private String[] buffer = new String[16];
     private int lines;
     private String pending; // read, but not yet split
     private CSVParser parser;
     private long firstGap;
+    private boolean sawQuote;
+    private String joined;
 
     /** Reads the text after so many lines. */
     RowParser(BufferedReader text, String separator, int skip) throws IOException {
+        this(text, separator, skip, true);
+    }
+
+    /** Without {@code quotes}, these are text like any other character. */
+    RowParser(BufferedReader text, String separator, int skip, boolean quotes) throws IOException {
+        this.quotes = quotes;
         this.text = text;
         this.separator = separator;
         while (lines < skip && text.readLine() != null) lines++;
@@ -106,7 +115,8 @@ final class RowParser {
             int end = separator.length() == 1 ? line.indexOf(separator.charAt(0), from) : line.indexOf(separator, from);
             if (end < 0) end = line.length();
             String cell = Cells.strip(line.substring(from, end));
-            if (!cell.isEmpty() && cell.charAt(0) == '"') {
+            if (quotes && !cell.isEmpty() && cell.charAt(0) == '"') {
+                sawQuote = true;
                 end = line.indexOf('"', from + 1) + 1;
                 if (line.charAt(from) != '"' || end == 0 || (end < line.length() && !line.startsWith(separator, end)))
                     return null;
@@ -126,10 +136,38 @@ final class RowParser {
             String[] cells = records.next().values();
             for (int c = 0; c < cells.length; c++)
                 cells[c] = Cells.strip(cells[c]).replace("\r\n", "\n").replace('\r', '\n');
+            if (joined == null) joined = joined(cells);
             return cells;
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    /** A stray quote swallows rows up to the next one. The cell then has a row's separators for each of its line breaks. */
+    private String joined(String[] cells) {
+        long breaks = 0;
+        boolean likeRows = false;
+        for (String cell : cells) {
+            if (cell.indexOf('\n') < 0) continue;
+            String[] parts = cell.split("\n", -1);
+            long separators = (cell.length() - cell.replace(separator, "").length()) / separator.length();
+            breaks += parts.length - 1;
+            likeRows |= !separator.equals(SPACES)
+                    && cells.length > 1
+                    && separators >= (parts.length - 1L) * (cells.length - 1)
+                    && (separator.equals("\t") || !cell.contains(separator + " ") || parts.length > 3);
+        }
+        return likeRows ? "lines " + (line() - breaks) + " to " + line() : null;
+    }
+
+    /** The first lines that look like rows, but that quotes joined into one, such as "lines 6 to 16"; null if none. */
+    String joined() {
+        return joined;
+    }
+
+    /** Whether a cell began with a quote. */
+    boolean sawQuote() {
+        return sawQuote;
     }
 
     /** The line of the first empty row that other rows follow; 0 if there is none. */

@@ -13,7 +13,7 @@ final class Schema {
     final List<ColumnSummary> summary = new ArrayList<>();
     final TypedColumn label;
 
-    /** Null if no column names the clients. */
+    /** Null if neither a column nor the files name the clients. */
     final TypedColumn clients;
 
     private final List<TextTable> tables;
@@ -21,10 +21,13 @@ final class Schema {
     private final TableOptions options;
     private final Report report;
     private final ColumnTypes types;
+    private final Sites sites;
+    private final String name;
     private final Set<Integer> words, keep, leaveOut;
 
     /** Converts the tables, whose text is released; throws with all problems that their columns have. */
     Schema(String name, List<TextTable> tables, TableOptions options, Report report) {
+        this.name = name;
         this.tables = tables;
         this.options = options;
         this.report = report;
@@ -37,7 +40,11 @@ final class Schema {
                 clientsAt = options.clients() == null ? -1 : first.find(options.clients());
         requireSameColumns();
         label = types.label(parts(labelAt), words.contains(labelAt));
-        clients = clientsAt < 0 ? null : types.clients(parts(clientsAt), words.contains(clientsAt));
+        clients = types.clients(tables);
+        sites = new Sites(clients);
+        Set<Integer> times = positions(options.rows().times()),
+                ids = positions(options.rows().ids());
+        boolean forecasts = options.rows().horizon() > 0;
         int last = IntStream.range(0, first.names().size())
                 .filter(c -> c != labelAt && c != clientsAt && !leaveOut.contains(c) && !isEmpty(c))
                 .max()
@@ -51,19 +58,32 @@ final class Schema {
                                         ? label.encoding.width() + " classes"
                                         : label.encoding.description()));
             else if (c == clientsAt && !keep.contains(c)) describe(c, "client");
+            else if (times.contains(c) && !keep.contains(c)) describe(c, "time");
+            else if (ids.contains(c) && !keep.contains(c)) describe(c, "group");
             else if (leaveOut.contains(c)) describe(c, "left out");
-            else addFeature(c, c == last && features.isEmpty());
+            else addFeature(c, c == last && features.isEmpty() && !forecasts);
             parts(c).forEach(TextColumn::release);
         }
         report.requireNoProblems();
         Records.require(
                 !label.isWords() || label.encoding.width() >= 2,
                 name + " needs at least 2 different labels in " + options.label() + ", got " + label.encoding.words());
-        Records.require(!features.isEmpty(), name + " needs a column of features with values, got none");
+        Records.require(forecasts || !features.isEmpty(), name + " needs a column of features with values, got none");
         for (TypedColumn feature : features)
             if (!keep.contains(first.find(feature.encoding.name())) && Leakage.repeatsLabel(feature, label))
                 report.note("warning: " + feature.encoding.name() + " repeats the label; call "
                         + Cells.call("leaveOut", feature.encoding.name()) + " unless new rows will have it");
+        SiteWarnings.warn(label, features, sites, report.findings());
+        if (forecasts) addEarlierLabels();
+    }
+
+    /** A forecast also reads the labels in its window. */
+    private void addEarlierLabels() {
+        Records.require(
+                label.missing() == 0 || options.fillMissing(),
+                name + " needs all values of " + Cells.shown(options.label()) + " as inputs of the forecasts, got "
+                        + Cells.count(label.missing(), "gap") + "; call fillMissing(true)");
+        add(label);
     }
 
     private Set<Integer> positions(List<String> names) {
@@ -116,8 +136,18 @@ final class Schema {
         else if (words.contains(c)) add(types.literalWords(parts));
         else {
             NumericColumn numbers = NumericColumn.numbers(parts, options.format());
+            int problems = report.problems();
             if (only || keep.contains(c) || !leaveOutIndex(c, parts, numbers)) add(types.feature(parts, numbers));
+            if (report.problems() > problems && sites.count() > 0 && !numbers.isValid()) explainBySites(parts, numbers);
         }
+    }
+
+    /** Numbers at one site and words at another cannot be read as either. */
+    private void explainBySites(List<TextColumn> parts, NumericColumn numbers) {
+        if (numbers.valid() == 0) return;
+        TypedColumn asWords = new TypedColumn(new WordColumn(parts, options.format(), false).merged(new Report()));
+        String mismatch = CategoryMismatch.find(asWords, sites, List.of());
+        if (mismatch != null) report.problem(mismatch);
     }
 
     private boolean leaveOutIndex(int c, List<TextColumn> parts, NumericColumn numbers) {

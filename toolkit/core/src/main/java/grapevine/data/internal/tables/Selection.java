@@ -30,13 +30,14 @@ record Selection(String label, List<String> needed, List<String> optional, List<
         needed.addAll(options.words());
         needed.addAll(options.keep());
         if (!several) needed.addAll(options.leaveOut());
-        if (options.clients() != null) needed.add(options.clients());
+        needed.addAll(options.otherColumns());
         return new Selection(
                 options.label(),
                 needed,
                 List.of(),
                 options.leaveOut().stream()
-                        .filter(name -> !name.equals(options.clients()))
+                        .filter(name -> !name.equals(options.clients())
+                                && !options.rows().columns().contains(name))
                         .toList());
     }
 

@@ -1,7 +1,7 @@
 package grapevine.data.internal.tables;
 
 import grapevine.core.Records;
-import grapevine.internal.notes.UserNotes;
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -13,17 +13,27 @@ import tech.tablesaw.api.Table;
 
 /**
  * The encoding that was fitted on the training rows, for new rows. These need the feature columns, by name and in any
- * order; other columns are ignored. Features come row by row, {@link #width} for each.
+ * order; other columns are ignored. Features come row by row, {@link #rowWidth} for each.
  *
  * @param label the name of the column of labels
  * @param columns the feature columns
  * @param fillMissing whether cells may be missing
  * @param missing the user's marks for a missing value
  * @param dialect what the user said about the training file
+ * @param edits the user's corrections to cells, or null
+ * @param windows how several rows make an example; null if each is one
+ * @param clients the column of sites, if corrections or windows depend on it; otherwise null
  */
 @Persistent("model files and job files")
 public record TableEncoding(
-        String label, List<ColumnEncoding> columns, boolean fillMissing, List<String> missing, Dialect dialect) {
+        String label,
+        List<ColumnEncoding> columns,
+        boolean fillMissing,
+        List<String> missing,
+        Dialect dialect,
+        @Added CellEdits edits,
+        @Added RowChoices windows,
+        @Added String clients) {
 
     public TableEncoding {
         Records.require(
@@ -38,9 +48,28 @@ public record TableEncoding(
         missing = List.copyOf(missing);
     }
 
+    static TableEncoding of(String label, List<ColumnEncoding> columns, TableOptions options, Dialect dialect) {
+        CellEdits edits = options.edits().equals(CellEdits.NONE) ? null : options.edits();
+        RowChoices windows = options.rows().hasWindows() ? options.rows() : null;
+        return new TableEncoding(
+                label,
+                columns,
+                options.fillMissing(),
+                options.format().missing(),
+                dialect,
+                edits,
+                windows,
+                edits == null && windows == null ? null : options.clients());
+    }
+
     /** The number of features of a row. */
-    public int width() {
+    public int rowWidth() {
         return columns.stream().mapToInt(ColumnEncoding::width).sum();
+    }
+
+    /** The shape of an example: (features), or (rows, features) for windows. */
+    public List<Integer> shape() {
+        return windows == null ? List.of(rowWidth()) : List.of(windows.length(), rowWidth());
     }
 
     /** The columns that new rows need. */
@@ -59,29 +88,17 @@ public record TableEncoding(
 
     /** The features of the rows of a file in any dialect. */
     public float[] encode(Path file) {
-        Report report = new Report();
-        return encodeAndTell(TableFiles.read(file, dialect, selection(), MemoryBudget.ofHeap(), report::note), report);
+        return NewRows.of(this, file).features;
     }
 
     /** The features of the rows of a table. */
     public float[] encode(Table table) {
-        return encodeAndTell(MemoryTable.read(table, selection()), new Report());
+        return NewRows.of(this, table).features;
     }
 
     /** The features of rows that map names of columns to numbers, strings or dates. */
     public float[] encode(List<? extends Map<String, ?>> rows) {
-        return rows.isEmpty() ? new float[0] : encodeAndTell(MemoryTable.read(rows, selection()), new Report());
-    }
-
-    private Selection selection() {
-        return new Selection(label, columnNames(), List.of(), null);
-    }
-
-    private float[] encodeAndTell(TextTable table, Report report) {
-        float[] features = features(table, new CellFormat(null, null, missing), report);
-        for (String note : report.notes()) // the options of a source do not apply to new rows
-        UserNotes.print(table.name() + ": " + Report.withoutOption(note));
-        return features;
+        return rows.isEmpty() ? new float[0] : NewRows.of(this, rows).features;
     }
 
     float[] features(TextTable table, CellFormat format, Report report) {
@@ -116,7 +133,7 @@ public record TableEncoding(
 
     /** The features of some rows, from the values of each column. */
     float[] features(List<double[]> values, int[] rows) {
-        int width = width();
+        int width = rowWidth();
         float[] features = new float[rows.length * width];
         int[] starts = new int[values.get(0).length];
         Arrays.fill(starts, -1);

@@ -3,6 +3,7 @@ package grapevine.data.internal.tables;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What to make of the columns of a table; see {@code Csv} for the components.
@@ -19,7 +20,22 @@ public record TableOptions(
         boolean fillMissing,
         Boolean numeric,
         String clients,
-        CellFormat format) {
+        CellFormat format,
+        CellEdits edits,
+        boolean dropUnlabelled,
+        RowChoices rows) {
+
+    /** The columns that say where, when and of whom a row is, and those that are corrected. */
+    List<String> otherColumns() {
+        return Stream.of(Stream.ofNullable(clients).toList(), rows.columns(), edits.columns())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Whether the user declared a column of this table as words. */
+    boolean isWords(TextTable table, String column) {
+        return words.stream().anyMatch(word -> table.find(word) == table.find(column));
+    }
 
     /** Rejects choices that contradict each other. */
     public static void check(String label, List<String> leaveOut, List<String> keep, String clients) {

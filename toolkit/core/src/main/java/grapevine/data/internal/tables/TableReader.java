@@ -2,29 +2,20 @@ package grapevine.data.internal.tables;
 
 import grapevine.core.Quoted;
 import grapevine.core.Records;
-import grapevine.data.internal.io.Reading;
-import grapevine.internal.names.NaturalOrder;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads a table from start to end: cells, column types, the split, and the encoding fitted on the training rows. */
+/** Reads a table from start to end: cells, corrections, column types, the split, and the encoding fitted on the training rows. */
 public final class TableReader {
-    private static final Pattern EXTENSION = Pattern.compile("(?i)\\.(csv|tsv|data)(\\.gz)?$");
 
     private final TableOptions options;
     private final Dialect dialect;
     private final MemoryBudget budget;
-    private final Report report = new Report(), testReport = new Report();
+    private final Report report = new Report();
 
     /** A reader for one table, which may use a heap of so many bytes. */
     public TableReader(TableOptions options, Dialect dialect, long heap) {
@@ -33,168 +24,145 @@ public final class TableReader {
         budget = new MemoryBudget(heap);
     }
 
-    /** The file itself, or the tables in a folder, by name and without the test file, which may be null. */
-    public static List<Path> files(Path path, Path test) {
-        if (!Files.isDirectory(path)) return List.of(path);
-        try (Stream<Path> all = Files.list(path)) {
-            List<Path> files = all.filter(file ->
-                            EXTENSION.matcher(name(file)).find() && !name(file).matches("[.~].*"))
-                    .filter(file -> test == null
-                            || !file.toAbsolutePath()
-                                    .normalize()
-                                    .equals(test.toAbsolutePath().normalize()))
-                    .sorted(Comparator.comparing(TableReader::stem, NaturalOrder.comparator())
-                            .thenComparing(TableReader::name))
-                    .toList();
-            Records.require(
-                    !files.isEmpty(),
-                    "the folder " + name(path) + " needs a .csv, .tsv or .data file for each client, got none");
-            return files;
-        } catch (IOException e) {
-            throw Reading.unreadable(path, e);
-        }
-    }
-
-    private static String stem(Path file) {
-        return EXTENSION.matcher(name(file)).replaceFirst("");
-    }
-
-    private static String name(Path path) {
-        return String.valueOf(path.toAbsolutePath().normalize().getFileName());
-    }
-
-    /** Reads a file, or a folder with a file per client; {@code test} may be null. */
-    public EncodedTable read(Path path, Path test) {
-        boolean folder = Files.isDirectory(path);
-        List<TextTable> tables = tables(path, test, Selection.of(options, folder));
+    /** Reads a file, or a folder with files for each client. */
+    public EncodedTable read(SiteFiles files) {
+        List<TextTable> tables = tables(files, Selection.of(options, files.folder));
         for (String column : options.leaveOut())
             Records.require(
                     tables.stream().anyMatch(table -> table.find(column) >= 0),
-                    name(path) + " needs the column " + Quoted.of(column) + " in a file, got it in none");
-        return encode(name(path), tables, folder, testTable(test, tables));
+                    files.name() + " needs the column " + Quoted.of(column) + " in a file, got it in none");
+        return encode(files.name(), tables, testRows(files, tables));
     }
 
-    private List<TextTable> tables(Path path, Path test, Selection selection) {
-        boolean folder = Files.isDirectory(path);
+    /** Reads a table in memory; {@code test} may be null. */
+    public EncodedTable read(MemoryTable table, MemoryTable test) {
+        List<TestRows.Input> tests = test == null ? List.of() : List.of((selection, notes) -> test.read(selection));
+        return encode(
+                table.toString(),
+                List.of(table.read(Selection.of(options, false))),
+                new TestRows(tests, options, report));
+    }
+
+    private List<TextTable> tables(SiteFiles files, Selection selection) {
+        files.requireTables();
+        files.notes.forEach(report.findings()::note);
         List<TextTable> tables = new ArrayList<>();
         MemoryBudget left = budget;
-        for (Path file : files(path, test)) {
-            TextTable table = TableFiles.read(
-                    file,
+        for (SiteFile file : files.train) {
+            TextTable table = file.read(
                     dialect,
                     selection,
                     left,
-                    folder ? note -> report.note("{}: " + note, name(file)) : report::note);
-            Records.require(!folder || table.rows() > 0, table.name() + " needs at least 1 row, got none");
+                    files.folder ? note -> report.note("{}: " + note, file.name()) : report::note);
+            Records.require(!files.folder || table.rows() > 0, table.name() + " needs at least 1 row, got none");
+            if (!files.namesSites()) table.comesFrom("", "");
             tables.add(table);
             left = left.minus(table);
         }
         return tables;
     }
 
-    /** Reads a test file in the format of the training tables; null if there is none. */
-    private Function<Selection, TextTable> testTable(Path test, List<TextTable> tables) {
-        if (test == null) return null;
+    /** Test files are read later, in the format of the training tables unless they show another. */
+    private TestRows testRows(SiteFiles files, List<TextTable> tables) {
         Dialect hint = dialect.asHint(tables.get(0).names());
         MemoryBudget left = budget;
         for (TextTable table : tables) left = left.minus(table);
         MemoryBudget rest = left;
-        return selection -> TableFiles.read(test, hint, selection, rest, testReport::note);
+        return new TestRows(
+                files.test.stream()
+                        .<TestRows.Input>map(file -> (selection, notes) -> file.read(hint, selection, rest, notes))
+                        .toList(),
+                options,
+                report);
     }
 
-    /** Reads one column as texts, with the classes and clients that {@link #read(Path, Path)} gives their rows. */
-    public TextRows readTexts(Path path, Path test, String column) {
-        String name = name(path);
-        List<String> needed = List.of(options.label(), column),
-                named = Stream.ofNullable(options.clients()).toList();
-        List<String> all = Stream.concat(needed.stream(), named.stream()).toList();
-        List<TextTable> tables = tables(path, test, new Selection(options.label(), all, List.of(), null));
-        Function<Selection, TextTable> testTable = testTable(test, tables);
+    /** Makes the user's corrections. Rows without a label stay if windows need their features. */
+    private void correct(List<TextTable> tables) {
+        new CellEditor(options.edits(), options.clients(), options.format(), report)
+                .correctTraining(tables, options.words());
+        if (options.dropUnlabelled() && !options.rows().hasWindows()) UnlabelledRows.drop(tables, options, report);
+    }
+
+    /** Reads one column as texts, with the classes and clients that {@link #read(SiteFiles)} gives their rows. */
+    public TextRows readTexts(SiteFiles files, String column) {
+        String name = files.name();
+        List<String> all = Stream.of(List.of(options.label(), column), options.otherColumns())
+                .flatMap(List::stream)
+                .toList();
+        List<TextTable> tables = tables(files, new Selection(options.label(), all, List.of(), null));
+        TestRows tests = testRows(files, tables);
+        correct(tables);
+        Examples examples = new Examples(name, tables, options, tests.areGiven(), report);
         TextSchema schema = new TextSchema(name, tables, column, options, report);
-        TypedColumn clients =
-                schema.clients == null && Files.isDirectory(path) ? clientPerFile(name, tables) : schema.clients;
-        List<TextRows.Row> train =
-                TextSchema.rows(schema.texts, schema.label.values, clients == null ? new double[0] : clients.values);
-        List<TextRows.Row> tested;
-        if (testTable == null) {
-            RowSplit split = new RowSplit(name, List.of(schema.numbered()), clients, options.seed(), report);
-            tested = Arrays.stream(split.test).mapToObj(train::get).toList();
-            train = Arrays.stream(split.train).mapToObj(train::get).toList();
-        } else {
-            TextTable table = testTable.apply(new Selection(options.label(), needed, named, null));
-            Records.require(table.rows() > 0, table.name() + " needs at least 1 row, got none");
-            tested = TextSchema.rows(
-                    schema.texts(List.of(table), testReport),
-                    testLabels(table, schema.label),
-                    testClients(table, schema.clients));
-            testReport.requireNoProblems();
-            passOnNotes(table);
-        }
+        List<TextRows.Row> rows = TextSchema.rows(
+                schema.texts, schema.label.values, schema.clients == null ? new double[0] : schema.clients.values);
+        examples.split(List.of(schema.numbered()), schema.label, schema.clients);
         return new TextRows(
                 name,
                 schema.label.encoding.words(),
-                clients == null ? List.of() : clients.encoding.words(),
-                train,
-                tested,
-                report.notes());
+                schema.clients == null ? List.of() : schema.clients.encoding.words(),
+                Arrays.stream(examples.train).mapToObj(rows::get).toList(),
+                tests.areGiven()
+                        ? tests.texts(schema, column)
+                        : Arrays.stream(examples.test).mapToObj(rows::get).toList(),
+                Stream.concat(report.notes().stream(), report.findings().notes().stream())
+                        .toList());
     }
 
-    /** Reads a table in memory; {@code test} may be null. */
-    public EncodedTable read(MemoryTable table, MemoryTable test) {
-        return encode(
-                table.toString(),
-                List.of(table.read(Selection.of(options, false))),
-                false,
-                test == null ? null : test::read);
-    }
-
-    private EncodedTable encode(
-            String name, List<TextTable> tables, boolean perFile, Function<Selection, TextTable> testTable) {
+    private EncodedTable encode(String name, List<TextTable> tables, TestRows tests) {
+        correct(tables);
+        Examples examples = new Examples(name, tables, options, tests.areGiven(), report);
         Schema schema = new Schema(name, tables, options, report);
-        TypedColumn clients = schema.clients == null && perFile ? clientPerFile(name, tables) : schema.clients;
         int rows = schema.label.values.length;
+        long copies = options.rows().length() + 1L; // the rows themselves, and each place in a window
         budget.requireFeatures(
                 name,
-                rows,
+                rows * copies,
                 schema.features.stream().map(column -> column.encoding).toList());
-        RowSplit split =
-                testTable == null ? new RowSplit(name, schema.features, clients, options.seed(), report) : null;
-        int[] training = split == null ? IntStream.range(0, rows).toArray() : split.train;
-        TableEncoding encoding = new TableEncoding(
+        examples.split(schema.features, schema.label, schema.clients);
+        TableEncoding encoding = TableEncoding.of(
                 schema.label.encoding.name(),
-                fit(name, schema.features, training),
-                options.fillMissing(),
-                options.format().missing(),
+                fit(name, schema.features, examples.trainingRows),
+                options,
                 dialect.asHint(tables.get(0).names()));
         List<double[]> values =
                 schema.features.stream().map(column -> column.values).toList();
+        Function<int[], float[]> features =
+                examples.features(some -> encoding.features(values, some), encoding.rowWidth());
         Function<int[], EncodedTable.Rows> encode = some -> new EncodedTable.Rows(
-                encoding.features(values, some),
+                features.apply(some),
                 schema.label.at(some),
-                clients == null ? new double[0] : clients.at(some));
-        EncodedTable.Rows test = split == null ? testRows(name, testTable, encoding, schema) : encode.apply(split.test);
+                schema.clients == null ? new double[0] : schema.clients.at(some));
+        EncodedTable.Rows train = encode.apply(examples.train),
+                test =
+                        tests.areGiven()
+                                ? tests.encoded(
+                                        encoding,
+                                        schema,
+                                        train,
+                                        more -> budget.requireFeatures(
+                                                name, (rows + more) * copies, encoding.columns()))
+                                : encode.apply(examples.test);
+        if (schema.clients != null) noteUntested(schema.clients.encoding.words(), test.clients, tests.areGiven());
         Metadata metadata = Metadata.NONE
                 .with("encoding", encoding)
                 .with("columns", schema.summary)
                 .with("notes", report.notes())
-                .with("clients", clients == null ? List.of() : clients.encoding.words());
-        return new EncodedTable(name, schema.label.encoding.words(), encode.apply(training), test, metadata);
+                .with("findings", report.findings().notes())
+                .with("cuts", examples.cuts)
+                .with("clients", schema.clients == null ? List.of() : schema.clients.encoding.words());
+        return new EncodedTable(name, schema.label.encoding.words(), train, test, metadata);
     }
 
-    private static TypedColumn clientPerFile(String folder, List<TextTable> tables) {
-        List<String> names = tables.stream()
-                .map(table -> EXTENSION.matcher(table.name()).replaceFirst(""))
+    private void noteUntested(List<String> clients, int[] tested, boolean given) {
+        if (tested.length == 0 || (!given && options.rows().equals(RowChoices.NONE))) return;
+        boolean[] has = new boolean[clients.size()];
+        for (int client : tested) has[client] = true;
+        List<String> none = IntStream.range(0, has.length)
+                .filter(client -> !has[client])
+                .mapToObj(clients::get)
                 .toList();
-        Records.require(
-                Set.copyOf(names).size() == names.size(),
-                folder + " needs one file for each client, got "
-                        + Cells.listed(tables.stream().map(TextTable::name).toList()));
-        return new TypedColumn(
-                ColumnEncoding.ofWords("file", names, true),
-                IntStream.range(0, tables.size())
-                        .flatMap(i -> IntStream.range(0, tables.get(i).rows()).map(row -> i))
-                        .asDoubleStream()
-                        .toArray());
+        if (!none.isEmpty()) report.findings().note("there are no test rows of " + Cells.listed(none));
     }
 
     private List<ColumnEncoding> fit(String name, List<TypedColumn> columns, int[] training) {
@@ -209,49 +177,5 @@ public final class TableReader {
         }
         report.requireNoProblems();
         return fitted;
-    }
-
-    private EncodedTable.Rows testRows(
-            String name, Function<Selection, TextTable> source, TableEncoding encoding, Schema schema) {
-        List<String> needed = Stream.concat(Stream.of(encoding.label()), encoding.columnNames().stream())
-                .toList();
-        TextTable table = source.apply(new Selection(
-                encoding.label(), needed, Stream.ofNullable(options.clients()).toList(), null));
-        Records.require(table.rows() > 0, table.name() + " needs at least 1 row, got none");
-        budget.requireFeatures(name, (long) table.rows() + schema.label.values.length, encoding.columns());
-        double[] labels = testLabels(table, schema.label);
-        EncodedTable.Rows rows = new EncodedTable.Rows(
-                encoding.features(table, options.format(), testReport), labels, testClients(table, schema.clients));
-        passOnNotes(table);
-        return rows;
-    }
-
-    private void passOnNotes(TextTable test) {
-        for (String note : testReport.notes()) report.note(test.name() + ": " + Report.withoutOption(note));
-    }
-
-    private double[] testLabels(TextTable table, TypedColumn label) {
-        TextColumn text = table.column(table.find(label.encoding.name()));
-        double[] labels = label.encoding.read(text, options.format(), testReport);
-        boolean classes = label.isWords();
-        if (testReport.problems() == 0)
-            IntStream.range(0, labels.length)
-                    .filter(row -> Double.isNaN(labels[row]) || (classes && labels[row] == ColumnEncoding.UNKNOWN))
-                    .findFirst()
-                    .ifPresent(row -> testReport.problem(text.problem(
-                            row,
-                            classes ? "a label of the training rows" : "a number to predict",
-                            "correct or remove the row")));
-        return labels;
-    }
-
-    /** Empty unless every test row names a client of the training rows. */
-    private double[] testClients(TextTable table, TypedColumn clients) {
-        if (clients == null || table.find(options.clients()) < 0) return new double[0];
-        double[] found =
-                clients.encoding.read(table.column(table.find(options.clients())), options.format(), testReport);
-        if (Arrays.stream(found).allMatch(client -> client >= 0)) return found;
-        testReport.note("some rows name no client of the training rows, so the test rows belong to none");
-        return new double[0];
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 
 /** The cells of a column before its type is known, packed as UTF-8. */
@@ -35,6 +36,36 @@ final class TextColumn {
     TextColumn(String name, IntFunction<String> place) {
         this.name = name;
         this.place = place;
+    }
+
+    /** A column of these cells, about which no message is made. */
+    static TextColumn of(List<String> cells) {
+        TextColumn column = new TextColumn("", row -> "");
+        cells.forEach(column::add);
+        return column;
+    }
+
+    /** A copy of the first cells. */
+    TextColumn head(int rows) {
+        TextColumn head = new TextColumn(name, place);
+        head.tableDecimal = tableDecimal;
+        for (Cursor cell = cursor(); head.size < rows && cell.advance(); ) head.add(cell.bytes, cell.from, cell.to);
+        return head;
+    }
+
+    /** Replaces each cell by what a function makes of it and its row, or drops it for null. */
+    void rewrite(BiFunction<String, Integer, String> change) {
+        TextColumn next = new TextColumn(name, place);
+        int row = 0;
+        for (Cursor cell = cursor(); cell.advance(); ) {
+            String text = change.apply(cell.text(), row++);
+            if (text != null) next.add(text);
+        }
+        next.closeChunk();
+        chunks.clear();
+        chunks.addAll(next.chunks);
+        size = next.size;
+        characters = next.characters;
     }
 
     void add(String cell) {

@@ -12,7 +12,7 @@ final class TextSchema {
     final List<String> texts;
     final TypedColumn label;
 
-    /** Null if no column names the clients. */
+    /** Null if neither a column nor the files name the clients. */
     final TypedColumn clients;
 
     private final String column;
@@ -27,10 +27,8 @@ final class TextSchema {
                 first.find(column) != first.find(options.label()),
                 "texts(column) needs another column than the label, got " + Cells.shown(column));
         ColumnTypes types = new ColumnTypes(name, options, report);
-        label = types.label(parts(tables, options.label()), isWords(first, options.label()));
-        clients = options.clients() == null
-                ? null
-                : types.clients(parts(tables, options.clients()), isWords(first, options.clients()));
+        label = types.label(TextTable.parts(tables, options.label()), options.isWords(first, options.label()));
+        clients = types.clients(tables);
         texts = texts(tables, report);
         Records.require(
                 label.isWords(),
@@ -40,20 +38,13 @@ final class TextSchema {
         Records.require(
                 label.encoding.width() >= 2,
                 name + " needs at least 2 different labels in " + options.label() + ", got " + label.encoding.words());
-    }
-
-    private boolean isWords(TextTable table, String name) {
-        return options.words().stream().anyMatch(word -> table.find(word) == table.find(name));
-    }
-
-    private static List<TextColumn> parts(List<TextTable> tables, String name) {
-        return tables.stream().map(table -> table.column(table.find(name))).toList();
+        SiteWarnings.warn(CategoryMismatch.find(label, new Sites(clients), List.of()), report.findings());
     }
 
     /** The texts in some tables. Only an empty cell is missing, since NA or null may be what somebody wrote. */
     List<String> texts(List<TextTable> tables, Report report) {
         List<String> all = new ArrayList<>();
-        for (TextColumn part : parts(tables, column)) {
+        for (TextColumn part : TextTable.parts(tables, column)) {
             int before = all.size();
             for (TextColumn.Cursor cells = part.cursor(); cells.advance(); ) all.add(cells.text());
             int empty = all.subList(before, all.size()).indexOf("");

@@ -1,6 +1,9 @@
 package grapevine.data.internal.tables;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,12 +13,19 @@ import java.util.stream.IntStream;
 final class TextTable {
     private static final int SAMPLE = 200; // rows that show the decimal mark of the table
 
-    private final String name;
+    /** So many cells are kept of a column that is left out, to see whether it holds sorted times. */
+    static final int SAMPLED_ROWS = 2000;
+
+    private static final int SAMPLED_LENGTH = 60;
+
+    private String name, site = "";
     private final List<String> header;
     private final List<String> names;
     private final Map<String, Integer> positions = new HashMap<>();
     private final TextColumn[] columns;
     private final boolean[] skipped;
+    private final TextColumn[] samples;
+    private final int[] sampledRows;
     private long[] lines = new long[16];
     private int rows;
 
@@ -27,9 +37,11 @@ final class TextTable {
                 .mapToObj(c -> header.get(c).isEmpty() ? defaultName(c) : header.get(c))
                 .toList();
         columns = names.stream()
-                .map(column -> new TextColumn(column, row -> name + " " + unit + " " + lines[row]))
+                .map(column -> new TextColumn(column, row -> this.name + " " + unit + " " + lines[row]))
                 .toArray(TextColumn[]::new);
         skipped = new boolean[columns.length];
+        samples = new TextColumn[columns.length];
+        sampledRows = new int[columns.length];
         for (int c = 0; c < columns.length; c++) positions.putIfAbsent(names.get(c), c);
     }
 
@@ -37,27 +49,81 @@ final class TextTable {
         return "column " + (position + 1);
     }
 
-    /** Does not store the cells of this column. */
+    /** Does not store the cells of this column, except for a {@link #sample}. */
     void skip(int column) {
         skipped[column] = true;
+        samples[column] = new TextColumn(names.get(column), row -> name);
+        sampledRows[column] = SplitWarnings.mayNameGroups(names.get(column)) ? Integer.MAX_VALUE : SAMPLED_ROWS;
     }
 
     /** Adds stripped cells; those that lack at the end are empty. */
     void add(long line, String[] cells) {
         addLine(line);
-        for (int c = 0; c < columns.length; c++) if (!skipped[c]) columns[c].add(c < cells.length ? cells[c] : "");
+        for (int c = 0; c < columns.length; c++) {
+            String cell = c < cells.length ? cells[c] : "";
+            if (!skipped[c]) columns[c].add(cell);
+            else if (rows <= sampledRows[c])
+                samples[c].add(cell.length() > SAMPLED_LENGTH || cell.indexOf(0) >= 0 ? "" : cell);
+        }
     }
 
     /** Adds a line of cells that end at these positions, with one byte between them. */
     void add(long line, byte[] text, int[] ends) {
         addLine(line);
         for (int c = 0; c < columns.length; c++)
-            if (!skipped[c]) columns[c].add(text, c == 0 ? 0 : ends[c - 1] + 1, ends[c]);
+            if (!skipped[c] || rows <= sampledRows[c])
+                (skipped[c] ? samples[c] : columns[c]).add(text, c == 0 ? 0 : ends[c - 1] + 1, ends[c]);
     }
 
     private void addLine(long line) {
         if (rows == lines.length) lines = Arrays.copyOf(lines, 2 * rows);
         lines[rows++] = line;
+    }
+
+    /** Takes these rows out. The others keep their lines. */
+    void remove(BitSet some) {
+        if (some.isEmpty()) return;
+        for (int c = 0; c < columns.length; c++)
+            (skipped[c] ? samples[c] : columns[c]).rewrite((cell, row) -> some.get(row) ? null : cell);
+        int kept = 0;
+        for (int row = 0; row < rows; row++) if (!some.get(row)) lines[kept++] = lines[row];
+        rows = kept;
+    }
+
+    /** Says in which subfolder its file lies, such as {@code west/}, and whose it is. */
+    void comesFrom(String subfolder, String site) {
+        name = subfolder + name;
+        this.site = site;
+    }
+
+    /** The site that its file stands for; empty if none. */
+    String site() {
+        return site;
+    }
+
+    /** The site of each row: the cell in this column, if it is given and stored, or else that of the file. */
+    List<String> sites(String column) {
+        if (column == null || !stores(column)) return Collections.nCopies(rows, site);
+        Map<String, String> shared = new HashMap<>();
+        List<String> sites = new ArrayList<>();
+        for (TextColumn.Cursor cell = columns[find(column)].cursor(); cell.advance(); )
+            sites.add(shared.computeIfAbsent(cell.text(), text -> text));
+        return sites;
+    }
+
+    /** Whether it has the cells of this column. */
+    boolean stores(String column) {
+        return find(column) >= 0 && !skipped[find(column)];
+    }
+
+    /** The cells of a column; of one that is left out, the short ones in the first rows, or all if they may be ids. */
+    TextColumn sample(String column) {
+        return stores(column) ? columns[find(column)] : samples[find(column)];
+    }
+
+    /** A column from each of these tables. */
+    static List<TextColumn> parts(List<TextTable> tables, String column) {
+        return tables.stream().map(table -> table.column(table.find(column))).toList();
     }
 
     /** Tells each column the table's decimal mark, for a column that does not show its own, such as 1.234 alone. */

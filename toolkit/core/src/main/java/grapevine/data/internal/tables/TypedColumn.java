@@ -1,5 +1,10 @@
 package grapevine.data.internal.tables;
 
+import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
+import it.unimi.dsi.fastutil.doubles.DoubleList;
+import java.math.BigDecimal;
+import java.util.Arrays;
+
 /** A column whose type is decided, with a number or the position of a word for each row; NaN where one is missing. */
 final class TypedColumn {
     final ColumnEncoding encoding;
@@ -16,6 +21,33 @@ final class TypedColumn {
 
     boolean isWords() {
         return encoding.type() == ColumnEncoding.Type.WORDS;
+    }
+
+    boolean isNumbers() {
+        return encoding.type() == ColumnEncoding.Type.NUMBER;
+    }
+
+    /** One of its numbers, as a file would have it. */
+    String text(double value) {
+        return new BigDecimal(encoding.single() ? Float.toString((float) value) : Double.toString(value))
+                .stripTrailingZeros()
+                .toPlainString();
+    }
+
+    /** Its numbers as categories; null if there are more than so many different ones. */
+    TypedColumn asWords(int most) {
+        DoubleList seen = new DoubleArrayList();
+        for (int row = 0; row < values.length && seen.size() <= most; row++)
+            if (!Double.isNaN(values[row]) && !seen.contains(values[row] + 0.0)) seen.add(values[row] + 0.0);
+        if (seen.size() > most) return null;
+        return new TypedColumn(
+                ColumnEncoding.ofWords(
+                        encoding.name(),
+                        seen.doubleStream().mapToObj(this::text).toList(),
+                        false),
+                Arrays.stream(values)
+                        .map(value -> Double.isNaN(value) ? value : seen.indexOf(value + 0.0))
+                        .toArray());
     }
 
     double[] at(int[] rows) {

@@ -2,11 +2,13 @@ package grapevine.data.internal.tables;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -120,6 +122,21 @@ final class WordColumn {
         for (int row = 0; row < values.length; row++)
             if (!Double.isNaN(values[row])) values[row] = codes[(int) values[row]];
         words = next;
+    }
+
+    /** Takes these rows of each part for missing, and forgets the categories that only they had. */
+    void clear(List<BitSet> rows) {
+        for (int part = 0, from = 0;
+                part < parts.size();
+                from += parts.get(part++).size())
+            for (int row : rows.get(part).stream().toArray()) values[from + row] = Double.NaN;
+        int[] left = rowsPerWord();
+        List<String> kept = IntStream.range(0, left.length)
+                .filter(k -> left[k] > 0)
+                .mapToObj(words::get)
+                .toList();
+        Set<String> known = Set.copyOf(kept);
+        if (!kept.isEmpty()) renumber(kept, word -> known.contains(word) ? word : kept.get(0));
     }
 
     /** Reports the first missing cell, with the remedy for its text. */

@@ -1,0 +1,113 @@
+package grapevine.data.internal.tables;
+
+import grapevine.core.Records;
+import grapevine.internal.notes.UserNotes;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import tech.tablesaw.api.Table;
+
+/** Rows to predict, encoded like the training rows. Guesses about them are printed. */
+public final class NewRows {
+
+    /** Example by example. */
+    public final float[] features;
+
+    /** The row, from 0, at which each window ends; empty if each row is an example. */
+    public final int[] ends;
+
+    private final String name;
+    private final Report report = new Report();
+
+    private NewRows(TableEncoding encoding, Function<Report, TextTable> source, boolean file) {
+        TextTable table = source.apply(report);
+        name = table.name();
+        CellFormat format = new CellFormat(null, null, encoding.missing());
+        if (file) skipUnits(table, encoding, format);
+        if (encoding.edits() != null)
+            new CellEditor(encoding.edits(), encoding.clients(), format, report).correctLike(table, encoding.columns());
+        float[] rows = encoding.features(table, format, report);
+        RowChoices windows = encoding.windows();
+        if (windows == null) {
+            features = rows;
+            ends = new int[0];
+            return;
+        }
+        Series series = Series.of(table, windows, encoding.clients(), format, report);
+        ends = series.ends();
+        Records.require(
+                ends.length > 0, name + " needs a series of " + windows.length() + " rows for a window, got fewer");
+        MemoryBudget.ofHeap().requireFeatures(name, (long) ends.length * windows.length(), encoding.columns());
+        features = series.windows(rows, encoding.rowWidth(), ends);
+    }
+
+    /** The rows of a file in any dialect. One that has the labels too may need the rules of the training file. */
+    public static NewRows of(TableEncoding encoding, Path file) {
+        return told(() -> {
+            try {
+                return read(encoding, file, selection(encoding, List.of()));
+            } catch (IllegalArgumentException refused) {
+                return Report.orThrow(
+                        refused, () -> read(encoding, file, selection(encoding, List.of(encoding.label()))));
+            }
+        });
+    }
+
+    private static NewRows read(TableEncoding encoding, Path file, Selection selection) {
+        return new NewRows(
+                encoding,
+                report -> SiteFile.alone(file).read(encoding.dialect(), selection, MemoryBudget.ofHeap(), report::note),
+                true);
+    }
+
+    /** The rows of a table. */
+    public static NewRows of(TableEncoding encoding, Table table) {
+        return told(
+                () -> new NewRows(encoding, report -> MemoryTable.read(table, selection(encoding, List.of())), false));
+    }
+
+    /** Rows that map names of columns to numbers, strings or dates. */
+    public static NewRows of(TableEncoding encoding, List<? extends Map<String, ?>> rows) {
+        return told(
+                () -> new NewRows(encoding, report -> MemoryTable.read(rows, selection(encoding, List.of())), false));
+    }
+
+    private static Selection selection(TableEncoding encoding, List<String> more) {
+        return new Selection(
+                encoding.label(),
+                Stream.concat(more.stream(), encoding.columnNames().stream()).toList(),
+                Stream.concat(
+                                Stream.ofNullable(encoding.clients()),
+                                Objects.requireNonNullElse(encoding.windows(), RowChoices.NONE).columns().stream())
+                        .toList(),
+                null);
+    }
+
+    /** The options of a source do not apply to new rows, so neither notes nor errors name them. */
+    private static NewRows told(Supplier<NewRows> read) {
+        NewRows rows = Report.withoutOptions(read);
+        for (String note : rows.report.notes()) UserNotes.print(rows.name + ": " + Report.withoutOption(note));
+        return rows;
+    }
+
+    /** A first row of units has no digit where numbers belong, and two texts there or one in brackets. */
+    private void skipUnits(TextTable table, TableEncoding encoding, CellFormat format) {
+        if (table.rows() < 2) return;
+        List<String> cells = encoding.columns().stream()
+                .filter(column -> column.type() != ColumnEncoding.Type.WORDS)
+                .map(column -> table.column(table.find(column.name())).cell(0))
+                .filter(cell -> !format.isMissingNumber(cell))
+                .toList();
+        if (cells.stream().anyMatch(cell -> cell.matches("[^\\p{L}(\\[]*\\d.*"))) return;
+        if (cells.size() < 2 && cells.stream().noneMatch(cell -> cell.matches("\\[.*]|\\(\\D.*\\)"))) return;
+        if (cells.stream().anyMatch(cell -> NumberParser.isNumber(cell) || !Double.isNaN(DateParser.parse(cell, true))))
+            return;
+        table.remove(BitSet.valueOf(new long[] {1}));
+        report.note("skipped the units in the first row: " + Cells.listed(cells));
+    }
+}

@@ -1,0 +1,36 @@
+package grapevine.data.internal.tables;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Warns where sites disagree about labels, categories, units or gaps. Such faults look like heterogeneity. */
+final class SiteWarnings {
+
+    private SiteWarnings() {}
+
+    static void warn(TypedColumn label, List<TypedColumn> features, Sites sites, Report report) {
+        List<TypedColumn> all =
+                Stream.concat(features.stream(), Stream.of(label)).toList();
+        if (label.isWords()) warn(CategoryMismatch.find(label, sites, features), report);
+        for (TypedColumn feature : features) {
+            if (feature.encoding.type() != ColumnEncoding.Type.DATE)
+                warn(CategoryMismatch.find(feature, sites, List.of()), report);
+            List<Integer> without = IntStream.range(0, sites.count())
+                    .filter(site -> sites.rows(List.of(site)).allMatch(row -> Double.isNaN(feature.values[row])))
+                    .filter(site -> sites.rows(List.of(site)).count() >= Sites.MIN_ROWS)
+                    .boxed()
+                    .toList();
+            if (!without.isEmpty())
+                report.note(
+                        "filled all of {} at " + sites.listed(without) + " from the other sites",
+                        feature.encoding.name());
+        }
+        UnitMismatch.warn(all, sites, report);
+        GapCodes.warn(all, sites, report);
+    }
+
+    static void warn(String mismatch, Report report) {
+        if (mismatch != null) report.note("warning: " + mismatch);
+    }
+}

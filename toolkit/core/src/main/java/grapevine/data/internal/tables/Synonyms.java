@@ -1,0 +1,51 @@
+package grapevine.data.internal.tables;
+
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Set;
+
+/** Tells whether two words are likely to be ways of writing one category. */
+final class Synonyms {
+
+    private static final int MIN_PREFIX = 3, MIN_RESPELLED = 5;
+    private static final List<Set<String>> SETS = List.of(
+            Set.of(
+                    "1",
+                    "y",
+                    "yes",
+                    "t",
+                    "true",
+                    "pos",
+                    "positive",
+                    "present",
+                    "+",
+                    "j",
+                    "ja",
+                    "oui",
+                    "si",
+                    "sí",
+                    "sim"),
+            Set.of("0", "n", "no", "f", "false", "neg", "negative", "absent", "-", "nein", "nee", "non", "não"),
+            Set.of("m", "male", "man", "men", "männlich", "homme", "hombre"),
+            Set.of("f", "w", "female", "woman", "women", "weiblich", "femme", "mujer"));
+
+    private Synonyms() {}
+
+    /** Known synonyms, an abbreviation, or the same letters with other marks between them or without accents. */
+    static boolean areAlike(String one, String other) {
+        String a = WordColumn.key(one), b = WordColumn.key(other);
+        if (SETS.stream().anyMatch(set -> set.contains(a) && set.contains(b))) return true;
+        if (letters(a).length() >= MIN_RESPELLED && letters(a).equals(letters(b))) return true;
+        return abbreviates(a, b) || abbreviates(b, a);
+    }
+
+    private static String letters(String word) {
+        return Normalizer.normalize(word, Normalizer.Form.NFD).replaceAll("[\\p{M} _.-]", "");
+    }
+
+    private static boolean abbreviates(String brief, String word) {
+        return word.matches("\\p{L}{3,}")
+                && word.startsWith(brief)
+                && (brief.length() == 1 || (brief.length() >= MIN_PREFIX && brief.length() <= word.length() - 2));
+    }
+}

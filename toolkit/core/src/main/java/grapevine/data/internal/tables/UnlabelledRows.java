@@ -1,0 +1,49 @@
+package grapevine.data.internal.tables;
+
+import java.util.BitSet;
+import java.util.List;
+
+/** Finds the rows whose label is missing, so that they can be counted or left out before anything else is read. */
+final class UnlabelledRows {
+
+    private UnlabelledRows() {}
+
+    /** Among numbers, marks such as a dash count too. */
+    static BitSet of(TextColumn labels, CellFormat format, boolean literal) {
+        ParsedColumn numbers = literal ? null : ParsedColumn.numbers(labels, format, null);
+        boolean numeric = numbers != null && numbers.valid > 0 && numbers.invalid == 0;
+        BitSet missing = new BitSet();
+        int row = 0;
+        for (TextColumn.Cursor cell = labels.cursor(); cell.advance(); row++)
+            if (numeric ? Double.isNaN(numbers.values[row]) : format.isMissingWord(cell.text(), literal))
+                missing.set(row);
+        return missing;
+    }
+
+    /** Takes these rows out of the tables, with a note of their number. */
+    static void drop(List<TextTable> tables, TableOptions options, Report report) {
+        int count = 0;
+        for (TextTable table : tables) {
+            BitSet missing = of(
+                    table.column(table.find(options.label())),
+                    options.format(),
+                    options.isWords(table, options.label()));
+            if (missing.cardinality() == table.rows())
+                report.problem(table.name() + " needs a label in at least 1 row, got none"
+                        + (tables.size() > 1 ? "; choose the other files with files(patterns)" : ""));
+            table.remove(missing);
+            count += missing.cardinality();
+        }
+        report.requireNoProblems();
+        note(count, report);
+    }
+
+    static void note(long count, Report report) {
+        if (count > 0) report.note("left out " + Cells.count(count, "row") + " without a label");
+    }
+
+    /** The remedy for so many rows without a label. */
+    static String remedy(long count) {
+        return "call dropUnlabelled(true) to leave out " + (count == 1 ? "this row" : "the " + count + " such rows");
+    }
+}
