@@ -39,7 +39,7 @@ final class Schema {
         int labelAt = first.find(options.label()),
                 clientsAt = options.clients() == null ? -1 : first.find(options.clients());
         requireSameColumns();
-        label = types.label(parts(labelAt), words.contains(labelAt));
+        label = types.label(parts(labelAt), isLiteral(labelAt));
         clients = types.clients(tables);
         sites = new Sites(clients);
         Set<Integer> times = positions(options.rows().times()),
@@ -100,6 +100,10 @@ final class Schema {
                 .toList();
     }
 
+    private boolean isLiteral(int c) {
+        return words.contains(c) || parts(c).stream().allMatch(part -> part.nominal);
+    }
+
     private boolean isEmpty(int c) {
         return parts(c).stream().allMatch(part -> part.characters() == 0);
     }
@@ -133,7 +137,7 @@ final class Schema {
             report.note("left out {}: empty", name);
             describe(c, "left out: empty");
         } else if (parts.size() < tables.size()) describe(c, "left out: not in all files");
-        else if (words.contains(c)) add(types.literalWords(parts));
+        else if (isLiteral(c)) add(types.literalWords(parts));
         else {
             NumericColumn numbers = NumericColumn.numbers(parts, options.format());
             int problems = report.problems();

@@ -29,6 +29,9 @@ final class TextColumn {
     /** Whether its cells were numbers in memory, whose text has a decimal point. */
     boolean typed;
 
+    /** Whether its file declares categories that look like numbers or missing values, so they are read as written. */
+    boolean nominal;
+
     /** The separator of its file; empty for a table in memory. */
     String separator = "";
 

@@ -56,6 +56,10 @@ final class TextTable {
         sampledRows[column] = SplitWarnings.mayNameGroups(names.get(column)) ? Integer.MAX_VALUE : SAMPLED_ROWS;
     }
 
+    boolean stores(int column) {
+        return !skipped[column];
+    }
+
     /** Adds stripped cells; those that lack at the end are empty. */
     void add(long line, String[] cells) {
         addLine(line);
