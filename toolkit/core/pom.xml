@@ -244,6 +244,23 @@
 
   <profiles>
     <profile>
+      <!-- Users get DuckDB with their first Parquet file (see DuckDb.java), so builds without tests do not fetch it. -->
+      <id>parquet-tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.duckdb</groupId>
+          <artifactId>duckdb_jdbc</artifactId>
+          <version>1.5.6.0</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>linux-x86_64</id>
       <activation>
         <os>

@@ -350,6 +350,7 @@ class HouseTest {
                 || type.getPackageName().equals("grapevine.internal.stored") // any record may be stored
                 || type.getPackageName().equals("grapevine.internal.names")
                 || type.getPackageName().equals("grapevine.internal.notes")
+                || type.getPackageName().equals("grapevine.internal.libraries")
                 || packages.test(type.getBaseComponentType());
     }
 }

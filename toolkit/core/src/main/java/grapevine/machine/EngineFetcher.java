@@ -1,11 +1,10 @@
 package grapevine.machine;
 
 import ai.djl.engine.Engine;
+import grapevine.internal.libraries.MavenJars;
 import java.lang.reflect.InvocationTargetException;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -55,17 +54,14 @@ public final class EngineFetcher {
     private static URL fetch(String engine) {
         String coordinates = System.getProperty(PROPERTY + engine);
         try {
-            Object jar = Class.forName("grapevine.kernel.MavenJar")
-                    .getMethod("fetch", String.class)
-                    .invoke(null, coordinates);
-            return ((Path) jar).toUri().toURL();
+            return MavenJars.fetch(coordinates);
         } catch (InvocationTargetException e) {
             throw new IllegalStateException(
                     "engine(\"" + engine + "\") needs its native library from Maven Central, got none; try again with"
                             + " a network, or install a wheel of ./lab wheel --with-engines. "
                             + e.getCause().getMessage(),
                     e.getCause());
-        } catch (ReflectiveOperationException | MalformedURLException e) {
+        } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(PROPERTY + engine + " needs the kernel's jar on the class path", e);
         }
     }

@@ -47,6 +47,20 @@ record MemoryBudget(long heap) {
                                 + Cells.count(column.characters() / column.size(), "character") + ")"));
     }
 
+    /** Checks the size that a file announces, before its cells are read. */
+    void requireCells(String name, long rows, int columns, double characters) {
+        double cells = (double) rows * columns;
+        double bytes = (double) ROW_BYTES * (double) rows + Math.max(characters + cells, 12 * cells);
+        if (bytes > USABLE * heap || rows > MAX_ARRAY / 2)
+            throw refusal(
+                    name, bytes, rows + " rows of " + columns + " columns", "call leaveOut(columns), take fewer rows");
+    }
+
+    /** Checks what a reader holds beside the cells, such as the texts of a workbook. */
+    void requireBytes(String name, long bytes, String what, String remedy) {
+        if (bytes > USABLE * heap / 2) throw refusal(name, 2.0 * (double) bytes, what, remedy);
+    }
+
     /** Checks the features of so many rows. */
     void requireFeatures(String name, long rows, List<ColumnEncoding> columns) {
         long width = columns.stream().mapToLong(ColumnEncoding::width).sum();
@@ -64,10 +78,17 @@ record MemoryBudget(long heap) {
     }
 
     private IllegalArgumentException refusal(String name, double bytes, String size, Stream<String> widest) {
+        return refusal(
+                name,
+                bytes,
+                size,
+                "the widest columns are " + Cells.listed(widest.limit(NAMED).toList())
+                        + "; call leaveOut(columns), take fewer rows");
+    }
+
+    private IllegalArgumentException refusal(String name, double bytes, String size, String remedy) {
         return new IllegalArgumentException(
                 name + " needs " + (long) Math.ceil(bytes / USABLE / MEGABYTE) + " MB of memory for " + size + ", got "
-                        + Math.round(heap / MEGABYTE) + " MB; the widest columns are "
-                        + Cells.listed(widest.limit(NAMED).toList())
-                        + "; call leaveOut(columns), take fewer rows, or give Java more memory with -Xmx");
+                        + Math.round(heap / MEGABYTE) + " MB; " + remedy + ", or give Java more memory with -Xmx");
     }
 }

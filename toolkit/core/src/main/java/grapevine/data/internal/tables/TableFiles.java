@@ -1,6 +1,12 @@
 package grapevine.data.internal.tables;
 
+import grapevine.data.internal.io.Reading;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -22,9 +28,37 @@ final class TableFiles {
         return EXTENSION.matcher(name).replaceFirst("");
     }
 
+    /** The options for each of several files: those that apply to its format. Each must apply to some file. */
+    static Map<Path, Dialect> dialects(List<Path> files, Dialect dialect) {
+        Map<Path, TableFormat> formats = new LinkedHashMap<>();
+        for (Path file : files)
+            try {
+                formats.put(file, TableFormat.of(file, dialect));
+            } catch (IOException e) {
+                throw Reading.unreadable(file, e);
+            }
+        TableFormat.requireOptions(String.valueOf(files.get(0).getFileName()), dialect, List.copyOf(formats.values()));
+        Map<Path, Dialect> dialects = new HashMap<>();
+        formats.forEach((file, format) -> dialects.put(file, format.fitted(dialect)));
+        return dialects;
+    }
+
     /** Reads the selected columns; guesses go to {@code notes}. */
     static TextTable read(
             Path file, Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes) {
-        return new CsvReader(file, dialect, selection, budget, notes).read();
+        try {
+            TableFormat format = TableFormat.of(file, dialect);
+            if (!dialect.hint())
+                TableFormat.requireOptions(String.valueOf(file.getFileName()), dialect, List.of(format));
+            return switch (format) {
+                case CSV -> new CsvReader(file, dialect, selection, budget, notes).read();
+                case WORKBOOK -> new WorkbookReader(file, dialect, selection, budget, notes).read();
+                case PARQUET -> new ParquetReader(file, selection, budget, notes).read();
+                case JSON -> JsonTableReader.read(file, dialect, selection, budget, notes);
+                case ARFF -> ArffReader.read(file, dialect, selection, budget, notes);
+            };
+        } catch (IOException e) {
+            throw Reading.unreadable(file, e);
+        }
     }
 }

@@ -6,12 +6,16 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.BOMInputStream;
 import org.apache.commons.io.input.BoundedInputStream;
 
@@ -22,6 +26,7 @@ final class TextFile implements AutoCloseable {
     private final BoundedInputStream counted;
     private final Path file;
     private final long size;
+    private boolean gzip;
 
     TextFile(Path file) throws IOException {
         this.file = file;
@@ -31,14 +36,61 @@ final class TextFile implements AutoCloseable {
                 .get();
     }
 
+    /** Reads something from a text in one encoding. */
+    interface Decoding<T> {
+        T read(Charset charset) throws IOException;
+    }
+
+    /** Reads UTF-8 or the user's encoding. A file that is not UTF-8 is read again as Windows-1252. */
+    static <T> T decoded(Path file, Dialect dialect, Consumer<String> notes, Decoding<T> decoding) throws IOException {
+        boolean fixed = dialect.charset() != null && !dialect.hint();
+        String other = Objects.requireNonNullElse(dialect.charset(), "windows-1252");
+        try {
+            try {
+                return decoding.read(fixed ? Charset.forName(other) : StandardCharsets.UTF_8);
+            } catch (CharacterCodingException e) {
+                if (fixed) throw e;
+                notes.accept("read as " + other + ", since it is not UTF-8; charset(name) overrules");
+                return decoding.read(Charset.forName(other));
+            }
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException(
+                    file.getFileName() + " needs text in " + (fixed ? "" : "UTF-8 or ") + other
+                            + ", got other bytes; call charset(name) with its encoding",
+                    e);
+        }
+    }
+
+    private InputStream unpacked() throws IOException {
+        InputStream bytes = new BufferedInputStream(counted);
+        gzip = head(bytes).startsWith("\037\213");
+        return gzip ? new BufferedInputStream(Archive.gunzip(file, bytes)) : bytes;
+    }
+
+    /** The first bytes after unpacking, one in each character. A file is read once: by this, or as text. */
+    String firstBytes() throws IOException {
+        return head(unpacked());
+    }
+
+    /** Whether it turned out to be gzip'ed. */
+    boolean isGzip() {
+        return gzip;
+    }
+
+    /** Up to so many characters, which tell the format; other bytes than those of Unicode stand for themselves. */
+    String firstCharacters(int most) throws IOException {
+        char[] head = new char[most];
+        return new String(head, 0, IOUtils.read(reader(StandardCharsets.ISO_8859_1, CodingErrorAction.REPLACE), head));
+    }
+
     /** Its text, in this encoding unless the first bytes show a Unicode one. */
     BufferedReader reader(Charset charset) throws IOException {
-        InputStream bytes = new BufferedInputStream(counted);
-        if (head(bytes).startsWith("\037\213")) bytes = new BufferedInputStream(Archive.gunzip(file, bytes));
+        return reader(charset, CodingErrorAction.REPORT);
+    }
+
+    private BufferedReader reader(Charset charset, CodingErrorAction invalid) throws IOException {
+        InputStream bytes = unpacked();
         String head = head(bytes);
-        if (Stream.of("PK\003\004", "\320\317\021\340", "PAR1\025").anyMatch(head::startsWith))
-            throw new IllegalArgumentException(file.getFileName()
-                    + " needs to be text, got a workbook, zip or Parquet file; save the table as CSV");
         BOMInputStream in = BOMInputStream.builder()
                 .setInputStream(bytes)
                 .setByteOrderMarks(
@@ -49,7 +101,7 @@ final class TextFile implements AutoCloseable {
                         ByteOrderMark.UTF_32LE)
                 .get();
         Charset found = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : unmarked(head, charset);
-        return new BufferedReader(new InputStreamReader(in, found.newDecoder()), BUFFER);
+        return new BufferedReader(new InputStreamReader(in, found.newDecoder().onMalformedInput(invalid)), BUFFER);
     }
 
     /** In UTF-16, every other byte of digits and separators is 0. */

@@ -1,0 +1,35 @@
+package grapevine.data.internal.tables;
+
+import com.fasterxml.jackson.core.io.NumberInput;
+import com.fasterxml.jackson.core.io.NumberOutput;
+import java.math.BigDecimal;
+
+/** A cell of a format that knows its type, with the text that a CSV file would have for it. */
+record Cell(String text, Kind kind) {
+    static final Cell EMPTY = new Cell("", Kind.TEXT);
+
+    /** The text of a number has a decimal point. That of an unusable cell says what it is, such as "a list". */
+    enum Kind {
+        TEXT,
+        NUMBER,
+        UNUSABLE
+    }
+
+    static Cell of(String text) {
+        return new Cell(Cells.strip(text).replace("\r\n", "\n").replace('\r', '\n'), Kind.TEXT);
+    }
+
+    /** Programs write the same class as 1 and as 1.0. */
+    static Cell number(String text) {
+        return new Cell(text.endsWith(".0") ? text.substring(0, text.length() - 2) : text, Kind.NUMBER);
+    }
+
+    /** The fewest digits that identify the double of this text: 8.2 for 8.199999999999999. */
+    static BigDecimal shortest(String text) {
+        return new BigDecimal(NumberOutput.toString(NumberInput.parseDouble(text, true), true)).stripTrailingZeros();
+    }
+
+    boolean isEmpty() {
+        return text.isEmpty();
+    }
+}

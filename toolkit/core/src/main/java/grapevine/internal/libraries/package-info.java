@@ -1,0 +1,2 @@
+/** Libraries that are fetched at their first use. */
+package grapevine.internal.libraries;
