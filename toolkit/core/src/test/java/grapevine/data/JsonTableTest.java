@@ -33,6 +33,8 @@ class JsonTableTest {
     @ValueSource(
             strings = {
                 "{'label': 'my fruit', 'links': [{'to': 1}], 'rows': [{'x': 2.125, 'label': 'a'}, {'label': 'b', 'x': 950}], 'n': 2}",
+                "{'label': ['a', 'b'], 'rows': [{'x': 2.125, 'label': 'a'}, {'x': 950, 'label': 'b'}]}",
+                "// typed by hand\n[{'x': 2.125, 'label': 'a',}, {'x': 950, 'label': 'b'},]",
                 "{'x': [2.125, 950], 'label': ['a', 'b']}",
                 "{'x': {'7': 2.125, '3': 950}, 'label': {'3': 'b', '7': 'a'}}",
                 "[['x', 'label'], [2.125, 'a'], [950, 'b']]",
@@ -82,7 +84,7 @@ class JsonTableTest {
             {row + "\n{'x': 1, 'x': 2}", "line 2 needs different keys in an object, got x twice; rename or remove one"},
             {"[{'a.b': 1, 'a': {'b': 2}}]", "row 1 needs different keys, got a.b twice; rename or remove one"},
             {"[" + row + ",\n{'x'", "line 2 needs more JSON, got the end of the file; copy the file again"},
-            {"[" + row + ",\n]", "line 2 needs JSON at character 2, got Unexpected character ']'; correct it"},
+            {"[" + row + ",\n;]", "line 2 needs JSON at character 2, got Unexpected character ';'; correct it"},
             {"[" + row + ", 3]", "row 2 needs an object or a list of cells, got 3; correct or remove it"},
             {
                 "[" + row + "]\n[" + row + "]",
@@ -106,6 +108,10 @@ class JsonTableTest {
     @Test
     void whatWouldFillTheMemoryIsRefused() throws IOException {
         assertTrue(refusal(json("[".repeat(100_000))).contains("at most 100 levels"));
+        assertTrue(refusal(json("[" + ("{'" + "k".repeat(600) + "':").repeat(2) + "1}}]"))
+                .contains("at most 1000 characters"));
+        assertTrue(TableWriters.refusal(json("{'x':1,'label':1}\n".repeat(20_000) + "{"), 1)
+                .contains("of memory for about"));
         String keys = IntStream.range(0, 1000)
                 .mapToObj(i -> "{'k" + i + "': 1, 'label': 1}")
                 .collect(Collectors.joining("\n"));

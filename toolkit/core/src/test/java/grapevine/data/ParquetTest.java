@@ -83,7 +83,7 @@ class ParquetTest {
         assertEquals("t.parquet needs to be complete, got a cut Parquet file; copy it again", refusal(file));
         Arrays.fill(bytes, 10, bytes.length - 8, (byte) -1);
         Files.write(file.file(), bytes);
-        assertTrue(refusal(file).startsWith("t.parquet needs to be a valid Parquet file, got an error"));
+        assertTrue(refusal(file).startsWith("t.parquet needs to be Parquet that DuckDB reads, got an error"));
     }
 
     @Test

@@ -178,7 +178,8 @@ class TableFormatsTest {
 
     @Test
     void aTitleInJsonAndArffWithGivenNamesAreStillDelimitedText() throws IOException {
-        assertArrayEquals(new double[] {2, 5}, values(file("t.csv", "{\"site\": 1}\nx,label\n2,a\n5,b\n"), "x"));
+        assertArrayEquals(
+                new double[] {2, 5}, values(file("t.csv", "{\"site\": 1}\n\"x\",\"label\"\n2,a\n5,b\n"), "x"));
         Csv arff = file("t.arff", "@relation t\n@attribute x real\n@attribute y string\n@data\n2,a\n5,b\n");
         assertArrayEquals(new double[] {2, 5}, values(arff.skipLines(4).columns("x", "label"), "x"));
     }

@@ -74,6 +74,11 @@ class WorkbookTest {
     void theSheetOfTheTrainingFileNeedNotBeInATestFile() throws IOException {
         Csv train = written("formulas.xlsx").sheet("computed").leaveOut("twice").keep("x");
         assertEquals(2, train.test(book(TABLE).file()).read().test().size());
+        assertTrue(train.test(train.file())
+                .read()
+                .notes()
+                .toString()
+                .contains("warning: read the sheet computed, as in training, out of computed, not computed"));
     }
 
     @Test
@@ -156,6 +161,8 @@ class WorkbookTest {
                 "sheet",
                 sheet(TABLE + row("<c t='s'><v>0</v></c>", "a").repeat(1000))));
         assertTrue(TableWriters.refusal(repeated, 8).matches("t.xlsx needs \\d+ MB of memory for about .*"));
+        Csv cutAtItsEnd = book(TABLE + row(1, "a").repeat(20_000) + "<row>");
+        assertTrue(TableWriters.refusal(cutAtItsEnd, 1).contains("of memory for about"));
         Csv many = book(Map.of("sharedStrings", "<sst>" + "<si/>".repeat(20_000) + "</sst>", "sheet", sheet(TABLE)));
         assertTrue(TableWriters.refusal(many, 1).contains("of memory for its texts"));
         Map<String, String> faults = Map.of(

@@ -126,7 +126,7 @@ final class ForeignFormats {
                             + " needs to be complete, got a cut or damaged workbook or zip file; copy it again, or save the table as CSV",
                     e);
         }
-        if (entries.stream().anyMatch(entry -> entry.matches("(?i)xl/workbook\\d*\\.xml"))) return;
+        if (entries.stream().anyMatch(WorkbookParts::isMain)) return;
         for (Signature format : ZIPS) if (entries.stream().anyMatch(format::begins)) throw refusal(name, format.got());
         throw refusal(name, "a zip archive" + UNPACK);
     }

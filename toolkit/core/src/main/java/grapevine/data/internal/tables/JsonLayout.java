@@ -33,6 +33,7 @@ record JsonLayout(Shape shape, String key, List<String> columns) {
             JsonToken first = json.nextToken();
             return new JsonLayout(first.isScalarValue() ? Shape.LINES : Shape.ARRAY, null, null);
         }
+        if (json.currentToken() != JsonToken.START_OBJECT) return new JsonLayout(Shape.LINES, null, null);
         Outline outline = new Outline(selection);
         while (json.nextToken() == JsonToken.FIELD_NAME) outline.add(json, name);
         return json.nextToken() == null ? outline.layout(name) : new JsonLayout(Shape.LINES, null, null);
@@ -98,7 +99,7 @@ record JsonLayout(Shape shape, String key, List<String> columns) {
 
         JsonLayout layout(String name) {
             if (arrayData && !columns.isEmpty()) return new JsonLayout(Shape.ARRAY, "data", columns);
-            if (namesColumn && !namesCell) return new JsonLayout(Shape.BY_COLUMN, null, null);
+            if (namesColumn && !namesCell && fitting.isEmpty()) return new JsonLayout(Shape.BY_COLUMN, null, null);
             List<String> tables = fitting.isEmpty() && !namesCell ? lists : fitting;
             if (tables.size() > 1)
                 throw new IllegalArgumentException(name + " needs one list of rows, got one each under "

@@ -18,12 +18,13 @@ record JsonParsers(Path file, Charset charset) {
     private static final int MAX_DEPTH = 100, MAX_TEXT = 20_000_000, MARGIN = 16;
 
     interface Pass<T> {
-        T over(JsonParser json) throws IOException;
+        T over(JsonParser json, TextFile text) throws IOException;
     }
 
     private static JsonFactory factory(boolean uniqueKeys) {
         return JsonFactory.builder()
                 .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // Python writes NaN
+                .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
                 .configure(StreamReadFeature.STRICT_DUPLICATE_DETECTION, uniqueKeys)
                 .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                 .streamReadConstraints(StreamReadConstraints.builder()
@@ -35,9 +36,11 @@ record JsonParsers(Path file, Charset charset) {
 
     /** Whether a file with these first characters is JSON. A header such as {@code [mm],label} is not. */
     static boolean isJson(String name, String head, boolean whole) throws IOException {
-        String start = head.stripLeading();
+        String start =
+                head.replaceFirst("^(?:\\s*+(?://|```).*+){0,100}+\\s*+", ""); // comments, or a fence of Markdown
         if (!start.startsWith("{") && !start.startsWith("[")) return false;
-        if (start.matches("(?s)\\[\\s*\\{\\s*[\"'].*|\\{\\s*[\"'][^\\n]*\\n\\s*[{\"'].*")) return true;
+        if (start.matches("(?s)\\[\\s*\\{\\s*[\"'].*|\\{\\s*[\"'][^\\n]*\\n\\s*\\{.*"))
+            return true; // even if it is faulty
         if (name.matches("(?i).*\\.(jsonl?|ndjson)(\\.gz)?") && !start.matches("(?s)\\[\\p{L}.*")) return true;
         try (JsonParser json = factory(false).createParser(start)) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
@@ -52,13 +55,13 @@ record JsonParsers(Path file, Charset charset) {
         }
     }
 
-    /** Runs a pass with a parser on the first token. */
-    <T> T read(Pass<T> pass) throws IOException {
+    /** Runs a pass with a parser on the first token. To find keys that come twice, it has to keep them all. */
+    <T> T read(boolean uniqueKeys, Pass<T> pass) throws IOException {
         try (TextFile text = new TextFile(file);
-                JsonParser json = factory(true).createParser(text.reader(charset))) {
+                JsonParser json = factory(uniqueKeys).createParser(text.reader(charset))) {
             try {
                 json.nextToken();
-                return pass.over(json);
+                return pass.over(json, text);
             } catch (JsonProcessingException e) {
                 throw new IllegalArgumentException(explanation(e, json.currentLocation()), e);
             }

@@ -14,6 +14,7 @@ final class JsonRows {
     private static final Cell LIST = new Cell("a list", Cell.Kind.UNUSABLE),
             OBJECT = new Cell("an object", Cell.Kind.UNUSABLE);
     private static final int CELL_BYTES = 80, KEY_BYTES = 200; // of a table by columns, which is held as objects
+    private static final int CHECK_EVERY = 1024, MAX_NAME = 1000; // rows, characters
 
     /** Gets each row, by its line in JSON Lines and else by its number from 1. */
     interface Visitor {
@@ -26,12 +27,15 @@ final class JsonRows {
     private final String name;
     private final List<String> leaveOut;
     private final MemoryBudget budget;
+    private final Selection selection;
     private Map<String, List<Cell>> columns;
+    private long visited;
 
     JsonRows(JsonParsers parsers, JsonLayout layout, Selection selection, MemoryBudget budget) {
         this.parsers = parsers;
         this.layout = layout;
         this.budget = budget;
+        this.selection = selection;
         name = String.valueOf(parsers.file().getFileName());
         leaveOut = selection.leaveOut() == null ? List.of() : selection.leaveOut();
     }
@@ -41,8 +45,21 @@ final class JsonRows {
     }
 
     void forEach(Visitor visitor) throws IOException {
+        visited = 0;
         if (layout.shape() == JsonLayout.Shape.BY_COLUMN) byColumn(visitor);
-        else parsers.read(json -> stream(json, visitor));
+        else
+            parsers.read(
+                    true,
+                    (json, text) -> stream(json, (number, cells, array) -> {
+                        if (++visited % CHECK_EVERY == 0) checkSize(cells.size(), text.share());
+                        visitor.row(number, cells, array);
+                    }));
+    }
+
+    private void checkSize(int width, double share) {
+        budget.requireProjected(name, visited, width, share, selection);
+        if (layout.shape() == JsonLayout.Shape.BY_ROW)
+            budget.requireBytes(name, KEY_BYTES * visited, "its keys", "save it as JSON Lines");
     }
 
     private long stream(JsonParser json, Visitor visitor) throws IOException {
@@ -86,6 +103,9 @@ final class JsonRows {
     private void flatten(JsonParser json, String prefix, Map<String, Cell> cells, long number) throws IOException {
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String key = prefix.isEmpty() ? Cells.strip(json.currentName()) : prefix + Cells.strip(json.currentName());
+            if (key.length() > MAX_NAME)
+                throw new IllegalArgumentException(name + " " + unit() + " " + number + " needs names of at most "
+                        + MAX_NAME + " characters, got " + Cells.shown(key) + "; shorten it");
             if (json.nextToken() == JsonToken.START_OBJECT && !leaveOut.contains(key))
                 flatten(json, key + ".", cells, number);
             else if (cells.put(key, cell(json)) != null)
@@ -107,8 +127,9 @@ final class JsonRows {
     }
 
     private void byColumn(Visitor visitor) throws IOException {
-        if (columns == null) columns = parsers.read(this::readColumns);
+        if (columns == null) columns = parsers.read(true, (json, text) -> readColumns(json));
         int rows = columns.values().stream().mapToInt(List::size).max().orElse(0);
+        budget.requireCells(name, rows, columns.size(), 0);
         for (int row = 0; row < rows; row++) {
             TypedRows.requireNoInterrupt();
             Map<String, Cell> cells = new LinkedHashMap<>();

@@ -34,7 +34,7 @@ final class JsonTableReader {
         String name = String.valueOf(file.getFileName());
         return TextFile.decoded(file, dialect, notes, charset -> {
             JsonParsers parsers = new JsonParsers(file, charset);
-            JsonLayout layout = parsers.read(json -> JsonLayout.of(json, name, selection));
+            JsonLayout layout = parsers.read(false, (json, text) -> JsonLayout.of(json, name, selection));
             JsonTableReader reader =
                     new JsonTableReader(name, new JsonRows(parsers, layout, selection, budget), budget);
             TextTable table = reader.read(layout.columns(), dialect, selection);

@@ -10,6 +10,7 @@ record MemoryBudget(long heap) {
     private static final int ROW_BYTES = 70; // line number, order, hash and the like
     private static final double USABLE = 0.8, MEGABYTE = 1 << 20;
     private static final int MAX_ARRAY = Integer.MAX_VALUE - 8, NAMED = 3;
+    private static final String FEWER = "call leaveOut(columns), take fewer rows";
 
     static MemoryBudget ofHeap() {
         return new MemoryBudget(Runtime.getRuntime().maxMemory());
@@ -52,8 +53,21 @@ record MemoryBudget(long heap) {
         double cells = (double) rows * columns;
         double bytes = (double) ROW_BYTES * (double) rows + Math.max(characters + cells, 12 * cells);
         if (bytes > USABLE * heap || rows > MAX_ARRAY / 2)
+            throw refusal(name, bytes, rows + " rows of " + columns + " columns", FEWER);
+    }
+
+    /** Checks a first pass that has seen this share of a file, and so many rows with these columns. */
+    void requireProjected(String name, long rows, int columns, double share, Selection selection) {
+        int stored = selection.leaveOut() == null
+                ? selection.needed().size()
+                : Math.max(1, columns - selection.leaveOut().size());
+        double bytes = (double) rows * (ROW_BYTES + 12.0 * stored);
+        if (Math.max(bytes, bytes / share / 1.25) > USABLE * heap)
             throw refusal(
-                    name, bytes, rows + " rows of " + columns + " columns", "call leaveOut(columns), take fewer rows");
+                    name,
+                    bytes / share,
+                    "about " + Math.round((double) rows / share) + " rows of " + stored + " columns",
+                    FEWER);
     }
 
     /** Checks what a reader holds beside the cells, such as the texts of a workbook. */
@@ -82,8 +96,7 @@ record MemoryBudget(long heap) {
                 name,
                 bytes,
                 size,
-                "the widest columns are " + Cells.listed(widest.limit(NAMED).toList())
-                        + "; call leaveOut(columns), take fewer rows");
+                "the widest columns are " + Cells.listed(widest.limit(NAMED).toList()) + "; " + FEWER);
     }
 
     private IllegalArgumentException refusal(String name, double bytes, String size, String remedy) {

@@ -46,8 +46,8 @@ record ParquetReader(Path file, Selection selection, MemoryBudget budget, Consum
                     reason.contains("Out of Memory")
                             ? name() + " needs to unpack within " + (budget.heap() >> 20)
                                     + " MB of memory, got more; save it in smaller row groups, or give Java more memory with -Xmx"
-                            : name() + " needs to be a valid Parquet file, got an error ("
-                                    + reason.replaceFirst("(?s).*Error: ", "")
+                            : name() + " needs to be Parquet that DuckDB reads, got an error ("
+                                    + reason.replaceFirst("(?s).*Error: (Failed to read file \".*?\": )?", "")
                                             .lines()
                                             .findFirst()
                                             .orElse("")
@@ -76,6 +76,8 @@ record ParquetReader(Path file, Selection selection, MemoryBudget budget, Consum
     }
 
     private TextTable read(Statement sql) throws SQLException, IOException {
+        sql.execute(
+                "SET enable_geoparquet_conversion = false"); // so that shapes are binary columns, which can be left out
         List<Column> columns = ParquetColumns.of(sql, path());
         TextTable table =
                 new TextTable(name(), columns.stream().map(Column::name).toList(), "row");

@@ -30,8 +30,13 @@ record SheetChoice(String name, Workbook book, HeaderRow header) {
         }
         if (all.size() == 1) return book.sheets.get(0);
         List<Workbook.Sheet> best = bestSheets();
-        if (named >= 0 && best.contains(book.sheets.get(named))) best = List.of(book.sheets.get(named));
-        else if (best.stream().anyMatch(sheet -> !sheet.hidden()))
+        if (named >= 0 && best.contains(book.sheets.get(named))) {
+            if (best.size() > 1)
+                notes.accept("warning: read the sheet " + Cells.shown(all.get(named)) + ", as in training, out of "
+                        + Cells.listed(names(best)) + "; to read another, save it as a workbook of its own");
+            return book.sheets.get(named);
+        }
+        if (best.stream().anyMatch(sheet -> !sheet.hidden()))
             best = best.stream().filter(sheet -> !sheet.hidden()).toList();
         if (best.size() > 1)
             throw new IllegalArgumentException(name + " needs one sheet with the column "

@@ -52,6 +52,10 @@ final class SheetRows implements AutoCloseable {
         return null;
     }
 
+    double share() {
+        return xml.share();
+    }
+
     private void addMerged(String[] corners) throws IOException {
         String first = corners[0], last = corners[corners.length - 1];
         if (merged.size() == MAX_ROWS) throw new IOException("more than " + MAX_ROWS + " merged cells");

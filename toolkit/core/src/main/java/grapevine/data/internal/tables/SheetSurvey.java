@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 /** A first pass over a sheet. It finds the columns in use and the merged cells, which the file lists after all rows. */
 final class SheetSurvey {
     static final int HEAD = 100; // rows among which the header is
+    private static final int CHECK_EVERY = 1024; // rows
 
     /** The first rows that are not skipped, with merged cells filled in. */
     final List<SheetRows.Row> head = new ArrayList<>();
@@ -26,12 +27,22 @@ final class SheetSurvey {
     private final int[] lastRows = new int[SheetRows.MAX_COLUMNS];
     private final List<SheetRows.Range> merged;
 
-    SheetSurvey(Workbook book, Workbook.Sheet sheet, int skip) throws IOException {
+    SheetSurvey(SheetChoice choice, Workbook.Sheet sheet, MemoryBudget budget) throws IOException {
+        Workbook book = choice.book();
+        long cells = 0;
         try (SheetRows all = new SheetRows(book, sheet, true)) {
             for (SheetRows.Row row = all.next(); row != null; row = all.next()) {
-                if (row.number() <= skip) continue;
+                if (row.number() <= choice.skip()) continue;
                 if (rows++ < HEAD) head.add(row);
                 for (int column : row.columns()) lastRows[column] = row.number();
+                cells += row.cells().size();
+                if (rows % CHECK_EVERY == 0)
+                    budget.requireProjected(
+                            choice.name(),
+                            rows,
+                            (int) (cells / rows),
+                            all.share(),
+                            choice.header().selection());
             }
             merged = all.merged;
             hiddenColumns = all.hiddenColumns;

@@ -8,8 +8,7 @@ import java.util.Set;
 
 /** Fills a table with cells of known types, within the memory budget, and shows the progress of a large one. */
 final class TypedRows implements AutoCloseable {
-    static final int MAX_COLUMNS = 100_000;
-
+    static final int MAX_COLUMNS = 100_000, MAX_CELLS = 2_000_000_000;
     private static final int CHECK_EVERY = 1 << 18, LARGE = 20_000_000; // characters, and one for each cell
     private static final CellFormat USUAL = new CellFormat(null, null, List.of());
 
@@ -18,7 +17,7 @@ final class TypedRows implements AutoCloseable {
     private final MemoryBudget budget;
     private final String[] unusable;
     private final boolean[] categories, hasCommaText;
-    private long characters, checked;
+    private long characters, visited, checked;
     private int tenths;
 
     /** Applies the selection to an empty table, whose header messages call {@code place}. */
@@ -48,6 +47,14 @@ final class TypedRows implements AutoCloseable {
         int stored = 0;
         for (int c = 0; c < unusable.length; c++) if (table.stores(c)) stored++;
         budget.requireCells(table.name(), rows, stored, characters);
+        requireCells((double) rows * unusable.length);
+    }
+
+    /** Columns that are not stored take no memory, but time. */
+    private void requireCells(double cells) {
+        if (cells > MAX_CELLS)
+            throw new IllegalArgumentException(table.name() + " needs at most " + MAX_CELLS + " cells, got about "
+                    + Math.round(cells) + "; save it with fewer columns");
     }
 
     /** The file says that this column holds categories. */
@@ -62,7 +69,8 @@ final class TypedRows implements AutoCloseable {
 
     /** The texts of a row that the caller may add to the table. */
     String[] texts(Cell[] cells, double share) throws InterruptedIOException {
-        if (characters >= checked + CHECK_EVERY) check(share);
+        visited += cells.length;
+        if (characters + visited >= checked + CHECK_EVERY) check(share);
         String[] texts = new String[cells.length];
         long before = characters;
         for (int c = 0; c < cells.length; c++) {
@@ -79,7 +87,8 @@ final class TypedRows implements AutoCloseable {
     }
 
     private void check(double share) throws InterruptedIOException {
-        checked = characters;
+        checked = characters + visited;
+        requireCells((double) visited / share / 1.25);
         requireNoInterrupt();
         budget.requireText(table, share);
         if (characters >= LARGE * share && (int) (10 * share) > tenths) {

@@ -26,14 +26,15 @@ final class Workbook {
 
     Workbook(String name, WorkbookParts parts, MemoryBudget budget) throws IOException {
         this.parts = parts;
-        String main = parts.main(), links = "xl/_rels/" + FilenameUtils.getName(main) + ".rels";
+        String main = parts.main(), folder = FilenameUtils.getPath(main);
+        String links = folder + "_rels/" + FilenameUtils.getName(main) + ".rels";
         budget.requireBytes(name, STYLE_FACTOR * parts.size(links), "its list of parts", "save the sheet as CSV");
         Map<String, String> worksheets = new HashMap<>(), shared = new HashMap<>();
         try (XmlPart xml = parts.xml(links)) {
             while (xml.nextWithin(0)) {
                 String type = FilenameUtils.getName(xml.attribute("Type")), target = xml.attribute("Target");
                 String part =
-                        target.startsWith("/") ? target.substring(1) : FilenameUtils.normalize("xl/" + target, true);
+                        target.startsWith("/") ? target.substring(1) : FilenameUtils.normalize(folder + target, true);
                 if (type.equals("worksheet")) worksheets.put(xml.attribute("Id"), String.valueOf(part));
                 else shared.put(type, String.valueOf(part));
             }

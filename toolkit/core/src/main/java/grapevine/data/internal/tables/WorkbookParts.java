@@ -40,10 +40,14 @@ final class WorkbookParts implements AutoCloseable {
         return ZipFile.builder().setPath(file).get();
     }
 
+    static boolean isMain(String part) {
+        return part.matches("(?i)(xl/)?workbook\\d*\\.xml");
+    }
+
     /** The part that lists the sheets. */
     String main() throws IOException {
         return entries.keySet().stream()
-                .filter(part -> part.matches("xl/workbook\\d*\\.xml"))
+                .filter(WorkbookParts::isMain)
                 .sorted()
                 .findFirst()
                 .orElseThrow(() -> new IOException("no list of sheets"));
@@ -68,10 +72,12 @@ final class WorkbookParts implements AutoCloseable {
                 .setExpectedChecksumValue(entry.getCrc())
                 .setCountThreshold(entry.getSize())
                 .get();
-        return new XmlPart(BoundedInputStream.builder()
-                .setInputStream(checked)
-                .setMaxCount(entry.getSize())
-                .get());
+        return new XmlPart(
+                BoundedInputStream.builder()
+                        .setInputStream(checked)
+                        .setMaxCount(entry.getSize())
+                        .get(),
+                entry.getSize());
     }
 
     @Override

@@ -49,7 +49,7 @@ record WorkbookReader(Path file, Dialect dialect, Selection selection, MemoryBud
     }
 
     private TextTable read(SheetChoice choice, Workbook.Sheet sheet) throws IOException {
-        SheetSurvey survey = new SheetSurvey(choice.book(), sheet, choice.skip());
+        SheetSurvey survey = new SheetSurvey(choice, sheet, budget);
         if (survey.head.isEmpty())
             throw new IllegalArgumentException(
                     name() + " needs a table in the sheet " + Cells.shown(sheet.name()) + ", got no cells");

@@ -17,14 +17,17 @@ final class XmlPart implements AutoCloseable {
 
     private final InputStream bytes;
     private final XMLStreamReader xml;
-    private long sinceEvent;
+    private final long size;
+    private long sinceEvent, read;
     private int depth;
 
-    XmlPart(InputStream content) throws IOException {
+    XmlPart(InputStream content, long size) throws IOException {
+        this.size = size;
         bytes = new ProxyInputStream(content) {
             @Override
             protected void afterRead(int count) throws IOException {
                 sinceEvent += count;
+                read += count;
                 if (sinceEvent > MAX_TOKEN) throw new IOException("a tag of more than 1 MB");
                 TypedRows.requireNoInterrupt();
             }
@@ -54,6 +57,11 @@ final class XmlPart implements AutoCloseable {
         } catch (XMLStreamException e) {
             throw failure(e);
         }
+    }
+
+    /** The share of the part that has been read. */
+    double share() {
+        return (double) read / (double) size;
     }
 
     /** The number of elements that are open. */
