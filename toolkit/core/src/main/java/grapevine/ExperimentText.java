@@ -46,10 +46,12 @@ final class ExperimentText {
     /** Such as {@code .ring(8)}, or {@code .on(...)} if {@link Experiment} has no such method. */
     private static String graph(Topology graph) {
         String method = graph.name().replaceAll("\\(.*", "");
-        boolean named = Arrays.stream(Experiment.class.getMethods())
-                .filter(Text::isCurrent)
-                .anyMatch(
-                        m -> Modifier.isStatic(m.getModifiers()) && m.getName().equals(method) && !method.equals("on"));
+        boolean named = !graph.name().endsWith(".largestComponent()")
+                && Arrays.stream(Experiment.class.getMethods())
+                        .filter(Text::isCurrent)
+                        .anyMatch(m -> Modifier.isStatic(m.getModifiers())
+                                && m.getName().equals(method)
+                                && !method.equals("on"));
         return named ? "." + graph.name() : ".on(" + Text.of(graph) + ")";
     }
 

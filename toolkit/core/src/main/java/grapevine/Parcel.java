@@ -6,6 +6,7 @@ import grapevine.core.Records;
 import grapevine.data.Dataset;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
+import grapevine.graph.Topology;
 import grapevine.internal.code.CellCode;
 import grapevine.internal.code.Text;
 import grapevine.internal.stored.Persistent;
@@ -54,13 +55,14 @@ final class Parcel {
                     + kind + "; write it as record Name(...) implements " + type);
         }
 
-        /** Leaves out the metadata of a data set where no measurement depends on them, as in earlier jobs. */
+        /** Leaves out the names in a graph, and metadata on which no measurement depends, as in earlier jobs. */
         private static Map<String, Object> stored(Record made) {
             Map<String, Object> parts = Records.components(made);
             if (made instanceof Metadata) parts.put("findings", List.of());
             if (made instanceof Dataset data
                     && data.clients().isEmpty()
                     && data.metadata().targetScale().equals(Scaling.NONE)) parts.put("metadata", null);
+            if (made instanceof Topology) parts.put("names", List.of());
             return StoredComponents.withoutDefaults(made.getClass(), parts);
         }
 

@@ -136,6 +136,7 @@ public final class Run implements AutoCloseable, Drawable {
     /** Creates a run without starting it. After an unexpected failure, {@link #failed()} returns no older run. */
     static Run of(Experiment experiment, boolean rounds) {
         try {
+            experiment.setup().compareClientNames();
             return new Run(experiment, Lineage.NONE, experiment.setup().initialModel(), rounds);
         } catch (IllegalArgumentException refused) {
             throw refused;
@@ -219,6 +220,7 @@ public final class Run implements AutoCloseable, Drawable {
         Experiment next = Arguments.required("fork", change).apply(unsaved());
         require(next != null, "fork(change) needs a change that gives an experiment, got null");
         ForkRules.check(experiment.setup(), next.setup());
+        if (!next.topology().equals(experiment.topology())) next.setup().compareClientNames();
         Setup before = experiment.setup().unsaved(), after = next.setup().unsaved();
         boolean changed = !before.equals(after);
         Run fork = continuing(

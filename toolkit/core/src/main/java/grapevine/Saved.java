@@ -6,6 +6,7 @@ import static grapevine.SettingsJson.TYPED;
 import static grapevine.SettingsJson.element;
 import static grapevine.SettingsJson.unknown;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
@@ -176,7 +177,16 @@ final class Saved {
         JsonObject defaults = json.getAsJsonObject("defaults").deepCopy();
         defaults.getAsJsonObject("mixing").remove("name"); // the name of a matrix
         all.add("defaults", defaults);
+        removeClientNames(all);
         return all;
+    }
+
+    /** No result depends on what a graph calls its clients, and files of earlier releases do not say it. */
+    private static void removeClientNames(JsonElement json) {
+        if (json instanceof JsonArray list) list.forEach(Saved::removeClientNames);
+        if (!(json instanceof JsonObject parts)) return;
+        if (new JsonPrimitive("Topology").equals(parts.get(NAME))) parts.remove("names");
+        else parts.asMap().values().forEach(Saved::removeClientNames);
     }
 
     /**

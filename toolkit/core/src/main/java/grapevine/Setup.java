@@ -15,6 +15,7 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Records;
 import grapevine.core.Subject;
 import grapevine.core.Task;
+import grapevine.data.ByClient;
 import grapevine.data.HeldOut;
 import grapevine.data.IndexPartition;
 import grapevine.data.Source;
@@ -125,13 +126,25 @@ record Setup(
     }
 
     private static String whyUnconnected(Topology graph) {
-        if (!graph.symmetric()) return "with one-way links, every client needs a path to every other";
         if (graph.name().startsWith("erdosRenyi"))
             return "of random graphs erdosRenyi(clients, u, seed), most are connected where u > ln(n)/n";
+        int kept = graph.largestComponent().clients();
+        return missingPath(graph)
+                + (kept < 2 ? "" : "; largestComponent() keeps " + kept + " of the " + graph.clients() + " clients");
+    }
+
+    private static String missingPath(Topology graph) {
+        if (!graph.symmetric()) return "with one-way links, every client needs a path to every other";
         int alone = graph.neighbors().indexOf(List.<Integer>of());
+        int apart = alone >= 0 ? alone : graph.distances(0).indexOf(-1);
+        if (!graph.names().isEmpty())
+            return alone >= 0
+                    ? "the client named " + graph.names().get(alone) + " has no link"
+                    : "no path leads from " + graph.names().get(0) + " to "
+                            + graph.names().get(apart);
         return alone >= 0
                 ? "client " + alone + " has no link, and clients count from 0"
-                : "no path leads from client 0 to client " + graph.distances(0).indexOf(-1);
+                : "no path leads from client 0 to client " + apart;
     }
 
     /** A copy with one setting changed. Choosing data, a partition or a model replaces a task. */
@@ -244,6 +257,15 @@ record Setup(
 
     RandomStreams streams() {
         return new RandomStreams(seed);
+    }
+
+    /** Warns if the graph's names are not those of the sites that it places. */
+    void compareClientNames() {
+        if (!centralized
+                && !topology.names().isEmpty()
+                && learning instanceof FromData from
+                && from.partition() instanceof ByClient)
+            ClientNames.compare(topology, from.source().load().clients());
     }
 
     /** Rejects incompatible settings before anything is computed. */

@@ -117,7 +117,7 @@ class RefusedCallsTest {
                 () -> ring.model("vgg"));
         refused(
                 "on(topology) needs a connected graph, got Topology.of(new int[][] {{0, 1}, {2, 3}}); no path leads"
-                        + " from client 0 to client 2",
+                        + " from client 0 to client 2; largestComponent() keeps 2 of the 4 clients",
                 () -> Experiment.on(Topology.of(new int[][] {{0, 1}, {2, 3}})));
         refused(
                 "mixing(matrix) needs weights on this experiment's Topology.ring(8), got weights on Topology.star(8);"

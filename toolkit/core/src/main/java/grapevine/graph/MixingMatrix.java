@@ -1,5 +1,8 @@
 package grapevine.graph;
 
+import grapevine.graph.internal.GraphFile;
+import grapevine.graph.internal.NamedGraph;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -121,6 +124,21 @@ public record MixingMatrix(String name, Topology topology, double[][] weights)
                         weights[i] == null ? 0 : weights[i].length,
                         i);
         return new MixingMatrix("of(weights)", topology, weights);
+    }
+
+    /**
+     * The weights in a file that holds W as a matrix, on the graph that {@link Topology#read} finds in it:
+     *
+     * <pre>{@code Experiment.on(Topology.read(file)).mixing(MixingMatrix.read(file))}</pre>
+     *
+     * <p>Row i belongs to the client that receives. Rounded weights are corrected with a note, so that they sum to 1.
+     *
+     * @throws IllegalArgumentException if the file has no matrix whose rows or columns sum to 1
+     */
+    public static MixingMatrix read(Path file) {
+        NamedGraph graph = GraphFile.read(file, false);
+        double[][] weights = graph.weights();
+        return of(Topology.fromFile("read", file, graph), weights);
     }
 
     /**

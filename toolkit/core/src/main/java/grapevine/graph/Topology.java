@@ -3,12 +3,14 @@ package grapevine.graph;
 import grapevine.graph.internal.GraphFile;
 import grapevine.graph.internal.NamedGraph;
 import grapevine.internal.notes.UserNotes;
+import grapevine.internal.stored.Added;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
@@ -23,8 +25,10 @@ import java.util.stream.IntStream;
  *     without {@code i} itself
  * @param participants with a server, how many clients take part in a round: they send to the server, which replies to
  *     all; 0: there is no server
+ * @param names what a file, or the graph of which this is a part, calls each client; empty if that is 0 .. n-1. Graphs
+ *     that differ only in these are equal
  */
-public record Topology(String name, List<List<Integer>> neighbors, int participants) {
+public record Topology(String name, List<List<Integer>> neighbors, int participants, @Added("[]") List<String> names) {
     private static final int MOST = 1_000_000;
     private static final int MOST_LISTED = 1000; // links in a name
     private static final int MOST_DENSE = 10_000; // clients that are all linked to each other
@@ -40,6 +44,20 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
             throw new IllegalArgumentException(
                     "a topology of " + n + " clients needs from 0 to " + most + " participants, got " + participants);
         for (int i = 0; i < n && !served; i++) for (int j : neighbors.get(i)) requireLink(i, j, n);
+        names = checked(names, n);
+    }
+
+    private static List<String> checked(List<String> names, int n) {
+        require(
+                names != null && names.stream().allMatch(Objects::nonNull),
+                "a topology needs names for its clients or an empty list, got null");
+        if (!names.isEmpty() && (names.size() != n || Set.copyOf(names).size() != n))
+            throw new IllegalArgumentException(
+                    "a topology of " + n + " clients needs as many different names or none, got "
+                            + Set.copyOf(names).size() + " in a list of " + names.size());
+        boolean numbers =
+                IntStream.range(0, names.size()).allMatch(i -> names.get(i).equals(Integer.toString(i)));
+        return numbers ? List.of() : List.copyOf(names);
     }
 
     private static List<List<Integer>> sorted(List<List<Integer>> neighbors) {
@@ -59,6 +77,11 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
         if (j < 0 || j >= n)
             throw new IllegalArgumentException("a link needs clients in 0 .. " + (n - 1) + ", got " + i + "-" + j);
         if (i == j) throw new IllegalArgumentException("a link needs two different clients, got " + i + "-" + j);
+    }
+
+    /** A graph whose clients have no names. */
+    public Topology(String name, List<List<Integer>> neighbors, int participants) {
+        this(name, neighbors, participants, List.of());
     }
 
     /** A graph without a server. */
@@ -254,9 +277,10 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
     }
 
     /**
-     * The graph in an edge list or a GraphML file: {@code Topology.read(Path.of("sites.edges"))}. The links of an edge
-     * list go both ways; GraphML says which do. Clients are numbered from 0 in the order of their numbers or names.
-     * The file is read now, and a saved run contains the graph.
+     * The graph in an edge list, an adjacency matrix, or a file of GML, GraphML or Matrix Market: {@code
+     * Topology.read(Path.of("sites.edges"))}. The links of an edge list go both ways; the other formats say which do.
+     * Clients are numbered from 0 in the order of their numbers or {@link #names}. The file is read now, and a saved run
+     * contains the graph. {@link MixingMatrix#read} also keeps the weights of a matrix.
      *
      * @throws IllegalArgumentException if the file is missing or no graph; the message names the line
      */
@@ -283,9 +307,13 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
     }
 
     private static Topology fromFile(String call, Path file, boolean directed) {
-        NamedGraph graph = GraphFile.read(file, directed);
+        return fromFile(call, file, GraphFile.read(file, directed));
+    }
+
+    /** Prints the reader's notes. */
+    static Topology fromFile(String call, Path file, NamedGraph graph) {
         graph.notes().forEach(UserNotes::print);
-        return new Topology(call + "(" + GraphFile.expression(file) + ")", graph.neighbors());
+        return new Topology(call + "(" + GraphFile.expression(file) + ")", graph.neighbors(), 0, graph.names());
     }
 
     /** A cycle of {@code n >= 2} clients with one-way links: client i sends only to client i + 1. */
@@ -375,6 +403,26 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
     public boolean connected() {
         if (neighbors.stream().allMatch(heard -> heard.size() == clients() - 1)) return true; // without a search
         return reachesAll(neighbors) && (symmetric() || reachesAll(listeners()));
+    }
+
+    /**
+     * The largest part in which a path leads from every client to every other; with one-way links, the largest strongly
+     * connected component. Of equally large ones it is that with the lowest client. Its clients keep their order and are
+     * numbered from 0, and {@link #names} says who they were. A connected graph returns itself.
+     */
+    public Topology largestComponent() {
+        if (participants > 0 || connected()) return this;
+        int[] kept = Components.largest(neighbors, listeners());
+        List<List<Integer>> lists = Arrays.stream(kept)
+                .mapToObj(i -> neighbors.get(i).stream()
+                        .map(j -> Arrays.binarySearch(kept, j))
+                        .filter(j -> j >= 0)
+                        .toList())
+                .toList();
+        List<String> keptNames = Arrays.stream(kept)
+                .mapToObj(i -> names.isEmpty() ? Integer.toString(i) : names.get(i))
+                .toList();
+        return new Topology(name + ".largestComponent()", lists, 0, keptNames);
     }
 
     /** Whether all links go both ways and form no cycle: a tree, or several if the graph is not connected. */
@@ -474,6 +522,19 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
                 "resistance() needs a connected graph of two clients or more, with links that go both ways, got "
                         + this);
         return Laplacian.resistance(Laplacian.unit("a Laplacian", this));
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Topology that
+                && name.equals(that.name)
+                && participants == that.participants
+                && neighbors.equals(that.neighbors);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(name, neighbors, participants);
     }
 
     @Override

@@ -124,10 +124,10 @@ class GraphFileTest {
     @Test
     void aClientWithoutLinksIsNamed() {
         refused(
-                "on(topology) needs a connected graph, got Topology.of(new int[][] {{1, 2}}); client 0 has no link, and clients count from 0",
+                "on(topology) needs a connected graph, got Topology.of(new int[][] {{1, 2}}); client 0 has no link, and clients count from 0; largestComponent() keeps 2 of the 3 clients",
                 () -> Experiment.on(Topology.of(new int[][] {{1, 2}})));
         refused(
-                "on(topology) needs a connected graph, got Topology.read(Path.of(\"g\")); client 2 has no link, and clients count from 0",
+                "on(topology) needs a connected graph, got Topology.read(Path.of(\"g\")); client 2 has no link, and clients count from 0; largestComponent() keeps 2 of the 3 clients",
                 () -> Experiment.on(Topology.read(file("3\n0 1"))));
     }
 
@@ -137,8 +137,8 @@ class GraphFileTest {
                         "",
                         "g needs at least 1 link",
                         Files.readString(NETWORKX.resolve("adjacency.txt")),
-                        "g line 4 needs 3 fields like line 1",
-                        "0 1 1\n1 0 1\n1 1 0",
+                        "g needs an edge list, a matrix, GML or GraphML, got what looks like an adjacency list",
+                        "0 1 1\n1 2 1\n2 3 0",
                         "g line 3 needs two clients",
                         "New York Boston {}",
                         "g line 1 needs two clients",

@@ -1,5 +1,6 @@
 package grapevine.graph.internal;
 
+import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,29 +10,46 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
 /** Opens a graph file and tells its format by its contents. */
 public final class GraphFile {
+    static final String FORMATS = "an edge list, a matrix, GML or GraphML";
+
     private static final int MOST_BYTES = 64_000_000;
     private static final Pattern XML = Pattern.compile("\\s*+<(\\?xml|!|(\\w+:)?graphml)");
 
     private GraphFile() {}
 
-    /** Reads GraphML or an edge list, whose links are one-way if {@code directed}. */
+    /** Reads a graph, whose links are one-way if {@code directed} and the file does not say. */
     public static NamedGraph read(Path file, boolean directed) {
         if (file == null || !Files.isRegularFile(file))
-            throw new IllegalArgumentException("a graph needs an edge list or GraphML, got no file " + file);
-        NamedGraph graph = new NamedGraph(file.getFileName().toString());
+            throw new IllegalArgumentException("a graph needs " + FORMATS + ", got no file " + file);
+        String name = file.getFileName().toString();
+        NamedGraph graph = new NamedGraph(name);
         byte[] bytes = bytes(file);
-        if (bytes.length > MOST_BYTES) throw graph.error("at most " + MOST_BYTES / 1_000_000 + " MB", "more");
+        OtherFormats.refuseBinary(bytes, name, graph);
+        if (bytes.length > MOST_BYTES) throw graph.error("at most " + MOST_BYTES / 1_000_000 + " MB of text", "more");
         String text = Normalizer.normalize(text(bytes), Normalizer.Form.NFC);
-        if (text.indexOf(0) >= 0) throw graph.error("an edge list or GraphML", "a file that is not text");
+        if (text.indexOf(0) >= 0) throw graph.error(FORMATS, "a file that is not text");
+        OtherFormats.refuseText(text, name, graph);
         if (XML.matcher(text).lookingAt()) GraphMlReader.read(text.stripLeading(), directed, graph);
-        else EdgeListReader.read(text, directed, graph);
+        else if (MatrixMarketReader.START.matcher(text).lookingAt())
+            MatrixMarketReader.read(text, graph).addTo(graph, directed);
+        else if (GmlReader.START.matcher(text).find()) GmlReader.read(text, directed, graph);
+        else readLines(Line.all(text, graph), directed, graph);
         if (!graph.hasLinks()) throw graph.error("at least 1 link", "none");
         return graph;
+    }
+
+    private static void readLines(List<Line> lines, boolean directed, NamedGraph graph) {
+        if (lines.isEmpty()) return;
+        Matrix matrix = MatrixReader.read(lines, graph);
+        if (matrix != null) matrix.addTo(graph, directed);
+        else if (CountsLine.read(lines, graph)) EdgeListReader.links(lines.subList(1, lines.size()), directed, graph);
+        else EdgeListReader.read(lines, directed, graph);
     }
 
     /** The path as Java code. Charts show it, so folders outside the current one, which may name the user, are cut. */
@@ -42,12 +60,19 @@ public final class GraphFile {
     }
 
     private static byte[] bytes(Path file) {
-        try (InputStream raw = Files.newInputStream(file);
-                InputStream in = file.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
+        try (InputStream raw = new BufferedInputStream(Files.newInputStream(file));
+                InputStream in = isGzip(raw) ? new GZIPInputStream(raw) : raw) {
             return in.readNBytes(MOST_BYTES + 1);
         } catch (IOException e) {
             throw new UncheckedIOException("a graph needs the readable file " + file + ", got " + e, e);
         }
+    }
+
+    private static boolean isGzip(InputStream in) throws IOException {
+        in.mark(2);
+        int start = in.read() | (in.read() << 8);
+        in.reset();
+        return start == GZIPInputStream.GZIP_MAGIC;
     }
 
     private static String text(byte[] bytes) {

@@ -1,6 +1,7 @@
 package grapevine.graph.internal;
 
 import grapevine.internal.names.NaturalOrder;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -20,9 +21,14 @@ public final class NamedGraph {
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?(\\d{1,30}(\\.\\d{0,30})?|\\.\\d{1,30})([eE][-+]?\\d{1,2})?");
 
+    private static final Pattern COUNT = Pattern.compile("\\d{1,18}");
+    private static final String MIXING_MATRIX = "this is a mixing matrix, and a graph has only its links;"
+            + " mixing(MixingMatrix.read(file)) uses its weights";
+
     private final String file;
     private final Map<String, List<String>> senders = new HashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
+    private Matrix matrix; // null: the file has none
 
     NamedGraph(String file) {
         this.file = file;
@@ -30,6 +36,18 @@ public final class NamedGraph {
 
     static boolean isNumber(String text) {
         return NUMBER.matcher(text).matches();
+    }
+
+    /** Equal whole numbers are one client: NumPy writes 1 as 1.000e+00. */
+    static String name(String field) {
+        if (!isNumber(field)) return field;
+        BigDecimal number = new BigDecimal(field).stripTrailingZeros();
+        return number.scale() <= 0 ? number.toPlainString() : field;
+    }
+
+    /** A name as a whole number >= 0; otherwise -1. */
+    static long count(String name) {
+        return COUNT.matcher(name).matches() ? Long.parseLong(name) : -1;
     }
 
     /** Adds a client, and returns whether it is new. */
@@ -61,6 +79,29 @@ public final class NamedGraph {
 
     void noteEdgeData() {
         note("weights and other data of links are not used, mixing(weights) chooses the weights");
+    }
+
+    void noteMixingMatrix() {
+        note(MIXING_MATRIX);
+    }
+
+    void matrix(Matrix entries) {
+        matrix = entries;
+    }
+
+    /** The file's mixing matrix, shape (n, n); rejects a file that has none. */
+    public double[][] weights() {
+        if (matrix == null || !matrix.mixes())
+            throw new IllegalArgumentException("MixingMatrix.read(file) needs a matrix of weights whose rows or columns"
+                    + " sum to 1, got " + (matrix == null ? "a list of links" : matrix.whyNotMixing()) + " in " + file
+                    + "; Topology.read(file) reads the graph, which then gets the default weights");
+        notes.remove(MIXING_MATRIX);
+        return matrix.weights(this);
+    }
+
+    /** The refusal of a file in another format, or in one that cannot be told. */
+    IllegalArgumentException unclear(String got, String remedy) {
+        return new IllegalArgumentException(file + " needs " + GraphFile.FORMATS + ", got " + got + "; " + remedy);
     }
 
     IllegalArgumentException error(String needs, String got) {
