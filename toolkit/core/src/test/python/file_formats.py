@@ -1,6 +1,6 @@
-"""Writes the fixtures in resources/formats with NumPy, networkx, scikit-learn and Pillow. All data are made up.
+"""Writes the fixtures in resources/formats with NumPy, networkx, igraph, scikit-learn and Pillow. All data are made up.
 
-pip install numpy networkx pandas pillow scikit-learn && python file_formats.py
+pip install igraph numpy networkx pandas pillow scikit-learn && python file_formats.py
 """
 
 # mypy: disable-error-code="import-not-found, import-untyped"
@@ -9,8 +9,10 @@ import warnings
 from pathlib import Path
 from typing import Any
 
+import igraph
 import networkx as nx
 import numpy as np
+import scipy.io
 from PIL import Image, ImageOps
 from sklearn import datasets, metrics
 
@@ -33,6 +35,13 @@ def graphs(folder: Path) -> None:
     named = nx.relabel_nodes(grid, lambda i: f"Zürich {i}")
     nx.write_edgelist(named, folder / "grid-named.edges", delimiter=",")
     nx.write_graphml(named, folder / "grid.graphml")
+    plain = nx.relabel_nodes(nx.convert_node_labels_to_integers(pairs), lambda i: f"Zürich {i}")
+    nx.write_gml(plain, folder / "grid.gml")
+    nx.to_pandas_adjacency(plain, dtype=int).to_csv(folder / "grid-matrix.csv")
+    scipy.io.mmwrite(folder / "grid.mtx", nx.to_scipy_sparse_array(plain), symmetry="symmetric")
+    other = igraph.Graph(list(grid.edges), vertex_attrs={"name": list(plain)})
+    other.write_gml(str(folder / "grid-igraph.gml"), creator="")
+    np.savetxt(folder / "ring-weights.txt", (nx.to_numpy_array(nx.cycle_graph(4)) + 2 * np.eye(4)) / 4)
     ring = nx.cycle_graph(5, nx.DiGraph)
     nx.write_graphml(ring, folder / "directed.graphml")
     nx.write_edgelist(ring, folder / "directed.edges")
