@@ -13,8 +13,15 @@ import java.util.stream.LongStream;
  * @param samples {@code samples[r]} lists what that client drew: positions in its own training samples, from 0
  * @param seeds {@code seeds[r]} seeds everything else that is random in its step, such as dropout
  * @param augmentations what is done to each of these examples, in this order
+ * @param classWeights by what the loss of an example of each class is multiplied; empty: by 1
  */
-public record Batch(int[] clients, int[][] samples, long[] seeds, List<Augmentation> augmentations) {
+public record Batch(
+        int[] clients, int[][] samples, long[] seeds, List<Augmentation> augmentations, List<Double> classWeights) {
+
+    /** Mini-batches in which all classes have the same weight. */
+    public Batch(int[] clients, int[][] samples, long[] seeds, List<Augmentation> augmentations) {
+        this(clients, samples, seeds, augmentations, List.of());
+    }
 
     /** Mini-batches of the examples as they are. */
     public Batch(int[] clients, int[][] samples, long[] seeds) {

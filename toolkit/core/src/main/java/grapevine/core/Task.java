@@ -49,6 +49,11 @@ public interface Task extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** The names of the classes, if the task applies {@link Batch#classWeights} to its loss. By default empty. */
+    default Optional<List<String>> weightedClasses() {
+        return Optional.empty();
+    }
+
     /** X0, shape (n, d): the models before the first round. */
     NDArray start(NDManager manager, RandomGenerator random);
 

@@ -254,8 +254,7 @@ abstract sealed class BlockTask implements ModelTask
                         .inParts(
                                 atOnce(),
                                 (part, share) -> losses[r] += (float) share
-                                        * network.loss(network.answer(part.rows(), part.examples()), part.targets())
-                                                .getFloat());
+                                        * loss(batch).of(network.answer(part.rows(), part.examples()), part.targets()));
             }
         });
         return losses;
@@ -340,7 +339,7 @@ abstract sealed class BlockTask implements ModelTask
         if (network.direct(X).isPresent() || network.program() != null)
             return ModelTask.super.gradients(X, batch, trained);
         trained.check(X);
-        try (Learning learning = network.learn(atOnce())) {
+        try (Learning learning = loss(batch).learn(atOnce())) {
             return learning.rows(X, (from, to) -> lesson(learning.scope(), X, batch, from, to), trained);
         }
     }
@@ -364,7 +363,14 @@ abstract sealed class BlockTask implements ModelTask
 
     private Optional<DirectNetwork> direct(NDArray X, List<Batch> batches) {
         for (Batch batch : batches) for (int[] drawn : batch.samples()) if (drawn.length == 0) return Optional.empty();
-        return network.direct(X);
+        return network.direct(X)
+                .map(direct -> batches.isEmpty()
+                        ? direct
+                        : direct.weighted(batches.get(0).classWeights()));
+    }
+
+    private WeightedLoss loss(Batch batch) {
+        return new WeightedLoss(network, batch.classWeights());
     }
 
     /** The examples of one row of a batch. */
@@ -383,7 +389,7 @@ abstract sealed class BlockTask implements ModelTask
         Optional<NDArray> direct = directly(X, List.of(batch), learningRate);
         if (direct.isPresent()) return direct.get();
         int together = size(batch) > 0 ? network.together(batch.clients().length) : 1;
-        try (Learning learning = network.learn(atOnce())) {
+        try (Learning learning = loss(batch).learn(atOnce())) {
             return learning.rows(X, together, (from, to) -> lesson(learning.scope(), X, batch, from, to), learningRate);
         }
     }

@@ -13,6 +13,7 @@ import grapevine.data.Samples;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -135,6 +136,11 @@ public final class Classification extends BlockTask implements Classifier {
         int[] counts = new int[data.classes().size()];
         for (int k : share(client)) counts[data.train().labels()[k]]++;
         return counts;
+    }
+
+    @Override
+    public Optional<List<String>> weightedClasses() {
+        return Optional.of(data.classes());
     }
 
     @Override

@@ -37,6 +37,13 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
                 && Products.availableFor(X.getManager());
     }
 
+    /** The same network with a weight for each class in its loss; empty: none. */
+    public DirectNetwork weighted(List<Double> weights) {
+        return weights.isEmpty()
+                ? this
+                : new DirectNetwork(layers, new WeightedObjective(objective, weights), size, together);
+    }
+
     /** Whether {@link #outputs} can read these inputs as examples of this shape. */
     public static boolean reads(NDArray inputs, Shape example) {
         return inputs.getDataType() == DataType.FLOAT32
