@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Algorithm;
+import grapevine.core.ClassWeighting;
 import grapevine.core.Consensus;
 import grapevine.core.GradientTransform;
 import grapevine.core.LocalOptimizer;
@@ -146,7 +147,9 @@ public record GossipLangevin(
     /** With other gradients, the draws would not be from the posterior. */
     @Override
     public boolean accepts(TrainingOption option) {
-        return !(option instanceof LocalOptimizer || option instanceof GradientTransform);
+        return !(option instanceof LocalOptimizer
+                || option instanceof GradientTransform
+                || option instanceof ClassWeighting);
     }
 
     @Override

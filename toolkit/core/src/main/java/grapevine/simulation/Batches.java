@@ -25,6 +25,7 @@ final class Batches {
     private final Training training;
     private final RandomStreams streams;
     private final List<Augmentation> augmentations;
+    private final List<Double> classWeights;
     private final boolean wholeEpochs;
     private final int[][] order;
     private final long[] epoch;
@@ -37,6 +38,7 @@ final class Batches {
         this.training = training;
         this.streams = streams;
         augmentations = training.options(Augmentation.class);
+        classWeights = training.classWeights(task);
         wholeEpochs = training.work() != null;
         known = training.schedule().share(0) < 1 ? training.schedule().order(task, manager, streams) : null;
         this.order = new int[task.clients()][];
@@ -72,9 +74,9 @@ final class Batches {
         return of(clients, samples, seeds);
     }
 
-    /** Mini-batches of these samples, with the experiment's augmentations. */
+    /** Mini-batches of these samples, with the experiment's augmentations and class weights. */
     Batch of(int[] clients, int[][] samples, long[] seeds) {
-        return new Batch(clients, samples, seeds, augmentations);
+        return new Batch(clients, samples, seeds, augmentations, classWeights);
     }
 
     /** The same mini-batches, with short ones repeated up to the full size. */

@@ -167,6 +167,7 @@ abstract class LocalStep implements Local {
                                 .equals(inputs.getShape().slice(0, 2)),
                 call + " needs a target for each input, got the shapes " + inputs.getShape() + " and "
                         + targets.getShape());
+        local.requests().ownLoss();
         local.requests().gradients((long) h + k, 1);
         if (nobodyLearns()) return X.zerosLike();
         int[] rows = counts.working(computing, h + k);
@@ -325,6 +326,7 @@ abstract class LocalStep implements Local {
 
     @Override
     public NDArray losses(NDArray X) {
+        local.requests().losses();
         if (nobodyLearns()) return scope.zeros(new Shape(clients.length, 1), type);
         return forRows(X, computing, Y -> checked(plan.task().losses(Y, batch(0, computing)), Y, "losses(X, batch)"));
     }

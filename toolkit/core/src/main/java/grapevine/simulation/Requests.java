@@ -1,6 +1,6 @@
 package grapevine.simulation;
 
-import grapevine.core.Augmentation;
+import grapevine.core.GradientTransform;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.LocalWork;
 import grapevine.core.TrainingOption;
@@ -14,6 +14,7 @@ final class Requests {
     private final int steps;
     private int gradients; // calls
     private long next; // the first step whose gradient was not asked for yet
+    private boolean losses;
     private boolean ownLoop = true;
 
     /** @param steps of the round */
@@ -36,6 +37,17 @@ final class Requests {
         if (plan.training().work() != null)
             throw refusal(plan.training().work(), "learns from the mini-batches", "computes " + does);
         gradients++;
+    }
+
+    /** The algorithm asks for the task's losses. */
+    void losses() {
+        losses = true;
+    }
+
+    /** The algorithm asks for the gradients of another loss than the task's. */
+    void ownLoss() {
+        if (plan.training().weighting() != null)
+            throw refusal(plan.training().weighting(), "learns from the task's loss", "has a loss of its own");
     }
 
     private void requireNoOptimizer(String computes) {
@@ -66,9 +78,12 @@ final class Requests {
 
     /** Rejects options that would have no effect. */
     void requireGradients() {
+        if (gradients > 0) return;
         for (TrainingOption option : plan.training().trainWith())
-            if (gradients == 0 && !(option instanceof Augmentation || option instanceof LocalWork))
+            if (option instanceof GradientTransform || option instanceof LocalOptimizer)
                 throw refusal(option, "computes gradients", "computes none");
+        if (plan.training().weighting() != null && !losses)
+            throw refusal(plan.training().weighting(), "computes gradients or losses", "computes neither");
     }
 
     private IllegalArgumentException refusal(TrainingOption option, String needed, String does) {

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.core.Algorithm;
 import grapevine.core.Augmentation;
+import grapevine.core.ClassWeighting;
 import grapevine.core.GradientTransform;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.LocalWork;
@@ -12,11 +13,13 @@ import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.internal.stored.Added;
 import grapevine.schedules.ConstantRate;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * How clients learn in each round.
@@ -36,8 +39,8 @@ public record Training(
         double gossipUntil,
         boolean differentStarts,
         @Added("[]") List<TrainingOption> trainWith) {
-    private static final List<Class<?>> KINDS =
-            List.of(LocalWork.class, Augmentation.class, GradientTransform.class, LocalOptimizer.class);
+    private static final List<Class<?>> KINDS = List.of(
+            LocalWork.class, Augmentation.class, ClassWeighting.class, GradientTransform.class, LocalOptimizer.class);
     private static final int MOST_SAMPLES = 10_000_000; // more than memory holds
 
     /** Batches of 32, one step, a constant learning rate, one exchange. */
@@ -67,7 +70,7 @@ public record Training(
         for (TrainingOption option : options) {
             Class<?> kind = kind(option);
             require("trainWith(options)", option, kind.getSimpleName());
-            boolean single = kind.equals(LocalWork.class) || kind.equals(LocalOptimizer.class);
+            boolean single = !kind.equals(Augmentation.class) && !kind.equals(GradientTransform.class);
             latest.put((single ? kind : option.getClass()).getSimpleName(), option);
         }
         return latest.values().stream()
@@ -97,6 +100,35 @@ public record Training(
     /** The clients' optimizer; null: none. */
     LocalOptimizer optimizer() {
         return only(LocalOptimizer.class);
+    }
+
+    /** The weights of the classes; null: none. */
+    ClassWeighting weighting() {
+        return only(ClassWeighting.class);
+    }
+
+    /** The weight of each of the task's classes; empty if none are chosen. */
+    List<Double> classWeights(Task task) {
+        ClassWeighting weighting = weighting();
+        if (weighting == null) return List.of();
+        List<String> names = task.weightedClasses()
+                .orElseThrow(() -> new IllegalArgumentException(name(weighting)
+                        + " needs data with one class for each example, got the task "
+                        + task.getClass().getSimpleName() + "; leave it out"));
+        long[] counts = new long[names.size()];
+        for (int i = 0; i < task.clients(); i++) {
+            int[] own = task.classes(i);
+            for (int c = 0; c < own.length; c++) counts[c] += own[c];
+        }
+        double[] weights = weighting.of(names, counts.clone());
+        if (weights == null
+                || weights.length != counts.length
+                || !Arrays.stream(weights).allMatch(w -> w >= 0 && Double.isFinite(w))
+                || IntStream.range(0, counts.length).noneMatch(c -> counts[c] > 0 && weights[c] > 0))
+            throw new IllegalArgumentException(name(weighting) + " needs " + counts.length
+                    + " finite weights >= 0, and one > 0 for a class with training examples, got "
+                    + Arrays.toString(weights));
+        return Arrays.stream(weights).boxed().toList();
     }
 
     private <T> T only(Class<T> kind) {
@@ -140,8 +172,9 @@ public record Training(
                     + " steps, got 1; call localSteps(steps) or trainWith(new LocalEpochs(1))");
     }
 
-    /** Rejects augmentations that do not fit the task's examples. */
+    /** Rejects options that do not fit the task. */
     void check(Task task) {
+        classWeights(task);
         for (Augmentation augmentation : options(Augmentation.class))
             augmentation.check(task.imageShape()
                     .orElseThrow(() -> new IllegalArgumentException(name(augmentation)
