@@ -26,6 +26,11 @@ public interface Task extends AutoCloseable {
     /** The parts of a model and their columns in X. */
     Layout layout();
 
+    /** What users call each slice of the {@link #layout}, such as {@code 3.weight}; by default the slice's own name. */
+    default List<String> parameterNames() {
+        return layout().slices().stream().map(Layout.Slice::name).toList();
+    }
+
     /**
      * The hidden layers of the model, for algorithms that reorder their units. Empty, the default, if the task does not
      * describe them.

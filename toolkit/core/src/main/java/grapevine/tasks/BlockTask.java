@@ -211,6 +211,11 @@ abstract sealed class BlockTask implements ModelTask
     }
 
     @Override
+    public List<String> parameterNames() {
+        return network.parameterNames();
+    }
+
+    @Override
     public Optional<HiddenLayers> hiddenLayers() {
         return Optional.of(network.hiddenLayers());
     }

@@ -19,6 +19,7 @@ import grapevine.tasks.internal.EngineLock;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.NamedBlock;
 import grapevine.tasks.internal.OutputLayer;
+import grapevine.tasks.internal.ParameterNames;
 import grapevine.tasks.internal.ParameterRole;
 import grapevine.tasks.internal.WholeModel;
 import grapevine.tasks.internal.layers.DirectNetwork;
@@ -182,6 +183,13 @@ final class Network implements AutoCloseable {
 
     Layout layout() {
         return layout;
+    }
+
+    /** The name of each slice of the layout, as in PyTorch. */
+    List<String> parameterNames() {
+        Map<Parameter, String> names = new LinkedHashMap<>();
+        ParameterNames.of(block).forEach((name, parameter) -> names.put(parameter, name));
+        return parameters.stream().map(names::get).toList();
     }
 
     /** Its hidden layers; throws if their units cannot be reordered. */

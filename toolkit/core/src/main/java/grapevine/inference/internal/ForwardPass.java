@@ -22,6 +22,7 @@ import grapevine.tasks.Vae;
 import grapevine.tasks.internal.EngineLock;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.OutputLayer;
+import grapevine.tasks.internal.ParameterNames;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;

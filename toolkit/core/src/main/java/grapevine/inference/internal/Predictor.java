@@ -6,6 +6,7 @@ import ai.djl.nn.Block;
 import grapevine.core.Engines;
 import grapevine.inference.internal.safetensors.Tensor;
 import grapevine.tasks.internal.LanguageModel;
+import grapevine.tasks.internal.ParameterNames;
 import grapevine.tasks.internal.ResizingBlock;
 import grapevine.tasks.internal.WholeModel;
 import java.util.LinkedHashMap;

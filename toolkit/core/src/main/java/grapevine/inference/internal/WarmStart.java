@@ -9,6 +9,7 @@ import grapevine.data.internal.tables.TableEncoding;
 import grapevine.inference.internal.safetensors.Tensor;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.NamedBlock;
+import grapevine.tasks.internal.ParameterNames;
 import grapevine.tasks.internal.ParameterRole;
 import java.nio.FloatBuffer;
 import java.nio.file.Files;

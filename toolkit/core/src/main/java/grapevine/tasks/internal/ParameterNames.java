@@ -1,4 +1,4 @@
-package grapevine.inference.internal;
+package grapevine.tasks.internal;
 
 import ai.djl.nn.Block;
 import ai.djl.nn.ParallelBlock;
@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Set;
 
 /** Names parameters as PyTorch's {@code state_dict()} does, such as {@code 1.weight} or {@code encoder.3.bias}. */
-final class ParameterNames {
+public final class ParameterNames {
     private static final Map<String, String> NORMALISATION =
             Map.of("gamma", "weight", "beta", "bias", "runningMean", "running_mean", "runningVar", "running_var");
 
     private ParameterNames() {}
 
     /** The parameters of a block by name, in the block's order. */
-    static Map<String, Parameter> of(Block block) {
+    public static Map<String, Parameter> of(Block block) {
         Map<String, Parameter> named = new LinkedHashMap<>();
         collect(block, "", named);
         return named;
