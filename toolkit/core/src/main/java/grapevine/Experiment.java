@@ -383,9 +383,9 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
 
     /**
      * Adds training options, such as {@code new LocalEpochs(2)}, {@code new Momentum(0.9)}, {@code new
-     * WeightDecay(5e-4)}, {@code new GradientClipping(1)}, {@code new RandomCrop(4)} or {@code new RandomFlip()}. An
-     * option replaces an earlier one of its class; otherwise their order does not matter. {@code run} rejects options
-     * that do not fit the algorithm or the data.
+     * WeightDecay(5e-4)}, {@code new GradientClipping(1)}, {@code new RandomCrop(4)}, {@code new RandomFlip()},
+     * {@code new ClassWeights()} or {@code new LocalLayers(1)}. An option replaces an earlier one of its class;
+     * otherwise their order does not matter. {@code run} rejects options that do not fit the algorithm or the data.
      */
     public Experiment trainWith(TrainingOption... options) {
         List<TrainingOption> all = new ArrayList<>(setup.training().trainWith());

@@ -500,12 +500,16 @@ public final class Run implements AutoCloseable, Drawable {
 
     /**
      * The mean of the honest clients' models as they are now, to predict with or to save. It is the model of the score
-     * {@code meanModelAccuracy}.
+     * {@code meanModelAccuracy}. With {@code LocalLayers} it has the mean of these too, which no client uses.
      *
      * @throws IllegalArgumentException if the run learns a task without data
      */
     public synchronized TrainedModel model() {
-        return trained("model()", loop::meanModel, OptionalInt.empty());
+        TrainedModel mean = trained("model()", loop::meanModel, OptionalInt.empty());
+        if (experiment.setup().training().keepsLayersLocal()
+                && !experiment.setup().centralized())
+            UserNotes.print("model() also averages the local layers; model(client) is the model that a client uses.");
+        return mean;
     }
 
     /**

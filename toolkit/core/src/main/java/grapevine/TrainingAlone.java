@@ -46,7 +46,7 @@ final class TrainingAlone {
             alone.run(rounds, round -> live.update(round, "", () -> null));
             if (alone.rounds() < rounds) throw new CancellationException("training alone was interrupted");
             require( // as with an algorithm of the user's that takes one row for the server's model
-                    SiteScores.read(alone, now -> now.disagreement() != 0),
+                    SiteScores.read(alone, now -> now.sharedDisagreement() != 0),
                     NEEDS + "clients that learn apart without links, got equal models from "
                             + Text.of(alone.experiment().setup().algorithm()) + REMEDY);
             return alone;

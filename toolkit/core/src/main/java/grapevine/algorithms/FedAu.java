@@ -85,7 +85,7 @@ public record FedAu(double learningRate, int longest, @Added("1.0") double serve
         NDArray mean =
                 state.weight().mul(state.gaps()).add(gap).div(state.gaps().add(1));
         return new State(
-                sum.mul(serverRate).add(Served.answer(X)), // (2)
+                round.messages().keepLocalLayers(sum.mul(serverRate).add(Served.answer(X)), Y), // (2)
                 mean.mul(ends).add(state.weight().mul(continues)), // (3)
                 state.gaps().add(ends),
                 gap.mul(continues));

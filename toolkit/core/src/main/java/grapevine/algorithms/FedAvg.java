@@ -79,7 +79,8 @@ public record FedAvg(double learningRate, OuterOptimizer outer) implements Serve
     static State served(State state, NDArray Y, OuterOptimizer outer, Round round) {
         NDArray X = state.models(), x = Served.answer(X), mean = Served.answer(round.mix(Y));
         if (!round.messages().reachServer()) return state;
-        OuterOptimizer.Update update = outer.step(mean.sub(x), state.memory());
-        return new State(X.zerosLike().add(x.add(update.change())), update.memory()); // (2)
+        OuterOptimizer.Update update = outer.step(round.messages().zeroLocalLayers(mean.sub(x)), state.memory());
+        NDArray next = X.zerosLike().add(x.add(update.change())); // (2)
+        return new State(round.messages().keepLocalLayers(next, Y), update.memory());
     }
 }

@@ -75,6 +75,7 @@ public record FedFix(double learningRate, boolean fair, @Added("1.0") double ser
         NDArray sum = round.mix(fair ? moved.mul(Served.ofActive(d, round)) : moved)
                 .mul(round.messages().participantsShare());
         NDArray X = sum.mul(serverRate).add(Served.answer(state.models())); // (2)
+        X = round.messages().keepLocalLayers(X, Y);
         NDArray finished = round.messages().participating(),
                 working = finished.mul(-1).add(1);
         NDArray waited = d.mul(Served.participants(round).mul(-1).add(1)); // (3)

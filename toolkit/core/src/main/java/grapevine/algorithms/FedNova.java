@@ -69,6 +69,7 @@ public record FedNova(double learningRate) implements Served<FedNova.State> {
         NDArray a = Rows.column(Arrays.stream(local.clientSteps()).asDoubleStream(), X);
         NDList means = round.messages().mix(new NDList(Y.sub(X).div(a), a), new WeightedMean());
         if (!round.messages().reachServer()) return state;
-        return new State(means.get(0).mul(means.get(1)).add(Served.answer(X))); // (2)
+        NDArray next = means.get(0).mul(means.get(1)).add(Served.answer(X)); // (2)
+        return new State(round.messages().keepLocalLayers(next, Y));
     }
 }

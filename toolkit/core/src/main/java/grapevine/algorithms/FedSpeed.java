@@ -3,6 +3,7 @@ package grapevine.algorithms;
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
+import grapevine.core.Messages;
 import grapevine.core.Round;
 
 /**
@@ -76,9 +77,11 @@ public record FedSpeed(double learningRate, double lambda, double rho) implement
             NDArray pull = y.sub(X).add(state.held()).mul(lambda);
             return y.sub(G.add(pull).mul(round.scheduled(learningRate))); // (2)
         });
-        NDArray average = round.mix(Y), moved = Y.sub(X).mul(round.messages().participating());
+        Messages messages = round.messages();
+        NDArray average = round.mix(Y),
+                moved = messages.zeroLocalLayers(Y.sub(X)).mul(messages.participating());
         NDArray mean = state.mean()
-                .add(Served.answer(average.sub(X)).mul(round.messages().participantsShare()));
+                .add(messages.zeroLocalLayers(Served.answer(average.sub(X))).mul(messages.participantsShare()));
         return new State(average.add(mean), state.held().add(moved), mean); // (3), (4)
     }
 }

@@ -88,6 +88,6 @@ public record PushSum(double learningRate) implements Algorithm<PushSum.State> {
         NDArray half = state.sums().sub(round.gradients(state.models()).mul(eta));
         NDList mixed = round.messages().mix(new NDList(half, state.weights()), new WeightedMean());
         NDArray X = mixed.get(0), w = mixed.get(1); // (1), (2)
-        return new State(X.div(w), X, w); // (3)
+        return new State(round.messages().keepLocalLayers(X.div(w), X), X, w); // (3)
     }
 }

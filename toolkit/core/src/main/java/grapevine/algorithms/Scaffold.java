@@ -62,6 +62,7 @@ public record Scaffold(double learningRate) implements Served<Scaffold.State> {
                 (y, k) -> y.sub(local.gradients(y, k).add(correction).mul(eta))); // (1)
         NDArray participants = round.messages().participating();
         NDArray change = meanGradient(X.sub(Y), local, eta).sub(state.common()).mul(participants); // (2)
+        change = round.messages().zeroLocalLayers(change);
         NDList mixed = round.messages().mix(new NDList(Y, change), new WeightedMean());
         return new State(
                 mixed.get(0),

@@ -58,6 +58,20 @@ public interface Messages extends DeprecatedMix {
     }
 
     /**
+     * The array {@code merged}, but with the {@linkplain LocalParameters local layers} of {@code own}; {@code merged} itself
+     * if there are none. Mixing leaves local layers as they are, so only a step that goes on from the result needs this,
+     * such as one that gives all clients the server's model. Both arrays have the shape of the models.
+     */
+    default NDArray keepLocalLayers(NDArray merged, NDArray own) {
+        return merged;
+    }
+
+    /** A with zeros in place of the local layers, for what a server may know; A itself if there are none. */
+    default NDArray zeroLocalLayers(NDArray A) {
+        return A;
+    }
+
+    /**
      * A message as it arrived.
      *
      * @param sender the row of the client that sent it

@@ -2,6 +2,7 @@ package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
+import grapevine.core.internal.LocalColumns;
 import grapevine.machine.Windows;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +25,9 @@ public final class Snapshot {
     private final boolean keepsDraws;
     private final int[] clients; // of each row; null: all in order
     private final NDArray buffers; // null: none
+    private final LocalColumns local;
+    private NDArray sharedModels;
+    private double sharedDisagreement = Double.NaN;
     private NDArray variance;
     private NDArray meanModel;
     private Boolean equalModels;
@@ -59,6 +63,20 @@ public final class Snapshot {
             boolean keepsDraws,
             int[] clients,
             NDArray buffers) {
+        this(state, algorithm, task, draws, keepsDraws, clients, buffers, LocalColumns.NONE);
+    }
+
+    /** The same for clients that keep some columns local. */
+    public Snapshot(
+            Algorithm.State state,
+            Algorithm<?> algorithm,
+            Task task,
+            List<NDArray> draws,
+            boolean keepsDraws,
+            int[] clients,
+            NDArray buffers,
+            LocalColumns local) {
+        this.local = local;
         this.buffers = buffers;
         this.clients = clients == null ? null : clients.clone();
         this.state = state;
@@ -138,13 +156,27 @@ public final class Snapshot {
     /** sum_i ||x_i - x_bar||^2; exactly 0 if all models are equal. */
     public double disagreement() {
         if (equalModels()) return 0;
-        if (Double.isNaN(disagreement)) {
-            NDArray apart =
-                    models().sub(models().get("0:1")); // rounding in the mean itself would look like disagreement
-            NDArray sum = apart.sub(apart.mean(new int[] {0}, true)).square().sum();
-            disagreement = sum.toType(DataType.FLOAT64, false).getDouble();
-        }
+        if (Double.isNaN(disagreement)) disagreement = disagreement(models());
         return disagreement;
+    }
+
+    private static double disagreement(NDArray X) {
+        NDArray apart = X.sub(X.get("0:1")); // rounding in the mean itself would look like disagreement
+        NDArray sum = apart.sub(apart.mean(new int[] {0}, true)).square().sum();
+        return sum.toType(DataType.FLOAT64, false).getDouble();
+    }
+
+    /** X without the {@linkplain LocalParameters local layers}: what clients are meant to agree on. */
+    public NDArray sharedModels() {
+        if (sharedModels == null) sharedModels = local.shared(models());
+        return sharedModels;
+    }
+
+    /** The {@link #disagreement()} of the {@link #sharedModels}. */
+    public double sharedDisagreement() {
+        if (!local.any()) return disagreement();
+        if (Double.isNaN(sharedDisagreement)) sharedDisagreement = disagreement(sharedModels());
+        return sharedDisagreement;
     }
 
     /** The task's scores of each client's model, or of a random sample if testing all {@linkplain Task#tested takes long}. */

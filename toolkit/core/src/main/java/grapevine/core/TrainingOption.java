@@ -8,10 +8,10 @@ package grapevine.core;
  *
  * <p>A {@link LocalWork} sets the number of local steps. In each, the {@link Augmentation}s change the mini-batch, a
  * {@link ClassWeighting} its loss, the {@link GradientTransform}s its gradient, and a {@link LocalOptimizer} turns that into the direction which the
- * algorithm gets from {@link Round#gradients}.
+ * algorithm gets from {@link Round#gradients}. {@link LocalParameters} are left out of what it sends.
  */
 public sealed interface TrainingOption
-        permits LocalWork, Augmentation, ClassWeighting, GradientTransform, LocalOptimizer {
+        permits LocalWork, Augmentation, ClassWeighting, GradientTransform, LocalOptimizer, LocalParameters {
 
     /**
      * Its place among the options of its kind: lower ones act first, and equal ones in the order of their names. By

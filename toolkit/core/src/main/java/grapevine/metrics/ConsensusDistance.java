@@ -9,6 +9,6 @@ public record ConsensusDistance() implements Metric {
     @Override
     public Map<String, double[]> measure(Snapshot snapshot) {
         long n = snapshot.models().getShape().get(0);
-        return Map.of("consensusDistance", new double[] {Math.sqrt(snapshot.disagreement() / n)});
+        return Map.of("consensusDistance", new double[] {Math.sqrt(snapshot.sharedDisagreement() / n)});
     }
 }

@@ -8,6 +8,6 @@ import java.util.Map;
 public record SynchronisationIndex() implements Metric {
     @Override
     public Map<String, double[]> measure(Snapshot snapshot) {
-        return Map.of("V", new double[] {snapshot.disagreement()});
+        return Map.of("V", new double[] {snapshot.sharedDisagreement()});
     }
 }

@@ -66,6 +66,7 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, ServerModel
                 && (columns >= LEAST_COLUMNS || (plan.served() && plan.clients() >= MANY))
                 && plan.algorithm().separable()
                 && !plan.training().gossipsOn()
+                && !(plan.served() && plan.training().keepsLayersLocal()) // no one model stands for all rows
                 && (!plan.served() || plan.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE));
     }
 

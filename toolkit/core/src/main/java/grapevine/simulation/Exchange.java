@@ -53,6 +53,7 @@ final class Exchange {
     private final Traffic traffic;
     private int calls;
     private boolean counted = true;
+    private boolean rehearsed;
     private MessageLog log; // null: nobody has asked for the messages
     private BiPredicate<Integer, Integer> meant = ALL; // whether a row's message of this call is meant for another row
 
@@ -79,6 +80,18 @@ final class Exchange {
     /** Nobody sends anything. */
     static Exchange silent(Plan plan) {
         return new Exchange(plan, null, null, null, null, null, null);
+    }
+
+    /** Nobody sends anything, but the algorithm goes on as if a server had answered. */
+    static Exchange rehearsed(Plan plan) {
+        Exchange exchange = silent(plan);
+        exchange.rehearsed = true;
+        return exchange;
+    }
+
+    /** Whether a message reaches a server. */
+    boolean reachesServer() {
+        return rehearsed || (now != null && now.links().served());
     }
 
     /** Tells the log what arrives, unless it is null. */

@@ -10,6 +10,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.NotFinite;
 import grapevine.core.Records;
 import grapevine.core.Snapshot;
+import grapevine.core.internal.LocalColumns;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,7 @@ abstract class Execution<S extends Record & Algorithm.State> {
     final Batches batches;
     final OptimizerBuffers buffers;
     final DataType type;
+    final LocalColumns localColumns;
     private final Algorithm<S> algorithm;
     private final Shape shape;
     private final List<String> watched; // the components of the state that are finite at the start
@@ -58,6 +60,7 @@ abstract class Execution<S extends Record & Algorithm.State> {
         this.plan = plan;
         this.algorithm = algorithm;
         this.base = base;
+        localColumns = plan.training().localColumns(plan.task());
         here = base.newSubManager();
         NDArray X0 = start(initialModel);
         X0.attach(here);
@@ -233,6 +236,21 @@ abstract class Execution<S extends Record & Algorithm.State> {
             local.requests().requireGradients();
             if (loops) local.requests().requireCountedSteps();
         });
+        if (localColumns.any() && plan.clients() > 1) withAllClients(this::requireLocalLayersApart);
+    }
+
+    private void requireLocalLayersApart(int[] all) {
+        S marked = algorithm.init(
+                LocalLayersCheck.marked(localColumns, state.models()),
+                plan.task().layout());
+        LocalRound local =
+                local(all, StepCounts.equal(all.length, 2), state.models().getManager());
+        rehearse(marked, local, plan.calls(2) - 1, Exchange.rehearsed(plan), (now, step) -> {
+            S after = step.computed(algorithm.step(now, step));
+            step.requireOnlyModelsSent();
+            LocalLayersCheck.requireApart(plan, after, watched);
+            return after;
+        });
     }
 
     /** Frees all that the rehearsal computes from the state. */
@@ -276,7 +294,7 @@ abstract class Execution<S extends Record & Algorithm.State> {
     final Snapshot snapshot(List<NDArray> draws) {
         boolean keeps = plan.observation().draws() != null;
         if (plan.attackers() == null)
-            return new Snapshot(state, plan.algorithm(), plan.task(), draws, keeps, null, buffers.save());
+            return new Snapshot(state, plan.algorithm(), plan.task(), draws, keeps, null, buffers.save(), localColumns);
         BitSet attackers = plan.attackers().among(plan.clients(), plan.streams());
         int[] honest = IntStream.range(0, plan.clients())
                 .filter(i -> !attackers.get(i))
@@ -284,7 +302,7 @@ abstract class Execution<S extends Record & Algorithm.State> {
         S part = changed(state, (name, value) -> rows(value, honest));
         List<NDArray> kept =
                 draws.stream().map(draw -> (NDArray) rows(draw, honest)).toList();
-        return new Snapshot(part, plan.algorithm(), plan.task(), kept, keeps, honest, buffers.save());
+        return new Snapshot(part, plan.algorithm(), plan.task(), kept, keeps, honest, buffers.save(), localColumns);
     }
 
     private Object rows(Object value, int... some) {

@@ -40,10 +40,11 @@ final class Handover<S extends Record & Algorithm.State> {
         to.continueFrom(from, kept && sameMessages(), notes::add);
     }
 
-    /** Whether the algorithm is the same one, and its hyperparameters give the state the same shape. */
+    /** Whether the algorithm and the local layers are the same, and the hyperparameters give the state the same shape. */
     private boolean stateFits() {
         if (from.plan.algorithm().getClass() != to.plan.algorithm().getClass()) return false;
         if (from.state.getClass() != to.state.getClass()) return false;
+        if (!from.localColumns.equals(to.localColumns)) return false;
         Map<String, Object> wanted = Records.components(to.state);
         return Records.components(from.state).entrySet().stream()
                 .allMatch(part -> !(part.getValue() instanceof NDArray is)

@@ -6,6 +6,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import grapevine.channel.Channel;
 import grapevine.checkpoint.RunState.Met;
+import grapevine.core.internal.LocalColumns;
 import grapevine.graph.MixingMatrix;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,11 +45,11 @@ final class PairMemory {
         stood = base.full(models.getShape(), Float.POSITIVE_INFINITY, type); // nobody has sent anything yet
     }
 
-    /** Whether one of two clients has moved far enough since it last sent its model. */
-    boolean moved(NDArray models, int... pair) {
+    /** Whether one of two clients has moved far enough in what it shares since it last sent that. */
+    boolean moved(NDArray models, LocalColumns local, int... pair) {
         if (stood == null) return true;
         try (NDManager scope = base.newSubManager()) {
-            NDArray change = Rows.some(models, pair, scope).sub(Rows.some(stood, pair, scope));
+            NDArray change = local.shared(Rows.some(models, pair, scope).sub(Rows.some(stood, pair, scope)));
             return Arrays.stream(Rows.doubles(change.square().sum(new int[] {1})))
                     .anyMatch(square ->
                             !(Math.sqrt(square) <= plan.timing().trigger())); // MXNet's sums of infinity are NaN

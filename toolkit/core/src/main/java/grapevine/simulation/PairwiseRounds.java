@@ -46,7 +46,7 @@ final class PairwiseRounds<S extends Record & Algorithm.State> extends Execution
         @Override
         public boolean talk(int one, int other, double time) {
             return plan.mixing().availability().joined(one, other, round(time))
-                    && memory.moved(state.models(), one, other);
+                    && memory.moved(state.models(), localColumns, one, other);
         }
 
         @Override

@@ -8,6 +8,7 @@ import grapevine.core.Local;
 import grapevine.core.Messages;
 import grapevine.core.Records;
 import grapevine.core.Round;
+import grapevine.core.internal.LocalColumns;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.ServerWeights;
 import grapevine.machine.internal.fusion.Fusion;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /** One step of the clients that are active in it, all at once: their state and their messages. */
 @SuppressWarnings("deprecation") // Round has deprecated copies of methods of Local and Messages
@@ -25,6 +27,9 @@ final class Step extends LocalStep implements Round, Messages {
             new ArrayList<>(); // A itself if nothing is sent, and then nothing is written to it
     private NDArray mean; // the last weighted mean
     private boolean averagedByServer;
+    private final LocalColumns localColumns;
+    private boolean sentOthers; // arrays that have not the width of the models
+    private boolean keptLocalLayers; // by the algorithm itself
 
     /**
      * @param state the state before the step, which must not be changed
@@ -47,6 +52,7 @@ final class Step extends LocalStep implements Round, Messages {
         super(run, state.models(), time, local, h, steps, learning, search);
         this.state = (Record) state;
         this.exchange = exchange;
+        localColumns = run.localColumns;
     }
 
     /** The state for the algorithm: element-wise operations on its arrays are recorded, see {@link Fusion}. */
@@ -106,18 +112,67 @@ final class Step extends LocalStep implements Round, Messages {
     @Override
     public NDArray mix(NDArray A) {
         if (search != null) search.sent(Fusion.read(A), "model");
-        NDArray made = plan.consensus() == null
-                ? exchange.mix(A)
-                : exchange.mix(new NDList(A), plan.consensus()).singletonOrThrow();
+        NDArray made = splits(new NDList(A))
+                ? joined(merged(localColumns.shared(Fusion.read(A))), localColumns.local(Fusion.read(A)))
+                : merged(A);
         mixed.add(made);
         if (plan.consensus() == null) mean = made;
         return made;
     }
 
+    private NDArray merged(NDArray A) {
+        return plan.consensus() == null
+                ? exchange.mix(A)
+                : exchange.mix(new NDList(A), plan.consensus()).singletonOrThrow();
+    }
+
+    /** Whether local layers have to be taken out of this message. */
+    private boolean splits(NDList parts) {
+        if (!localColumns.any()) return false;
+        sentOthers |= !parts.stream().allMatch(localColumns::areIn);
+        return exchange.post() != null && parts.stream().anyMatch(localColumns::areIn);
+    }
+
+    private NDArray joined(NDArray shared, NDArray local) {
+        return fusion.adopt(localColumns.joined(shared, local));
+    }
+
+    @Override
+    public NDArray keepLocalLayers(NDArray merged, NDArray own) {
+        if (!localColumns.any()) return merged;
+        Records.require(
+                localColumns.areIn(own) && merged.getShape().equals(own.getShape()),
+                "keepLocalLayers(merged, own) needs two arrays of the shape of the models, got " + merged.getShape()
+                        + " and " + own.getShape());
+        keptLocalLayers = true;
+        return joined(localColumns.shared(Fusion.read(merged)), localColumns.local(Fusion.read(own)));
+    }
+
+    @Override
+    public NDArray zeroLocalLayers(NDArray A) {
+        if (!localColumns.any()) return A;
+        Records.require(
+                localColumns.areIn(A),
+                "zeroLocalLayers(A) needs an array as wide as the models, got the shape " + A.getShape());
+        NDArray numbers = Fusion.read(A);
+        return joined(localColumns.shared(numbers), localColumns.local(numbers).zerosLike());
+    }
+
+    /** Other arrays may hold local layers, or numbers by which they would be scaled, unless the algorithm sees to that. */
+    void requireOnlyModelsSent() {
+        if (sentOthers && !keptLocalLayers)
+            throw LocalLayersCheck.refusal(plan, "sends only arrays of the shape of the models", "sends others", true);
+    }
+
+    private void requireNoLocalLayers() {
+        if (localColumns.any())
+            throw LocalLayersCheck.refusal(plan, "merges by mix", "reads each message itself", false);
+    }
+
     @Override
     public NDArray mixInPlace(NDArray A) {
         if (mixed.stream().noneMatch(made -> made == A)) requireOwn(A);
-        if (plan.consensus() != null) return mix(A);
+        if (plan.consensus() != null || localColumns.any()) return mix(A);
         if (search != null) search.sent(Fusion.read(A), "model");
         mean = exchange.mixInPlace(A);
         return mean;
@@ -136,24 +191,34 @@ final class Step extends LocalStep implements Round, Messages {
     @Override
     public NDList mix(NDList parts, Consensus how) {
         if (plan.timing().clocks() != null) how.check(clients.length);
-        return exchange.mix(sent(parts), how);
+        if (!splits(sent(parts))) return exchange.mix(parts, how);
+        List<NDArray> whole = parts.stream().map(Fusion::read).toList();
+        NDList shared =
+                exchange.mix(new NDList(whole.stream().map(localColumns::shared).toList()), how);
+        NDList own = Exchange.alone(
+                new NDList(whole.stream().map(localColumns::local).toList()), how);
+        return new NDList(IntStream.range(0, shared.size())
+                .mapToObj(k ->
+                        localColumns.fit(shared.get(k), own.get(k)) ? joined(shared.get(k), own.get(k)) : shared.get(k))
+                .toList());
     }
 
     @Override
     public List<List<Message>> received(NDList parts) {
+        requireNoLocalLayers();
         return exchange.received(sent(parts));
     }
 
     @Override
     public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message) {
+        requireNoLocalLayers();
         sent(new NDList());
         return exchange.relay(clients.length, message, this::sent);
     }
 
     @Override
     public boolean reachServer() {
-        return !plan.served()
-                || (exchange.post() != null && exchange.post().links().served());
+        return !plan.served() || exchange.reachesServer();
     }
 
     /** Rejects an algorithm with its own way to merge if the experiment chose another one. */

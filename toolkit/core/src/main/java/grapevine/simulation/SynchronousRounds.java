@@ -134,12 +134,18 @@ final class SynchronousRounds<S extends Record & Algorithm.State> extends Execut
         return now;
     }
 
-    /** The same, but clients that did not take part keep their state; with a server, they get its model. */
+    /** The same, but clients that did not take part keep their state; with a server, they get its shared layers. */
     private S withAbsent(S after) {
         if (plan.mixing().complete()) return after;
         boolean[] there = participating();
         if (IntStream.range(0, there.length).allMatch(i -> there[i])) return after;
-        return where(there, after, name -> !(plan.served() && name.equals("models")), state);
+        S kept = where(there, after, name -> !(plan.served() && name.equals("models")), state);
+        if (!plan.served() || !localColumns.any()) return kept;
+        NDArray own = Rows.where(there, localColumns.local(after.models()), localColumns.local(state.models()));
+        return changed(
+                kept,
+                (name, value) ->
+                        name.equals("models") ? localColumns.joined(localColumns.shared(after.models()), own) : value);
     }
 
     /** The local step h of this round. */
@@ -218,13 +224,14 @@ final class SynchronousRounds<S extends Record & Algorithm.State> extends Execut
         return (long) round * (MOST_GOSSIPS + 1) + number;
     }
 
-    /** V, sum_i ||x_i - mean||^2; infinity is detected elsewhere. */
+    /** V, sum_i ||x_i - mean||^2 without local layers; infinity is detected elsewhere. */
     private double spread(S now) {
         if (!plan.training().gossipsOn()) return 0;
         try (NDManager scope = base.newSubManager()) {
             NDArray X = now.models().duplicate();
             X.attach(scope);
-            return X.sub(X.mean(new int[] {0}, true))
+            NDArray shared = localColumns.shared(X);
+            return shared.sub(shared.mean(new int[] {0}, true))
                     .square()
                     .sum()
                     .toType(DataType.FLOAT64, false)

@@ -7,10 +7,13 @@ import grapevine.core.Augmentation;
 import grapevine.core.ClassWeighting;
 import grapevine.core.GradientTransform;
 import grapevine.core.LocalOptimizer;
+import grapevine.core.LocalParameters;
 import grapevine.core.LocalWork;
+import grapevine.core.Quoted;
 import grapevine.core.Schedule;
 import grapevine.core.Task;
 import grapevine.core.TrainingOption;
+import grapevine.core.internal.LocalColumns;
 import grapevine.internal.stored.Added;
 import grapevine.schedules.ConstantRate;
 import java.util.Arrays;
@@ -18,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -40,7 +44,12 @@ public record Training(
         boolean differentStarts,
         @Added("[]") List<TrainingOption> trainWith) {
     private static final List<Class<?>> KINDS = List.of(
-            LocalWork.class, Augmentation.class, ClassWeighting.class, GradientTransform.class, LocalOptimizer.class);
+            LocalWork.class,
+            Augmentation.class,
+            ClassWeighting.class,
+            GradientTransform.class,
+            LocalOptimizer.class,
+            LocalParameters.class);
     private static final int MOST_SAMPLES = 10_000_000; // more than memory holds
 
     /** Batches of 32, one step, a constant learning rate, one exchange. */
@@ -131,6 +140,33 @@ public record Training(
         return Arrays.stream(weights).boxed().toList();
     }
 
+    /** What clients keep to themselves; null: nothing. */
+    LocalParameters localParameters() {
+        return only(LocalParameters.class);
+    }
+
+    /** Whether clients keep some layers to themselves. */
+    public boolean keepsLayersLocal() {
+        return localParameters() != null;
+    }
+
+    /** The columns of the task's models that are not sent. */
+    LocalColumns localColumns(Task task) {
+        LocalParameters choice = localParameters();
+        if (choice == null) return LocalColumns.NONE;
+        List<String> names = task.parameterNames(), chosen = choice.among(names);
+        if (chosen == null || chosen.isEmpty() || !Set.copyOf(names).containsAll(chosen))
+            throw new IllegalArgumentException(
+                    name(choice) + ".among needs to return some of the names that it is given, got "
+                            + Quoted.of(String.valueOf(chosen)));
+        Set<String> local = Set.copyOf(chosen);
+        if (local.containsAll(names))
+            throw new IllegalArgumentException(name(choice) + " needs to leave a layer that clients share, got all of "
+                    + Quoted.of(String.join(", ", names))
+                    + "; choose fewer or a deeper model, or train alone with algorithm(new LocalOnly(0.1))");
+        return LocalColumns.of(task.layout(), slice -> local.contains(names.get(slice)));
+    }
+
     private <T> T only(Class<T> kind) {
         List<T> chosen = options(kind);
         return chosen.isEmpty() ? null : chosen.get(0);
@@ -175,6 +211,7 @@ public record Training(
     /** Rejects options that do not fit the task. */
     void check(Task task) {
         classWeights(task);
+        localColumns(task);
         for (Augmentation augmentation : options(Augmentation.class))
             augmentation.check(task.imageShape()
                     .orElseThrow(() -> new IllegalArgumentException(name(augmentation)

@@ -1,0 +1,81 @@
+package grapevine.training;
+
+import static grapevine.core.Records.require;
+
+import grapevine.core.LocalParameters;
+import grapevine.core.Quoted;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Personalisation layers (FedPer): each client keeps some layers to itself, and the clients share only the others.
+ *
+ * <pre>
+ *   mix([A_shared, A_local]) = [W A_shared, A_local]                             (1)
+ * </pre>
+ *
+ * <p>The algorithm trains local layers like all others, but they are never sent. This helps if the clients' labels follow
+ * different rules, and it hurts if they follow one rule and have few examples each. Judge such a run by the model that
+ * each client uses, {@code run.model(client)}, on its own test rows.
+ *
+ * <pre>{@code
+ *   recipe.trainWith(new LocalLayers(1));              // the last layer
+ *   recipe.trainWith(new LocalLayers("1", "3.bias"));  // by the names in run.model().weights()
+ * }</pre>
+ *
+ * <p>Arivazhagan, Aggarwal, Singh, Choudhary, <a href="https://arxiv.org/abs/1912.00818">Federated Learning with
+ * Personalization Layers</a>, 2019.
+ *
+ * @param last how many of the last layers with trained parameters are local; 0: only the named ones
+ * @param names of further parameters, such as {@code 3.bias}, or of layers and blocks, such as {@code 3}
+ */
+public record LocalLayers(int last, List<String> names) implements LocalParameters {
+
+    public LocalLayers {
+        require(
+                names != null && names.stream().allMatch(Objects::nonNull),
+                "LocalLayers(names) needs names of layers, got null");
+        require(
+                last > 0 || (last == 0 && !names.isEmpty()),
+                "LocalLayers(last) needs last >= 1 or the name of a layer, got " + last);
+        names = List.copyOf(names);
+    }
+
+    /** The last layers that have trained parameters; a normalisation counts as a layer. */
+    public LocalLayers(int last) {
+        this(last, List.of());
+    }
+
+    /** Parameters, layers or blocks by name. */
+    public LocalLayers(String... names) {
+        this(0, names == null ? null : Arrays.asList(names));
+    }
+
+    @Override
+    public List<String> among(List<String> parameters) {
+        List<String> layers =
+                parameters.stream().map(LocalLayers::layer).distinct().toList();
+        for (String name : names)
+            if (parameters.stream().noneMatch(parameter -> covers(name, parameter)))
+                throw new IllegalArgumentException(
+                        "LocalLayers(names) needs trained layers or parameters of the model, "
+                                + Quoted.of(String.join(", ", parameters)) + ", got " + Quoted.of(name)
+                                + "; run.model().weights().keySet() lists the names");
+        List<String> lastLayers = layers.subList(Math.max(0, layers.size() - last), layers.size());
+        return parameters.stream()
+                .filter(parameter -> lastLayers.contains(layer(parameter))
+                        || names.stream().anyMatch(name -> covers(name, parameter)))
+                .toList();
+    }
+
+    /** A parameter without a dot in its name is a layer of its own. */
+    private static String layer(String parameter) {
+        int dot = parameter.lastIndexOf('.');
+        return dot < 0 ? parameter : parameter.substring(0, dot);
+    }
+
+    private static boolean covers(String name, String parameter) {
+        return parameter.equals(name) || parameter.startsWith(name + ".");
+    }
+}
