@@ -164,6 +164,8 @@ class GraphFormatsTest {
         assertEquals(Topology.grid(1, 4).neighbors(), neighbors("3 2\n2 1\n1 0"));
         assertHas("warning: line 1 is read as a link, though it also fits as the counts", notes("3 2\n2 1\n1 0"));
         assertHas("warning: line 1 is read as a link, since 5 lines follow", notes("5 9\n" + ring));
+        String path = IntStream.range(0, 29).mapToObj(i -> i + " " + (i + 1)).collect(joining("\n"));
+        assertHas("warning: line 1 is read as a link, since 29 lines follow", notes("30 9\n" + path));
     }
 
     @Test

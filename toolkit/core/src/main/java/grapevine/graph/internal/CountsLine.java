@@ -6,6 +6,8 @@ import java.util.Set;
 
 /** Tells whether the first line of an edge list counts its clients and links, as {@code 5 6} or {@code 5 5 6}. */
 final class CountsLine {
+    private static final int FEW = 20; // clients, whose number a link may equal by chance
+
     private final Line first;
     private final List<Line> rest;
     private final long clients;
@@ -48,7 +50,8 @@ final class CountsLine {
             return true;
         }
         boolean apart = !names.contains(Long.toString(links)) && links >= clients;
-        if (fits || (apart && (numbered || names.size() == clients) && 2L * names.size() > clients && !nextNumber()))
+        boolean countsClients = clients > FEW && names.size() == clients && !names.contains(Long.toString(clients));
+        if (fits || countsClients || (apart && (numbered || names.size() == clients) && 2L * names.size() > clients && !nextNumber()))
             graph.note("warning: " + line + " is read as a link, "
                     + (fits ? "though it also fits as" : "since " + rest.size() + " lines follow, which does not fit")
                     + " the counts of " + counts
