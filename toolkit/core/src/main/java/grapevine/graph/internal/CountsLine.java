@@ -51,7 +51,9 @@ final class CountsLine {
         }
         boolean apart = !names.contains(Long.toString(links)) && links >= clients;
         boolean countsClients = clients > FEW && names.size() == clients && !names.contains(Long.toString(clients));
-        if (fits || countsClients || (apart && (numbered || names.size() == clients) && 2L * names.size() > clients && !nextNumber()))
+        if (fits
+                || countsClients
+                || (apart && (numbered || names.size() == clients) && 2L * names.size() > clients && !nextNumber()))
             graph.note("warning: " + line + " is read as a link, "
                     + (fits ? "though it also fits as" : "since " + rest.size() + " lines follow, which does not fit")
                     + " the counts of " + counts
