@@ -2,7 +2,6 @@ package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
-import grapevine.core.internal.LocalColumns;
 import grapevine.machine.Windows;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -25,7 +25,7 @@ public final class Snapshot {
     private final boolean keepsDraws;
     private final int[] clients; // of each row; null: all in order
     private final NDArray buffers; // null: none
-    private final LocalColumns local;
+    private final UnaryOperator<NDArray> shared; // null: all columns are shared
     private NDArray sharedModels;
     private double sharedDisagreement = Double.NaN;
     private NDArray variance;
@@ -63,10 +63,10 @@ public final class Snapshot {
             boolean keepsDraws,
             int[] clients,
             NDArray buffers) {
-        this(state, algorithm, task, draws, keepsDraws, clients, buffers, LocalColumns.NONE);
+        this(state, algorithm, task, draws, keepsDraws, clients, buffers, null);
     }
 
-    /** The same for clients that keep some columns local. */
+    /** The same for clients that keep layers local; {@code shared} cuts these out of models, and is null without any. */
     public Snapshot(
             Algorithm.State state,
             Algorithm<?> algorithm,
@@ -75,8 +75,8 @@ public final class Snapshot {
             boolean keepsDraws,
             int[] clients,
             NDArray buffers,
-            LocalColumns local) {
-        this.local = local;
+            UnaryOperator<NDArray> shared) {
+        this.shared = shared;
         this.buffers = buffers;
         this.clients = clients == null ? null : clients.clone();
         this.state = state;
@@ -168,13 +168,13 @@ public final class Snapshot {
 
     /** X without the {@linkplain LocalParameters local layers}: what clients are meant to agree on. */
     public NDArray sharedModels() {
-        if (sharedModels == null) sharedModels = local.shared(models());
+        if (sharedModels == null) sharedModels = shared == null ? models() : shared.apply(models());
         return sharedModels;
     }
 
     /** The {@link #disagreement()} of the {@link #sharedModels}. */
     public double sharedDisagreement() {
-        if (!local.any()) return disagreement();
+        if (shared == null) return disagreement();
         if (Double.isNaN(sharedDisagreement)) sharedDisagreement = disagreement(sharedModels());
         return sharedDisagreement;
     }

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -292,9 +293,10 @@ abstract class Execution<S extends Record & Algorithm.State> {
 
     /** A snapshot of the honest clients. */
     final Snapshot snapshot(List<NDArray> draws) {
+        UnaryOperator<NDArray> shared = localColumns.any() ? localColumns::shared : null;
         boolean keeps = plan.observation().draws() != null;
         if (plan.attackers() == null)
-            return new Snapshot(state, plan.algorithm(), plan.task(), draws, keeps, null, buffers.save(), localColumns);
+            return new Snapshot(state, plan.algorithm(), plan.task(), draws, keeps, null, buffers.save(), shared);
         BitSet attackers = plan.attackers().among(plan.clients(), plan.streams());
         int[] honest = IntStream.range(0, plan.clients())
                 .filter(i -> !attackers.get(i))
@@ -302,7 +304,7 @@ abstract class Execution<S extends Record & Algorithm.State> {
         S part = changed(state, (name, value) -> rows(value, honest));
         List<NDArray> kept =
                 draws.stream().map(draw -> (NDArray) rows(draw, honest)).toList();
-        return new Snapshot(part, plan.algorithm(), plan.task(), kept, keeps, honest, buffers.save(), localColumns);
+        return new Snapshot(part, plan.algorithm(), plan.task(), kept, keeps, honest, buffers.save(), shared);
     }
 
     private Object rows(Object value, int... some) {
