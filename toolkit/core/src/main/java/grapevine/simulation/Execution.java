@@ -10,7 +10,6 @@ import grapevine.core.Algorithm;
 import grapevine.core.NotFinite;
 import grapevine.core.Records;
 import grapevine.core.Snapshot;
-import grapevine.core.internal.LocalColumns;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;

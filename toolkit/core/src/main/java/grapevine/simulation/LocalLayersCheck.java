@@ -3,7 +3,6 @@ package grapevine.simulation;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Records;
-import grapevine.core.internal.LocalColumns;
 import java.util.Arrays;
 import java.util.List;
 

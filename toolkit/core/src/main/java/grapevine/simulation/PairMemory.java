@@ -6,7 +6,6 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import grapevine.channel.Channel;
 import grapevine.checkpoint.RunState.Met;
-import grapevine.core.internal.LocalColumns;
 import grapevine.graph.MixingMatrix;
 import java.util.ArrayList;
 import java.util.Arrays;

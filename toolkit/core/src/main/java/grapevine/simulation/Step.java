@@ -8,7 +8,6 @@ import grapevine.core.Local;
 import grapevine.core.Messages;
 import grapevine.core.Records;
 import grapevine.core.Round;
-import grapevine.core.internal.LocalColumns;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.ServerWeights;
 import grapevine.machine.internal.fusion.Fusion;

@@ -13,7 +13,6 @@ import grapevine.core.Quoted;
 import grapevine.core.Schedule;
 import grapevine.core.Task;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.LocalColumns;
 import grapevine.internal.stored.Added;
 import grapevine.schedules.ConstantRate;
 import java.util.Arrays;

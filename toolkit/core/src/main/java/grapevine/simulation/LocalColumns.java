@@ -1,4 +1,4 @@
-package grapevine.core.internal;
+package grapevine.simulation;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
@@ -14,15 +14,15 @@ import java.util.function.IntPredicate;
  *
  * @param spans all columns in their order; empty if none is local
  */
-public record LocalColumns(List<Span> spans) {
+record LocalColumns(List<Span> spans) {
     /** All columns are shared. */
-    public static final LocalColumns NONE = new LocalColumns(List.of());
+    static final LocalColumns NONE = new LocalColumns(List.of());
 
     /** The columns {@code from} (inclusive) to {@code to} (exclusive). */
-    public record Span(int from, int to, boolean local) {}
+    record Span(int from, int to, boolean local) {}
 
     /** @param local whether the slice at a position is local */
-    public static LocalColumns of(Layout layout, IntPredicate local) {
+    static LocalColumns of(Layout layout, IntPredicate local) {
         List<Span> spans = new ArrayList<>();
         for (int p = 0; p < layout.slices().size(); p++) {
             Layout.Slice slice = layout.slices().get(p);
@@ -34,24 +34,24 @@ public record LocalColumns(List<Span> spans) {
     }
 
     /** Whether any column is local. */
-    public boolean any() {
+    boolean any() {
         return !spans.isEmpty();
     }
 
     /** Whether an array has local columns: there are some, and it is as wide as the models. */
-    public boolean areIn(NDArray A) {
+    boolean areIn(NDArray A) {
         return any()
                 && A.getShape().dimension() == 2
                 && A.size(1) == spans.get(spans.size() - 1).to();
     }
 
     /** A copy of the shared columns; A itself if it has no local ones. */
-    public NDArray shared(NDArray A) {
+    NDArray shared(NDArray A) {
         return areIn(A) ? some(A, false) : A;
     }
 
     /** A copy of the local columns; A itself if it has none. */
-    public NDArray local(NDArray A) {
+    NDArray local(NDArray A) {
         return areIn(A) ? some(A, true) : A;
     }
 
@@ -62,7 +62,7 @@ public record LocalColumns(List<Span> spans) {
     }
 
     /** Whether these are as wide as the shared columns and the local ones. */
-    public boolean fit(NDArray shared, NDArray local) {
+    boolean fit(NDArray shared, NDArray local) {
         return shared.size(1) == count(false) && local.size(1) == count(true);
     }
 
@@ -74,7 +74,7 @@ public record LocalColumns(List<Span> spans) {
     }
 
     /** The array with these shared and local columns, in the manager of the shared ones. */
-    public NDArray joined(NDArray shared, NDArray local) {
+    NDArray joined(NDArray shared, NDArray local) {
         NDList parts = new NDList();
         int[] used = new int[2];
         for (Span span : spans) {
