@@ -170,6 +170,7 @@ def arithmetic(x: Tensor) -> list[Tensor]:
             aten.std.dim(x, [2], False),
         ),
         *(x.amax(1), x.amin(1), *x.max(1), *x.min(1), mask.any(1), mask.all(1), x.logsumexp(1), *x.topk(2)),
+        *(x.diff(), x.diff(2, 2, prepend=y), torch.addmm(x[:, 0, 0], x[:, 1, 0], y[0, 0], beta=0.5, alpha=2)),
         *(F.normalize(x), x @ y, torch.bmm(x[:, 0], y[:, 0]), torch.einsum("ncij,ndjk->nik", x, y)),
     ]
 

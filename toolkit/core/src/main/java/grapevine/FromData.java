@@ -17,6 +17,7 @@ import grapevine.data.Partition;
 import grapevine.data.Poisoning;
 import grapevine.data.Samples;
 import grapevine.data.Source;
+import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.sampling.HoldOut;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
@@ -30,8 +31,10 @@ import grapevine.tasks.Autoencoder;
 import grapevine.tasks.Classification;
 import grapevine.tasks.LanguageModelling;
 import grapevine.tasks.Models;
+import grapevine.tasks.MultiLabelClassification;
 import grapevine.tasks.Regression;
 import grapevine.tasks.Segmentation;
+import grapevine.tasks.TokenClassification;
 import grapevine.tasks.Vae;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.ModelTask;
@@ -209,7 +212,7 @@ record FromData(
                     .flatMap(i -> Arrays.stream(shares.get(i)))
                     .toArray();
             require(
-                    !seen.masked() && !seen.numeric() && !(network instanceof LanguageModel),
+                    !seen.masked() && seen.train().targetWidth() == 0 && !(network instanceof LanguageModel),
                     "attack(clients, attack) needs data with classes, got " + Text.of(attackers.attack()) + " and "
                             + seen.name());
             Dataset wanted =
@@ -221,6 +224,11 @@ record FromData(
             return new LanguageModelling(seen, shares, language, engine, seed);
         if (network instanceof Vae vae) return new Autoencoder(seen, shares, vae, engine, seed);
         if (seen.masked()) return new Segmentation(seen, shares, network, engine, seed);
+        LabelSpace space = seen.metadata().labelSpace();
+        if (space != null)
+            return space.kind() == LabelSpace.Kind.PER_TOKEN
+                    ? new TokenClassification(seen, shares, network, engine, seed)
+                    : new MultiLabelClassification(seen, shares, network, engine, seed);
         return seen.numeric()
                 ? new Regression(seen, shares, network, engine, seed)
                 : new Classification(seen, shares, network, engine, seed);
@@ -246,7 +254,7 @@ record FromData(
                 "corruption(corruption) needs to give the data set back, of "
                         + clean.train().size() + " examples of shape " + clean.shape() + ", got "
                         + (seen == null ? null : seen.train().size() + " of shape " + seen.shape()));
-        return seen;
+        return clean.metadata().labelSpace() == null ? seen : clean.with(seen.train(), seen.test());
     }
 
     /** The clients whose training images are corrupted, in ascending order. */

@@ -41,6 +41,7 @@ import grapevine.metrics.Prediction;
 import grapevine.simulation.Simulation;
 import grapevine.tasks.Autoencoder;
 import grapevine.tasks.Classification;
+import grapevine.tasks.MultiLabelClassification;
 import grapevine.tasks.Segmentation;
 import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.WholeModel;
@@ -86,7 +87,7 @@ public final class Run implements AutoCloseable, Drawable {
     private static final int MOST_PER_SIDE = 100;
     private static final int RELIABILITY_BINS = 10;
     private static final int MANY = 10_000; // clients that take more than a second to prepare
-    private static final List<String> SCORES = List.of("accuracy", "dice");
+    private static final List<String> SCORES = List.of("accuracy", "dice", "macroAuc");
     private static final String FORKS = "forks", ALGORITHM_START = "algorithmStart"; // in saved runs
     private static final AtomicReference<Run> FAILED = new AtomicReference<>();
 
@@ -397,7 +398,7 @@ public final class Run implements AutoCloseable, Drawable {
         return device;
     }
 
-    /** The main metric: accuracy or the Dice score if measured, else the first metric. */
+    /** The main metric: accuracy, the Dice score or the macro AUC if measured, else the first metric. */
     static String headline(History history) {
         return SCORES.stream().filter(history.metrics()::contains).findFirst().orElseGet(() -> history.metrics()
                 .iterator()
@@ -648,6 +649,9 @@ public final class Run implements AutoCloseable, Drawable {
         Task task = loop.task();
         if (task instanceof Segmentation masks) return pictured("dice").masks(masks, images);
         if (task instanceof Autoencoder vae) return pictured("negativeElbo").again(vae, images);
+        require(
+                !(task instanceof MultiLabelClassification),
+                "pictures(images) needs one class or mask per image, got several labels; model().predict(...) lists them");
         require(
                 task instanceof Classification seen && seen.data().shape().size() == 3,
                 "pictures(images) needs data with images, got " + experiment);

@@ -213,8 +213,8 @@ class SiteScoresTest {
     void whatHasNoSitesOrNoBaselineIsRefused() {
         Experiment measured = RING.metric(new OwnTestScores());
         refused(
-                "OwnTestScores() needs data that name their sites, got digits; use new Csv(file, label).clients(column),"
-                        + " or new PersonalAccuracy() for data that a partition splits",
+                "OwnTestScores() needs data that name their sites, got digits; use new Csv(file, label).clients(column)"
+                        + " or new ImageFolder(folder).clients(true), or new PersonalAccuracy() for classes that a partition splits",
                 () -> measured.data(new Digits(100, 20, 0)));
         refused(
                 "OwnTestScores() needs clients that have whole sites, got east at several clients;"

@@ -5,6 +5,7 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
 import grapevine.algorithms.internal.ClassIntegrator;
 import grapevine.algorithms.internal.ClientRandom;
+import grapevine.algorithms.internal.LastLayer;
 import grapevine.algorithms.internal.NormFilter;
 import grapevine.algorithms.internal.NormFilter.Model;
 import grapevine.core.Algorithm;
@@ -167,6 +168,7 @@ public record Bristle(
     private static double[][] classes(Local local) {
         double[][] counts = Rows.of(local.classes());
         long outputs = lastLayer(local.layout().slices()).shape().get(0);
+        LastLayer.requireSeveralOutputs("Bristle", outputs);
         if (outputs != counts[0].length)
             throw new IllegalArgumentException("Bristle needs a trainable last layer with one output for each of the "
                     + counts[0].length + " classes, got " + outputs + " outputs; do not freeze the last layer");

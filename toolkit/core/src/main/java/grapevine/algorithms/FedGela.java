@@ -5,6 +5,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
+import grapevine.algorithms.internal.LastLayer;
 import grapevine.core.Algorithm;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
@@ -127,6 +128,7 @@ public record FedGela(
         int classes = (int) (long) weight.shape().get(0), units = weight.size() / classes;
         double[][] M = simplex(classes, units);
         double[] counts = own ? local.classes().toType(DataType.FLOAT64, false).toDoubleArray() : null;
+        LastLayer.requireSeveralOutputs("FedGela", classes);
         double[][] rows =
                 new double[n][weight.size() + slices.get(slices.size() - 1).size()];
         for (int i = 0; i < n; i++) {

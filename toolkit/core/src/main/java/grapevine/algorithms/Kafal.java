@@ -1,6 +1,7 @@
 package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.algorithms.internal.LastLayer;
 import grapevine.core.Algorithm;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
@@ -153,6 +154,7 @@ public record Kafal(double learningRate, int labels, int times, int rounds, Choi
         double[][] counts = new double[labelled.length][classes];
         if (classes > 0) {
             int[][] labels = local.labels(labelled);
+            LastLayer.requireSeveralOutputs("Kafal", classes);
             for (int i = 0; i < counts.length; i++) for (int c : labels[i]) counts[i][c]++;
         }
         return counts;

@@ -26,7 +26,8 @@ public record ByClient() implements Partition {
         Records.require(
                 !names.isEmpty(),
                 "ByClient() needs data that name their clients, got " + dataset.name()
-                        + "; use new Csv(file, label).clients(column), or partition(new Iid())");
+                        + "; use new Csv(file, label).clients(column), new ImageFolder(folder).clients(true), or"
+                        + " partition(new Iid())");
         int[] counts = counts(dataset.train().subjects(), names.size());
         for (int i = 0; i < counts.length; i++)
             if (counts[i] == 0)

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * A data set in memory: examples with a class each. They may have masks too, which mark an object in an image, or
- * targets, which are numbers to predict.
+ * targets: numbers to predict, several labels, or a class per token. Their class then serves only to partition them.
  *
  * @param name what the data set is called in charts and errors
  * @param shape the shape of one example: (channels, height, width) for images, (features) for tables
@@ -155,6 +155,9 @@ public record Dataset(
      */
     public Dataset standardisedTargets() {
         Records.require(
+                metadata.labelSpace() == null,
+                "standardisedTargets() needs numbers to predict, got " + metadata.labelSpace());
+        Records.require(
                 train.targetWidth() == 1,
                 "standardisedTargets() needs one target per example, got " + train.targetWidth());
         if (!metadata.targetScale().equals(Scaling.NONE)) return this;
@@ -179,9 +182,9 @@ public record Dataset(
         return train.maskWidth() > 0;
     }
 
-    /** Whether the examples have targets, so that the task is regression. */
+    /** Whether the examples have numbers to predict, so that the task is regression. */
     public boolean numeric() {
-        return train.targetWidth() > 0;
+        return train.targetWidth() > 0 && metadata.labelSpace() == null;
     }
 
     /** What was read: the columns of a table, the examples per class and client, and warnings. */

@@ -5,6 +5,9 @@ import static grapevine.core.Records.require;
 import grapevine.core.Quoted;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.RawExamples;
+import grapevine.data.internal.labels.LabelRows;
+import grapevine.data.internal.labels.LabelSpace;
+import grapevine.data.internal.labels.LabelSpace.Kind;
 import grapevine.data.internal.tables.Labels;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,6 +34,7 @@ final class DatasetBuilder {
     private final Set<String> notes = new LinkedHashSet<>();
     private List<String> classNames = List.of();
     private boolean stratified;
+    private boolean perToken;
 
     DatasetBuilder(String name, Target target, long seed) {
         this.name = name;
@@ -46,9 +51,14 @@ final class DatasetBuilder {
         classNames = names;
     }
 
-    /** Splits each class by itself. */
+    /** Splits each class of each client by itself. */
     void stratify() {
         stratified = true;
+    }
+
+    /** Reads a row of labels as a class for each token of its example. */
+    void perToken() {
+        perToken = true;
     }
 
     /** The data set of training and test examples, or of one part that is split. */
@@ -58,17 +68,49 @@ final class DatasetBuilder {
                 train.shape().equals(test.shape()),
                 name + " needs test examples of the shape " + train.shape() + ", got " + test.shape());
         require(
-                columns(train) == columns(test),
+                columns(train) == columns(test) && (train.masks().length == 0) == (test.masks().length == 0),
                 name + " needs test labels like the training labels, got another type or shape");
-        if (IntStream.range(0, train.features().length).anyMatch(k -> Math.abs(train.features()[k]) > LARGE))
-            note("features are used as they are, and some are large; new Standardised(source) scales them");
-        boolean oneHot = target != Target.NUMBER && given.stream().allMatch(DatasetBuilder::isOneHot);
-        if (oneHot) note("labels are read as one-hot classes; target(Target.NUMBER) predicts the numbers");
+        if (!perToken) noteLargeFeatures(train.features());
+        return (train.masks().length > 0 ? segmentation(given) : labelled(given)).notes(List.copyOf(notes));
+    }
+
+    private void noteLargeFeatures(float[] features) {
+        if (IntStream.range(0, features.length).noneMatch(k -> Math.abs(features[k]) > LARGE)) return;
+        boolean tokens = IntStream.range(0, features.length)
+                .allMatch(k -> features[k] >= 0 && features[k] == Math.rint(features[k]));
+        note("features are used as they are, and some are large; new Standardised(source) scales them"
+                + (tokens ? ", unless they are numbers of tokens for an embedding" : ""));
+    }
+
+    private Dataset labelled(List<RawExamples> given) {
+        LabelRows rows = new LabelRows(given.stream().map(RawExamples::numbers).toList(), columns(given.get(0)));
+        boolean several = target != Target.NUMBER && rows.columns() > 1;
+        if (several && !rows.oneHot()) return severalLabels(given, rows);
+        if (several) note("labels are read as one-hot classes; target(Target.NUMBER) predicts the numbers");
         List<RawExamples> parts =
-                oneHot ? given.stream().map(DatasetBuilder::fromOneHot).toList() : given;
-        Dataset data =
-                isNumeric(parts.get(0), oneHot || !classNames.isEmpty()) ? regression(parts) : classification(parts);
-        return data.notes(List.copyOf(notes));
+                several ? given.stream().map(DatasetBuilder::fromOneHot).toList() : given;
+        return isNumeric(parts.get(0), several || !classNames.isEmpty()) ? regression(parts) : classification(parts);
+    }
+
+    private Dataset severalLabels(List<RawExamples> parts, LabelRows rows) {
+        if (!perToken && !rows.binary())
+            throw new IllegalArgumentException(name + " needs one class per example, 0 or 1 for each of several labels,"
+                    + " or a class per token, got " + rows.columns() + " other numbers; " + rows.remedy());
+        LabelSpace space = rows.space(perToken ? Kind.PER_TOKEN : Kind.MULTI_LABEL, name, classNames);
+        note("each row of labels is read as " + (perToken ? "a class per token" : "several labels, 0 or 1 each")
+                + (perToken ? "" : "; target(Target.NUMBER) predicts the numbers"));
+        if (perToken) rows.notePadding(this::note);
+        List<Samples> both =
+                split(parts, part -> Samples.numeric(part.features(), LabelRows.targets(part.numbers()), part.size()));
+        return LabelGroups.byRarestLabel(name, parts.get(0).shape(), space, both.get(0), both.get(1));
+    }
+
+    private Dataset segmentation(List<RawExamples> parts) {
+        require(
+                target != Target.NUMBER,
+                name + " needs a row of numbers per example for target(Target.NUMBER), got masks; leave it out");
+        List<Samples> both = split(parts, part -> new Samples(part.features(), new int[part.size()], part.masks()));
+        return LabelGroups.byMaskSize(name, parts.get(0).shape(), both.get(0), both.get(1));
     }
 
     private static int columns(RawExamples part) {
@@ -79,15 +121,6 @@ final class DatasetBuilder {
         return IntStream.range(0, part.numbers().length)
                 .filter(k -> part.numbers()[k] != 0)
                 .toArray();
-    }
-
-    private static boolean isOneHot(RawExamples part) {
-        int[] ones = nonZero(part);
-        int columns = columns(part);
-        return columns > 1
-                && ones.length == part.size()
-                && IntStream.range(0, ones.length)
-                        .allMatch(i -> ones[i] / columns == i && part.numbers()[ones[i]] == 1);
     }
 
     private static RawExamples fromOneHot(RawExamples part) {
@@ -102,13 +135,15 @@ final class DatasetBuilder {
             require(columns(train) > 0, name + " needs numbers as labels for target(Target.NUMBER), got strings");
             return true;
         }
-        require(
-                columns(train) <= 1,
-                name + " needs one class per example, got " + columns(train)
-                        + " numbers; target(Target.NUMBER) predicts them all");
         if (target == Target.CLASSES || knownClasses || columns(train) == 0 || !Labels.areMeasurements(train.numbers()))
             return false;
-        note("the labels look like measurements, so the task is regression; target(Target.CLASSES) makes them classes");
+        boolean few = Arrays.stream(train.numbers())
+                        .distinct()
+                        .limit(Labels.MAX_CLASSES + 1)
+                        .count()
+                <= Labels.MAX_CLASSES;
+        note("the labels look like measurements, so the task is regression"
+                + (few ? "; target(Target.CLASSES) makes them classes" : ""));
         return true;
     }
 
@@ -197,9 +232,8 @@ final class DatasetBuilder {
                 .toList();
         if (samples.size() == 2) return samples;
         Samples all = samples.get(0);
-        int[] groups = stratified ? all.labels() : all.subjects();
-        return parts.get(0).split(name, i -> groups.length == 0 ? 0 : groups[i], seed).stream()
-                .map(all::at)
-                .toList();
+        IntUnaryOperator client = i -> all.subjects().length == 0 ? 0 : all.subjects()[i];
+        IntUnaryOperator group = stratified ? i -> client.applyAsInt(i) * Labels.MAX_CLASSES + all.labels()[i] : client;
+        return parts.get(0).split(name, group, seed).stream().map(all::at).toList();
     }
 }

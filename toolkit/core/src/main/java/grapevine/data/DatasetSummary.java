@@ -1,11 +1,13 @@
 package grapevine.data;
 
 import grapevine.core.Quoted;
+import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.tables.ColumnSummary;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,21 +24,46 @@ final class DatasetSummary {
         blocks.add(data.name() + ": " + train.size() + " training and " + test.size() + " test examples, "
                 + data.shape().stream().map(String::valueOf).collect(Collectors.joining(" x "))
                 + (train.width() == 1 ? " feature, " : " features, ")
-                + (data.numeric()
-                        ? "regression"
-                        : data.masked() ? "segmentation" : data.classes().size() + " classes"));
+                + task(data));
         if (!data.metadata().columns().isEmpty())
             blocks.add(columns(data.metadata().columns()));
+        LabelSpace space = data.metadata().labelSpace();
+        if (space != null && space.kind() == LabelSpace.Kind.MULTI_LABEL) blocks.add(labels(data, space.names()));
         int classes = data.classes().size();
         blocks.add(table(
                 1,
                 List.of(
-                        column(data.numeric() ? "target" : "class", data.classes().stream()),
+                        column(classTitle(data), data.classes().stream()),
                         counts("training", Arrays.stream(train.labels()), classes),
                         counts("test", Arrays.stream(test.labels()), classes))));
         if (!data.clients().isEmpty()) blocks.add(clients(data));
         if (!data.notes().isEmpty()) blocks.add(warnings(data.notes()));
         return String.join("\n\n", blocks);
+    }
+
+    private static String task(Dataset data) {
+        LabelSpace space = data.metadata().labelSpace();
+        if (space != null) return space + ", of " + space.names().size();
+        return data.numeric()
+                ? "regression"
+                : data.masked() ? "segmentation" : data.classes().size() + " classes";
+    }
+
+    private static String classTitle(Dataset data) {
+        return data.metadata().labelSpace() != null ? "rarest label" : data.numeric() ? "target" : "class";
+    }
+
+    /** How many examples have each of several labels. */
+    private static String labels(Dataset data, List<String> names) {
+        Function<Samples, IntStream> present = samples -> IntStream.range(0, samples.targets().length)
+                .filter(k -> samples.targets()[k] == 1)
+                .map(k -> k % names.size());
+        return table(
+                1,
+                List.of(
+                        column("label", names.stream()),
+                        counts("training", present.apply(data.train()), names.size()),
+                        counts("test", present.apply(data.test()), names.size())));
     }
 
     /** The notes were printed while reading, so only warnings are repeated. */

@@ -2,27 +2,39 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
+import grapevine.core.Quoted;
 import grapevine.data.internal.formats.FileTree;
+import grapevine.data.internal.formats.FolderLayout;
 import grapevine.data.internal.formats.ImageFolderReader;
+import grapevine.data.internal.formats.ImageListing;
+import grapevine.data.internal.formats.MaskPairs;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
 import grapevine.internal.stored.Added;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * A folder of images per class, such as {@code pets/cat/1.jpg}, or {@code pets/train/cat/1.jpg} beside {@code pets/test}.
+ * A folder of images per class, such as {@code pets/cat/1.jpg}, perhaps one for each site; or images with masks.
  *
  * <pre>{@code
  *   Experiment.ring(8).data(new ImageFolder(Path.of("pets")).size(64)).model("convNet")
+ *   Experiment.ring(3).data(new ImageFolder(Path.of("clinics")).clients(true))
+ *   Experiment.ring(8).data(new ImageFolder(Path.of("images")).masks(Path.of("masks")))
  * }</pre>
  *
  * <p>Images are turned upright, put on white, stretched to a square and scaled to [0, 1]. The classes are the sorted
- * names of the folders. Without a test folder, a random fifth of each class is for testing. A folder that has changed is
+ * names of the folders. Without a test folder, a random fifth of each class at each site is for testing. A folder that has changed is
  * read again.
  *
  * <p>Unless you choose a size, images have 32 x 32 pixels, and pretrained and exported models read them at their own size.
@@ -33,8 +45,20 @@ import java.util.function.Function;
  * @param gray whether images have one channel instead of three
  * @param seed of the split, if there is no test folder
  * @param thumbnails whether the size 32 was chosen, and so holds for all models; false for other sizes
+ * @param clients whether a folder per site lies above the classes; each site is a client
+ * @param masks the folder with a mask for each image; null: the images have classes
+ * @param testMasks the folder with the masks of {@code test}; null: they lie with the others
  */
-public record ImageFolder(Path folder, Path test, int size, boolean gray, long seed, @Added("false") boolean thumbnails)
+public record ImageFolder(
+        Path folder,
+        Path test,
+        int size,
+        boolean gray,
+        long seed,
+        @Added("false") boolean thumbnails,
+        @Added("false") boolean clients,
+        @Added Path masks,
+        @Added Path testMasks)
         implements Source {
     private static final int DEFAULT_SIZE = 32;
 
@@ -51,6 +75,11 @@ public record ImageFolder(Path folder, Path test, int size, boolean gray, long s
         thumbnails &= size == DEFAULT_SIZE;
     }
 
+    /** With classes and without sites. */
+    public ImageFolder(Path folder, Path test, int size, boolean gray, long seed, boolean thumbnails) {
+        this(folder, test, size, gray, seed, thumbnails, false, null, null);
+    }
+
     /** With a size that holds for all models. */
     public ImageFolder(Path folder, Path test, int size, boolean gray, long seed) {
         this(folder, test, size, gray, seed, true);
@@ -61,61 +90,116 @@ public record ImageFolder(Path folder, Path test, int size, boolean gray, long s
         this(folder, null, DEFAULT_SIZE, false, 0, false);
     }
 
-    /** Tests on this folder, which has a folder per class, too. */
+    /** Tests on this folder, which is laid out like the training folder. */
     public ImageFolder test(Path test) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails);
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
     }
 
     /** Resizes all images to a square of this side. */
     public ImageFolder size(int pixels) {
-        return new ImageFolder(folder, test, pixels, gray, seed, true);
+        return new ImageFolder(folder, test, pixels, gray, seed, true, clients, masks, testMasks);
     }
 
     /** With true, pretrained models get 32 x 32 pixels too, as after {@code size(32)}; with false, no size is chosen. */
     public ImageFolder thumbnails(boolean thumbnails) {
-        return new ImageFolder(folder, test, DEFAULT_SIZE, gray, seed, thumbnails);
+        return new ImageFolder(folder, test, DEFAULT_SIZE, gray, seed, thumbnails, clients, masks, testMasks);
     }
 
     /** Gives images one channel instead of three. */
     public ImageFolder gray(boolean gray) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails);
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
     }
 
     /** Draws another fifth for testing. */
     public ImageFolder seed(long seed) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails);
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+    }
+
+    /**
+     * With true, reads {@code folder/site/class/1.jpg}, and each site is a client with its own test images. {@code train}
+     * and {@code test} may lie above or below the sites.
+     */
+    public ImageFolder clients(boolean clients) {
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+    }
+
+    /**
+     * Gives each image the mask of its name in this folder instead of a class: {@code 7.png} or {@code 7_mask.png} for
+     * {@code 7.jpg}. The object is 1 or 255, and the background 0. This may be the folder of the images, if the masks
+     * have such names or lie in folders called {@code masks}.
+     */
+    public ImageFolder masks(Path masks) {
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+    }
+
+    /** Takes the masks of {@link #test(Path)} from this folder. */
+    public ImageFolder testMasks(Path testMasks) {
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+    }
+
+    @Override
+    public Partition partition() {
+        return clients ? new ByClient() : Source.super.partition();
     }
 
     @Override
     public Dataset load() {
-        List<String> states = parts(note -> {}).stream().map(FileTree::state).toList();
+        List<String> states = Stream.concat(layout().folders().stream(), Stream.of(masks, testMasks))
+                .filter(part -> part != null && Files.isDirectory(part))
+                .map(FileTree::state)
+                .toList();
         return Memory.recall(List.of(thumbnails ? thumbnails(false) : this, states), () -> read(this::pixels));
     }
 
     /** For the toolkit's own use: the same examples, with one number for each file instead of its pixels. */
     public Dataset load(Function<List<Path>, float[]> numbers) {
-        return read((part, notes) -> ImageFolderReader.read(part, List.of(1), numbers, notes));
+        require(masks == null, "load(numbers) needs images with classes, got masks");
+        return read((part, notes) -> ImageFolderReader.read(part, numbers));
     }
 
-    private List<Path> parts(Consumer<String> notes) {
-        List<Path> found = ImageFolderReader.parts(folder, test == null ? notes : note -> {});
-        return test == null ? found : List.of(found.get(0), test);
+    private FolderLayout layout() {
+        require(
+                testMasks == null || (test != null && masks != null),
+                "testMasks(folder) needs test(folder) and masks(folder), got no " + (test == null ? "test" : "masks")
+                        + "(folder)");
+        return FolderLayout.of(MaskPairs.imagesIn(folder, masks), test, clients, masks == null);
     }
 
-    private RawExamples pixels(Path part, Consumer<String> notes) {
-        RawExamples examples = ImageFolderReader.read(part, new ImageEncoding(gray ? 1 : 3, size, size), notes);
-        if (size == DEFAULT_SIZE && ImageFolderReader.longestSide(part) > size)
+    private RawExamples pixels(ImageListing part, Consumer<String> notes) {
+        ImageEncoding encoding = new ImageEncoding(gray ? 1 : 3, size, size);
+        RawExamples examples = ImageFolderReader.read(FileTree.name(folder), part, encoding, notes);
+        if (size == DEFAULT_SIZE && ImageEncoding.longestSide(part.images()) > size)
             notes.accept("images are shrunk to 32 x 32 pixels here; size(pixels) keeps more of them");
         return examples;
     }
 
-    private Dataset read(BiFunction<Path, Consumer<String>, RawExamples> reader) {
+    private Dataset read(BiFunction<ImageListing, Consumer<String>, RawExamples> reader) {
         DatasetBuilder builder = new DatasetBuilder(FileTree.name(folder), Target.CLASSES, seed);
-        List<Path> parts = parts(builder::note);
+        FolderLayout layout = layout();
         builder.stratify();
         Dataset data = builder.build(
-                parts.stream().map(part -> reader.apply(part, builder::note)).toList());
-        if (parts.size() == 2) DatasetBuilder.requireTrained(data, parts.get(1));
-        return Notes.print(data);
+                ImageListing.of(new ImageListing.Folders(folder, test, masks, testMasks), layout, builder::note)
+                        .stream()
+                        .map(part -> reader.apply(part, builder::note))
+                        .toList());
+        if (masks == null && !layout.test().isEmpty())
+            DatasetBuilder.requireTrained(
+                    data, layout.test().size() == 1 ? layout.test().get(0).folder() : folder);
+        return Notes.print(clients ? withSites(data, layout.sites()) : data);
+    }
+
+    private static Dataset withSites(Dataset data, List<String> sites) {
+        int[] tested = data.test().subjects();
+        String untested = IntStream.range(0, sites.size())
+                .filter(site -> Arrays.stream(tested).noneMatch(other -> other == site))
+                .mapToObj(sites::get)
+                .collect(Collectors.joining(", "));
+        List<String> notes = new ArrayList<>(data.notes());
+        if (tested.length == 0)
+            notes.add("the test images belong to no site; for OwnTestScores, give the test folder a folder per site");
+        else if (!untested.isEmpty())
+            notes.add("warning: no test image is from " + Quoted.of(untested)
+                    + "; OwnTestScores needs some of each site");
+        return data.clients(sites).notes(notes);
     }
 }

@@ -9,6 +9,8 @@ import grapevine.data.internal.formats.NpzFile;
 import grapevine.data.internal.formats.NpzWriter;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.labels.LabelRows;
+import grapevine.data.internal.labels.LabelSpace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -23,6 +25,9 @@ import java.util.Set;
  * <pre>{@code
  *   Experiment.ring(8).data(new Npz(Path.of("own.npz")))
  * }</pre>
+ *
+ * <p>The labels of an example are a class, numbers to predict, 0 or 1 for each of several labels, a class for each of its
+ * tokens with -100 for padding, or a mask.
  *
  * <p>Features stay as they are, except that images get their channels first, and uint8 images are divided by 255.
  * Without test arrays, a random fifth is for testing. A file that has changed is read again.
@@ -78,7 +83,9 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
     private Dataset read() {
         DatasetBuilder builder = new DatasetBuilder(FileTree.name(file), target, seed);
         NpzFile npz = new NpzFile(file, builder::note);
-        List<RawExamples> parts = npz.examples(arrays);
+        boolean tokens = npz.labelPerStep(arrays).filter(this::areTokens).isPresent();
+        if (tokens) builder.perToken();
+        List<RawExamples> parts = npz.examples(arrays, tokens);
         if (arrays.isEmpty()) {
             builder.nameClasses(npz.classes());
             if (!npz.unused().isEmpty())
@@ -86,6 +93,14 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
                         + "; arrays(x, y, xTest, yTest) chooses others");
         }
         return builder.build(parts);
+    }
+
+    /** Rows of 0 and 1 are several labels, unless the user says that they are classes. */
+    private boolean areTokens(LabelRows rows) {
+        return target != Target.NUMBER
+                && rows.classes()
+                && !rows.oneHot()
+                && (target == Target.CLASSES || !rows.binary());
     }
 
     /**
@@ -102,7 +117,9 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
                 try (NpzWriter npz = new NpzWriter(beside)) {
                     writePart(npz, "train", data, data.train());
                     writePart(npz, "test", data, data.test());
-                    if (!data.numeric() && !data.masked()) npz.words("classes", data.classes());
+                    LabelSpace space = data.metadata().labelSpace();
+                    if (!data.numeric() && !data.masked())
+                        npz.words("classes", space == null ? data.classes() : space.names());
                 }
             });
             return file;
@@ -115,7 +132,7 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
     private static void writePart(NpzWriter npz, String part, Dataset data, Samples samples) throws IOException {
         npz.floats("x_" + part, data.shape(), samples.features());
         if (data.masked()) npz.bytes("y_" + part, data.shape().subList(1, 3), samples.masks());
-        else if (data.numeric()) npz.floats("y_" + part, List.of(samples.targetWidth()), samples.targets());
+        else if (samples.targetWidth() > 0) npz.floats("y_" + part, List.of(samples.targetWidth()), samples.targets());
         else npz.integers("y_" + part, samples.labels());
     }
 }

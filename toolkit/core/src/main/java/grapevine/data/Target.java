@@ -10,7 +10,7 @@ package grapevine.data;
 public enum Target {
     /** Classes, unless the labels look like measurements. The reader says so if they do. */
     AUTO,
-    /** Each different label is a class. */
+    /** Each different label is a class. For {@link Npz}, as many labels as an example has tokens are a class each. */
     CLASSES,
     /** The label is a number to predict: regression. */
     NUMBER

@@ -27,6 +27,10 @@ public record WrongLabels(Source source, double share, long seed) implements Der
     public Dataset change(Dataset all) {
         int classes = all.classes().size();
         Records.require(classes > 1, "WrongLabels(source, share, seed) needs data with classes, got " + all.name());
+        Records.require(
+                all.metadata().labelSpace() == null,
+                "WrongLabels(source, share, seed) needs one class per example, got "
+                        + all.metadata().labelSpace() + " in " + all.name());
         SplittableRandom random = new SplittableRandom(seed);
         int[] labels = all.train().labels().clone();
         for (int k = 0; k < labels.length; k++)

@@ -11,7 +11,6 @@ import java.text.DecimalFormatSymbols;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import tech.tablesaw.api.DoubleColumn;
 import tech.tablesaw.api.StringColumn;
 import tech.tablesaw.api.Table;
@@ -59,18 +58,27 @@ public final class Predictions {
      */
     public List<String> labels() {
         requireKind("labels()", "classes", encoding.kind() == Kind.CLASSES);
-        return outputs.stream()
-                .map(logits -> encoding.classes().get(argMax(logits)))
-                .toList();
+        return outputs.stream().map(logits -> encoding.names(logits).get(0)).toList();
     }
 
-    private static int argMax(float[] logits) {
-        return IntStream.range(0, logits.length).reduce(0, (best, k) -> logits[k] > logits[best] ? k : best);
+    /**
+     * For each example, the labels whose probability is above 1/2, or the most probable class of each of its tokens.
+     *
+     * @throws IllegalArgumentException unless the model predicts several labels or a class per token
+     */
+    public List<List<String>> labelLists() {
+        requireKind("labelLists()", "several labels or a class per token", hasLists());
+        return outputs.stream().map(encoding::names).toList();
+    }
+
+    private boolean hasLists() {
+        return encoding.kind() == Kind.LABELS || encoding.kind() == Kind.SEQUENCE;
     }
 
     /**
      * The probabilities, shape (examples, classes), in the order of {@code model.classes()}. For masks and for the
-     * reconstructions of an autoencoder, shape (examples, pixels).
+     * reconstructions of an autoencoder, shape (examples, pixels). For a class per token, a row has those of its
+     * first token, then those of the next.
      *
      * @throws IllegalArgumentException if the model predicts numeric targets
      */
@@ -114,15 +122,20 @@ public final class Predictions {
 
     /**
      * A row per example: its {@code file} if it is an image, the {@code prediction}, and {@code p(class)} for each class.
+     * Several labels stand between commas, and the classes of tokens between spaces, without probabilities.
      *
      * @throws IllegalArgumentException if the model predicts pixels
      */
     public Table table() {
         requireKind("table()", "classes or numeric targets", encoding.kind() != Kind.PIXELS);
-        boolean classes = encoding.kind() == Kind.CLASSES;
+        boolean classes = encoding.kind() != Kind.TARGETS, tokens = encoding.kind() == Kind.SEQUENCE;
         Table table = Table.create("predictions");
         if (!files.isEmpty()) table.addColumns(StringColumn.create("file", files));
-        if (classes) table.addColumns(StringColumn.create("prediction", labels()));
+        if (classes)
+            table.addColumns(StringColumn.create(
+                    "prediction",
+                    outputs.stream().map(logits -> String.join(tokens ? " " : ", ", encoding.names(logits)))));
+        if (tokens) return table;
         double[][] decoded = decoded();
         var format =
                 new DecimalFormat(classes ? "0.000" : "0.#########", DecimalFormatSymbols.getInstance(Locale.ROOT));
@@ -161,6 +174,7 @@ public final class Predictions {
                 switch (encoding.kind()) {
                     case CLASSES -> "labels() or probabilities()";
                     case TARGETS -> encoding.width() == 1 ? "values()" : "values(target)";
+                    case LABELS, SEQUENCE -> "labelLists() or probabilities()";
                     case PIXELS, TOKENS -> "probabilities()";
                 };
         require(

@@ -8,6 +8,7 @@ import grapevine.inference.internal.AdapterFolder;
 import grapevine.inference.internal.InputEncoding;
 import grapevine.inference.internal.InputFiles;
 import grapevine.inference.internal.ModelFile;
+import grapevine.inference.internal.OutputEncoding;
 import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.TokenSampler;
 import grapevine.tasks.internal.LanguageModel;
@@ -147,6 +148,7 @@ public final class TrainedModel {
         String needs = "gradient(example, factors) needs ";
         var output = predictor.description().output();
         require(predictor.description().base() == null, needs + "a model of numbers, got a language model");
+        require(output.kind() != OutputEncoding.Kind.SEQUENCE, needs + "one prediction per example, got " + output);
         require(
                 factors != null && factors.length == output.width(),
                 needs + "factors for " + output + ", got " + (factors == null ? null : factors.length));
@@ -208,7 +210,7 @@ public final class TrainedModel {
         return rows.toArray(float[][]::new);
     }
 
-    /** The names of the classes, in the order of the probabilities; empty if the model predicts something else. */
+    /** The names of the classes or labels, in the order of the probabilities; empty if the model predicts something else. */
     public List<String> classes() {
         return predictor.description().output().classes();
     }

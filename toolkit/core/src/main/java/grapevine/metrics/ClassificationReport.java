@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Classifier;
 import grapevine.core.Quoted;
+import grapevine.core.internal.RocCurve;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -114,18 +115,8 @@ public final class ClassificationReport {
                         needs + classes.size() + " finite numbers per row, got " + Quoted.of(Arrays.toString(row)));
     }
 
-    /** The share of pairs in which the example of the class ranks above the other one; a tie counts half. */
     private static double areaUnderCurve(int c, int[] labels, double[][] probabilities) {
-        double[] positives = sorted(c, true, labels, probabilities),
-                negatives = sorted(c, false, labels, probabilities);
-        double pairs = 0;
-        int below = 0, notAbove = 0;
-        for (double p : positives) {
-            while (below < negatives.length && negatives[below] < p) below++;
-            while (notAbove < negatives.length && negatives[notAbove] <= p) notAbove++;
-            pairs += below / 2.0 + notAbove / 2.0;
-        }
-        return pairs / positives.length / negatives.length;
+        return RocCurve.area(sorted(c, true, labels, probabilities), sorted(c, false, labels, probabilities));
     }
 
     private static double[] sorted(int c, boolean positive, int[] labels, double[][] probabilities) {

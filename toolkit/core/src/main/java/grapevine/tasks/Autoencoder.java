@@ -9,6 +9,7 @@ import grapevine.core.RandomStreams;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.machine.Feed;
+import grapevine.tasks.internal.BlockAdapter.Outputs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoubleSupplier;
@@ -48,8 +49,10 @@ public final class Autoencoder extends BlockTask {
                 shares,
                 vae,
                 new Shape(1, vae.pixels() + vae.latent()),
-                new Shape(vae.pixels() + 2L * vae.latent()),
-                "a logit per pixel, and a mean and a log variance per latent dimension",
+                new NeededOutputs(
+                        Outputs.EXACT,
+                        new Shape(vae.pixels() + 2L * vae.latent()),
+                        "a logit per pixel, and a mean and a log variance per latent dimension"),
                 new VaeLoss(),
                 engine,
                 seed);

@@ -18,13 +18,17 @@ import grapevine.core.Statistics;
 import grapevine.core.internal.SiteTests;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.data.internal.labels.LabelSpace;
 import grapevine.machine.Feed;
 import grapevine.machine.Parallel;
 import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.WholeModel;
 import grapevine.tasks.internal.layers.DirectNetwork;
 import grapevine.tasks.internal.layers.Examples;
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +37,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -44,7 +49,13 @@ import java.util.stream.IntStream;
  * the same random model. Subclasses define targets and scores.
  */
 abstract sealed class BlockTask implements ModelTask
-        permits Autoencoder, Classification, LanguageModelling, Regression, Segmentation {
+        permits Autoencoder,
+                Classification,
+                LanguageModelling,
+                MultiLabelClassification,
+                Regression,
+                Segmentation,
+                TokenClassification {
     private static final int EVALUATION_BATCH = 250;
     private static final long EVALUATION_SEED = 0;
     private static final int MOST_TESTED = 100; // clients
@@ -58,20 +69,9 @@ abstract sealed class BlockTask implements ModelTask
     private NDArray testExamples;
     private NDArray testTargets;
 
-    /**
-     * @param answer the shape of the block's output for one example
-     * @param needed the same in words, for the error message
-     */
     BlockTask(
-            Dataset data,
-            List<int[]> shares,
-            Block block,
-            Shape answer,
-            String needed,
-            Loss loss,
-            String engine,
-            long seed) {
-        this(data, shares, block, shape(data, 1), answer, needed, loss, engine, seed);
+            Dataset data, List<int[]> shares, Block block, NeededOutputs needed, Loss loss, String engine, long seed) {
+        this(data, shares, block, shape(data, 1), needed, loss, engine, seed);
     }
 
     /** The same for a block whose input is not shaped like the data; {@code input} is the shape of a batch of 1. */
@@ -80,8 +80,7 @@ abstract sealed class BlockTask implements ModelTask
             List<int[]> shares,
             Block block,
             Shape input,
-            Shape answer,
-            String needed,
+            NeededOutputs needed,
             Loss loss,
             String engine,
             long seed) {
@@ -95,7 +94,7 @@ abstract sealed class BlockTask implements ModelTask
         base = Engines.manager(engine);
         WeightLimit limit = new WeightLimit(block, shares.size());
         try (limit) {
-            network = new Network(base, block, input, new Shape(1).addAll(answer), needed, loss, seed);
+            network = new Network(base, block, input, needed, loss, seed);
             fresh = network.row(base).toFloatArray();
         } catch (RuntimeException refused) {
             base.close();
@@ -154,8 +153,42 @@ abstract sealed class BlockTask implements ModelTask
         return Integer.MAX_VALUE;
     }
 
-    private int testBatch() {
+    /** How many numbers the block gives for one example. */
+    final int outputs() {
+        return network.outputs();
+    }
+
+    /** The most examples in one pass of a test. */
+    int testBatch() {
         return Math.min(EVALUATION_BATCH, atOnce());
+    }
+
+    /** Over how many terms the scores and the loss of these examples are means: one for each, unless a task differs. */
+    long counted(Samples examples, int from, int to) {
+        return (long) to - from;
+    }
+
+    /** Whether the first score is made of one term per example. */
+    boolean hasTerms() {
+        return true;
+    }
+
+    /** The rows of numbers that these examples have as targets, shape (examples, targets). */
+    static NDArray targetRows(NDManager manager, Samples samples, int[] positions) {
+        int width = samples.targetWidth();
+        float[] values = new float[positions.length * width];
+        for (int k = 0; k < positions.length; k++)
+            System.arraycopy(samples.targets(), positions[k] * width, values, k * width, width);
+        return manager.create(values, new Shape(positions.length, width));
+    }
+
+    /** What the targets of data of this kind mean; refuses other data. */
+    static LabelSpace labelSpace(String task, Dataset data, LabelSpace.Kind kind) {
+        LabelSpace space = given(task, data).metadata().labelSpace();
+        if (space == null || space.kind() != kind)
+            throw new IllegalArgumentException(task + "(data, ...) needs data with " + new LabelSpace(kind, List.of())
+                    + ", got " + data.name() + "; use new Npz(file).load() with such labels");
+        return space;
     }
 
     @Override
@@ -443,21 +476,22 @@ abstract sealed class BlockTask implements ModelTask
     }
 
     @Override
-    public final Map<String, double[]> evaluate(NDArray X, Samples examples) {
+    public Map<String, double[]> evaluate(NDArray X, Samples examples) {
         int models = (int) X.getShape().get(0), size = examples.size();
         Examples all = new Examples(examples, IntStream.range(0, size).toArray(), EVALUATION_SEED);
         double[][] sums =
                 network.direct(X).map(direct -> direct.test(X, all)).orElseGet(() -> test(withStatistics(X), examples));
         Map<String, double[]> scores = new LinkedHashMap<>();
+        long counted = counted(examples, 0, size);
         for (int s = 0; s < scores().size(); s++) {
             int score = s;
             scores.put(
                     scores().get(s),
-                    Arrays.stream(means(sums, s, models, size))
+                    Arrays.stream(means(sums, s, models, counted))
                             .map(mean -> score(score, mean))
                             .toArray());
         }
-        scores.put("loss", means(sums, scores().size(), models, size));
+        scores.put("loss", means(sums, scores().size(), models, counted));
         return scores;
     }
 
@@ -477,12 +511,12 @@ abstract sealed class BlockTask implements ModelTask
         return examples == data.test();
     }
 
-    /** Each model's mean of one score over this many examples. */
-    private static double[] means(double[][] sums, int score, int models, int size) {
+    /** Each model's mean of one score over this many terms. */
+    private static double[] means(double[][] sums, int score, int models, long size) {
         double[] means = new double[models];
         int batches = sums.length / models;
         for (int k = 0; k < sums.length; k++) means[k / batches] += sums[k][score];
-        for (int row = 0; row < models; row++) means[row] /= size;
+        for (int row = 0; row < models; row++) means[row] /= (double) size;
         return means;
     }
 
@@ -498,13 +532,13 @@ abstract sealed class BlockTask implements ModelTask
             NDArray targets = isTest(examples) ? testTargets.get(from + ":" + to) : targets(scope, examples, batch);
             answers.attach(scope);
             targets.attach(scope);
-            return sumsAndLoss(answers, targets, to - from);
+            return sumsAndLoss(answers, targets, counted(examples, from, to));
         }
     }
 
-    private double[] sumsAndLoss(NDArray answers, NDArray targets, int examples) {
+    private double[] sumsAndLoss(NDArray answers, NDArray targets, long counted) {
         double[] sums = sums(answers, targets), all = Arrays.copyOf(sums, sums.length + 1);
-        all[sums.length] = network.loss(answers, targets).getFloat() * examples;
+        all[sums.length] = network.loss(answers, targets).getFloat() * (float) counted;
         return all;
     }
 
@@ -524,14 +558,28 @@ abstract sealed class BlockTask implements ModelTask
         if (data.clients().isEmpty()) throw SiteTests.withoutSites(call, data.name());
         if (data.test().subjects().length == 0)
             throw new IllegalArgumentException(
-                    call + " needs test rows that name their sites, got those of " + data.name()
-                            + " without; give the test file the column of clients(column), or leave out test(file)");
+                    call + " needs test rows that name their sites, got those of " + data.name() + " without; "
+                            + (data.shape().size() == 3
+                                    ? "give the test folder a folder per site, or leave out test(folder)"
+                                    : "give the test file the column of clients(column), or leave out test(file)"));
         return new SiteTests(
-                call, data.clients(), data.train().subjects(), data.test().subjects(), shares, new PartialTest());
+                call, data.clients(), data.train().subjects(), data.test().subjects(), shares, new PartialTest(call));
     }
 
     /** Tests one model on some of the test examples. */
     private final class PartialTest implements SiteTests.Scorer {
+        private final String call;
+
+        PartialTest(String call) {
+            this.call = call;
+        }
+
+        private void requireTerms() {
+            if (!hasTerms())
+                throw new IllegalArgumentException(call + " needs one class, mask or row of numbers per example, got "
+                        + data.metadata().labelSpace() + "; metric(new OwnTestScores()) scores each client");
+        }
+
         @Override
         public Map<String, double[]> scores(NDArray model, int[] positions) {
             return evaluate(model, data.test().at(positions));
@@ -539,11 +587,13 @@ abstract sealed class BlockTask implements ModelTask
 
         @Override
         public String main() {
+            requireTerms();
             return BlockTask.this.scores().get(0);
         }
 
         @Override
         public double[] terms(NDArray model, int[] positions) {
+            requireTerms();
             NDArray whole = withStatistics(model);
             DoubleStream.Builder terms = DoubleStream.builder();
             for (int from = 0; from < positions.length; from += testBatch())
@@ -595,6 +645,27 @@ abstract sealed class BlockTask implements ModelTask
                 System.arraycopy(batch, 0, all, from * width, batch.length);
             }
         return all;
+    }
+
+    /** The outputs of each row of X for these examples, one example after the other, turned into what is wanted. */
+    final <T> List<T> fromAnswers(NDArray X, Samples examples, Function<float[], T> use) {
+        NDArray models = withStatistics(X);
+        List<T> results = new ArrayList<>(Collections.nCopies((int) X.size(0), null));
+        Parallel.each(engine(), results.size(), row -> {
+            FloatBuffer all = FloatBuffer.allocate(examples.size() * outputs());
+            for (int from = 0; from < examples.size(); from += testBatch())
+                try (NDManager scope = manager()) {
+                    stopIfInterrupted();
+                    int[] batch = IntStream.range(from, Math.min(examples.size(), from + testBatch()))
+                            .toArray();
+                    NDArray answers = network.answer(
+                            rows(models, row, row + 1, scope), examples(scope, examples, batch, EVALUATION_SEED));
+                    answers.attach(scope);
+                    all.put(answers.toFloatArray());
+                }
+            results.set(row, use.apply(all.array()));
+        });
+        return results;
     }
 
     private static void stopIfInterrupted() {

@@ -10,6 +10,8 @@ import grapevine.core.Batch;
 import grapevine.core.Classifier;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.data.internal.labels.LabelSpace;
+import grapevine.tasks.internal.BlockAdapter.Outputs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -30,20 +32,31 @@ public final class Classification extends BlockTask implements Classifier {
     /**
      * @param data with classes
      * @param shares for each client, the positions of its examples in {@code data.train()}
-     * @param block the model, not yet initialised, with one output per class
+     * @param block the model, not yet initialised, with one output per class; or, for two classes, one logit for the second
      * @param engine the name of the DJL engine
      * @param seed of the random initial model
      */
     public Classification(Dataset data, List<int[]> shares, Block block, String engine, long seed) {
         super(
-                given("Classification", data),
+                classified(data),
                 shares,
                 block,
-                new Shape(data.classes().size()),
-                "one output per class, " + data.classes().size(),
+                new NeededOutputs(
+                        Outputs.CLASSES,
+                        new Shape(data.classes().size()),
+                        "one output per class, " + data.classes().size()
+                                + (data.classes().size() == 2 ? ", or one logit" : "")),
                 LOSS,
                 engine,
                 seed);
+    }
+
+    private static Dataset classified(Dataset data) {
+        LabelSpace space = given("Classification", data).metadata().labelSpace();
+        if (space != null)
+            throw new IllegalArgumentException(
+                    "Classification(data, ...) needs one class per example, got " + space + " in " + data.name());
+        return data;
     }
 
     /** The same task with one more score: how often models give the answer that attackers want. */

@@ -17,6 +17,7 @@ import ai.djl.training.loss.Loss;
 import grapevine.core.Layout.Slice;
 import grapevine.machine.internal.LambdaCode;
 import grapevine.machine.internal.kernels.Products;
+import grapevine.tasks.internal.layers.BinaryCrossEntropy;
 import grapevine.tasks.internal.layers.BranchSum;
 import grapevine.tasks.internal.layers.ConvolutionLayer;
 import grapevine.tasks.internal.layers.CrossEntropy;
@@ -85,6 +86,7 @@ final class DirectLayers {
     private static Objective objective(Block block, Loss loss) {
         if (block instanceof Vae vae) return loss instanceof VaeLoss ? new NegativeElbo(vae.latent()) : null;
         if (loss == Classification.LOSS) return new CrossEntropy();
+        if (loss == MultiLabelClassification.LOSS) return new BinaryCrossEntropy();
         return loss == Regression.LOSS ? new SquaredError() : null;
     }
 

@@ -2,7 +2,6 @@ package grapevine.tasks;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.ndarray.types.SparseFormat;
 import ai.djl.nn.AbstractBlock;
@@ -11,6 +10,7 @@ import ai.djl.nn.core.Embedding;
 import ai.djl.training.ParameterStore;
 import ai.djl.training.initializer.NormalInitializer;
 import ai.djl.util.PairList;
+import grapevine.tasks.internal.BlockAdapter;
 
 /** A learned vector for each whole number. Unlike DJL's embeddings, it rejects numbers that its table does not have. */
 final class EmbeddingLayer extends AbstractBlock {
@@ -33,12 +33,8 @@ final class EmbeddingLayer extends AbstractBlock {
     protected NDList forwardInternal(
             ParameterStore store, NDList inputs, boolean training, PairList<String, Object> parameters) {
         NDArray numbers = inputs.singletonOrThrow();
-        for (float number : numbers.toType(DataType.FLOAT32, false).toFloatArray())
-            if (number < 0 || number >= size || number != Math.rint(number))
-                throw new IllegalArgumentException("Models.embedding(size, dimensions) needs whole numbers in 0 .. "
-                        + (size - 1) + " as features, got " + number);
         return Embedding.embedding(
-                numbers.toType(DataType.INT64, false),
+                BlockAdapter.indices(numbers, size, "Models.embedding(size, dimensions)"),
                 store.getValue(weight, numbers.getDevice(), training),
                 SparseFormat.DENSE);
     }

@@ -8,6 +8,7 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.training.loss.Loss;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.tasks.internal.BlockAdapter.Outputs;
 import grapevine.tasks.internal.LanguageModel;
 import java.util.List;
 
@@ -45,8 +46,10 @@ public final class LanguageModelling extends BlockTask {
                 shares,
                 block,
                 new Shape(1, length(data)),
-                new Shape(length(data), block == null ? 0 : block.vocabulary()),
-                "logits for each token",
+                new NeededOutputs(
+                        Outputs.EXACT,
+                        new Shape(length(data), block == null ? 0 : block.vocabulary()),
+                        "logits for each token"),
                 LOSS,
                 engine,
                 seed);

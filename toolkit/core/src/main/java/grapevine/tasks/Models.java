@@ -11,15 +11,17 @@ import ai.djl.nn.norm.Dropout;
 import grapevine.core.Engines;
 import grapevine.core.Quoted;
 import grapevine.data.Dataset;
+import grapevine.data.internal.labels.LabelSpace;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Models by name, built from DJL blocks. They have one output (logit) per class, one per pixel for {@code uNet}, or one
- * per target for regression.
+ * per target or label.
  */
 public final class Models {
     private static final Pattern NAME = Pattern.compile(
@@ -39,14 +41,25 @@ public final class Models {
 
     /**
      * The model with this name for these data. Data with masks need {@code uNet}, images without classes {@code vae} or
-     * {@code convVae}. {@code softmax} needs classes and {@code linear} needs targets.
+     * {@code convVae}. {@code softmax} needs classes and {@code linear} needs targets or several labels.
      */
     public static Block named(String name, Dataset data) {
         if (data == null) throw new IllegalArgumentException("model(name) needs a data set, got null");
-        Block block = named(
-                name,
-                data.shape(),
-                data.numeric() ? data.train().targetWidth() : data.classes().size());
+        LabelSpace space = data.metadata().labelSpace();
+        int targets = data.train().targetWidth();
+        if (space != null && space.kind() == LabelSpace.Kind.PER_TOKEN)
+            throw new IllegalArgumentException(
+                    "data(source) needs a model of your own for a class per token, got model(\""
+                            + name + "\") for " + data.name()
+                            + "; use model(() -> block) or model(new Exported(file)) with logits"
+                            + " of the shape (batch, " + targets + ", "
+                            + space.names().size() + ")"
+                            + (IntStream.range(0, data.train().targets().length)
+                                            .anyMatch(k -> data.train().targets()[k] < 0)
+                                    ? ""
+                                    : ", or target(Target.NUMBER) if the labels are numbers to predict"));
+        Block block =
+                named(name, data.shape(), targets > 0 ? targets : data.classes().size());
         if (block instanceof Vae) {
             Autoencoder.requirePictures(data);
             return block;
@@ -63,7 +76,10 @@ public final class Models {
         if (kind.equals("softmax") && data.numeric())
             throw new IllegalArgumentException("model(\"" + name + "\") needs data with classes to tell apart, got the"
                     + " targets of " + data.name() + "; for targets use model(\"linear\")");
-        if (kind.equals("linear") && !data.numeric())
+        if (kind.equals("softmax") && space != null)
+            throw new IllegalArgumentException("model(\"" + name + "\") needs one class per example, got " + space
+                    + " in " + data.name() + "; for a logistic regression per label use model(\"linear\")");
+        if (kind.equals("linear") && targets == 0)
             throw new IllegalArgumentException("model(\"" + name + "\") needs data with targets to predict, got "
                     + data.name() + "; for classes use model(\"softmax\")");
         return block;

@@ -15,6 +15,8 @@ import ai.djl.training.loss.Loss;
 import ai.djl.util.Pair;
 import grapevine.core.Layout;
 import grapevine.machine.Parallel;
+import grapevine.tasks.internal.BlockAdapter;
+import grapevine.tasks.internal.BlockAdapter.Outputs;
 import grapevine.tasks.internal.EngineLock;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.NamedBlock;
@@ -53,6 +55,7 @@ final class Network implements AutoCloseable {
     private final UntrainedParameters untrained;
     private final Layout layout;
     private final Loss loss;
+    private final BlockAdapter adapter;
     private final Stack stack;
     private final DirectNetwork direct;
     private final int outputs; // for one example
@@ -70,6 +73,11 @@ final class Network implements AutoCloseable {
      * @param needed the same in words, for the error message
      */
     Network(NDManager parent, Block block, Shape input, Shape output, String needed, Loss loss, long seed) {
+        this(parent, block, input, new NeededOutputs(Outputs.EXACT, output.slice(1), needed), loss, seed);
+    }
+
+    /** The same for a task that takes outputs in several forms. */
+    Network(NDManager parent, Block block, Shape input, NeededOutputs needed, Loss loss, long seed) {
         if (block == null || block.isInitialized())
             throw new IllegalArgumentException("model(() -> block) needs a new block at each call, got "
                     + (block == null ? "null" : "one that was used before"));
@@ -77,33 +85,53 @@ final class Network implements AutoCloseable {
         this.block = block;
         this.loss = loss;
         this.input = input;
-        OutputLayer.fit(block, output.get(1));
+        OutputLayer.fit(block, needed.shape().get(0));
+        adapter = needed.adapter(block, input.get(0), initialize(seed));
+        layout = new Layout(slices());
+        untrained = new UntrainedParameters(block);
+        stack = untrained.isEmpty() ? Stack.of(block) : null;
+        direct = untrained.isEmpty() && adapter.isPlain()
+                ? DirectLayers.of(block, trained(), input.slice(1), loss, manager)
+                : null;
+        outputs = (int) adapter.shape().size();
+        if (direct == null) program();
+        if (block instanceof LanguageModel) draws = false; // finding out would take two costly passes
+        requireAsking(input);
+    }
+
+    /** Draws the initial model, and returns the shapes of its outputs. */
+    private Shape[] initialize(long seed) {
         ENGINE.lock();
         try {
             seed(seed);
             block.initialize(manager, DataType.FLOAT32, input);
+            return block.getOutputShapes(new Shape[] {input});
+        } catch (EngineException e) {
+            throw unfit(e);
         } finally {
             ENGINE.unlock();
         }
-        Shape[] made = block.getOutputShapes(new Shape[] {input});
-        if (made.length != 1 || !made[0].equals(output))
-            throw new IllegalArgumentException(NamedBlock.call(block) + " needs " + needed + ", got the shape "
-                    + Arrays.toString(made) + " for a batch of " + input.get(0));
-        layout = new Layout(slices());
-        untrained = new UntrainedParameters(block);
-        stack = untrained.isEmpty() ? Stack.of(block) : null;
-        direct = untrained.isEmpty() ? DirectLayers.of(block, trained(), input.slice(1), loss, manager) : null;
-        outputs = (int) output.slice(1).size();
-        if (direct == null) program();
-        if (block instanceof LanguageModel) draws = false; // finding out would take two costly passes
-        requireAsking(input);
+    }
+
+    private IllegalArgumentException unfit(EngineException e) {
+        String reason =
+                String.valueOf(e.getMessage()).strip().lines().findFirst().orElse("");
+        return new IllegalArgumentException(
+                NamedBlock.call(block) + " needs layers that take examples of the shape " + input.slice(1)
+                        + " as float32, got the engine's error: " + reason
+                        + (reason.contains("'indices'") ? "; Models.embedding(size, dimensions) takes floats" : ""),
+                e);
     }
 
     /** Throws if a layer ignores the given parameters and would always use the initial ones. */
     private void requireAsking(Shape input) {
         try (NDManager scope = manager.newSubManager()) {
             RowParameters lent = parameters(row(scope), scope);
-            block.forward(lent, new NDList(scope.zeros(input)), false);
+            try {
+                adapter.forward(lent, scope.zeros(input), false);
+            } catch (EngineException e) {
+                throw unfit(e);
+            }
             for (int p = 0; p < parameters.size(); p++)
                 if (lent.unasked(parameters.get(p)))
                     throw new IllegalArgumentException(
@@ -192,6 +220,11 @@ final class Network implements AutoCloseable {
         return parameters.stream().map(names::get).toList();
     }
 
+    /** How many numbers it gives for one example. */
+    int outputs() {
+        return outputs;
+    }
+
     /** Its hidden layers; throws if their units cannot be reordered. */
     synchronized LayerChain hiddenLayers() {
         if (chain == null) chain = new LayerChain(this, block, trained(), input);
@@ -246,7 +279,7 @@ final class Network implements AutoCloseable {
 
     /** The compiled program that replaces the block; null if there is none. */
     synchronized Program program() {
-        if (!programTried && untrained.isEmpty())
+        if (!programTried && untrained.isEmpty() && adapter.isPlain())
             program = held(Program.of(Stack.layers(block), stack != null, layout, loss, manager), input);
         programTried = true;
         return program;
@@ -301,18 +334,15 @@ final class Network implements AutoCloseable {
         if (lesson.clients() > 1)
             return mean.apply(forward(leaves, lesson), lesson.targets()).mul(lesson.clients());
         RowParameters store = store(leaves, null, lesson.scope());
-        NDArray answers =
-                block.forward(store, new NDList(lesson.examples()), true).singletonOrThrow();
+        NDArray answers = adapter.forward(store, lesson.examples(), true);
         return store.withAddedLosses(mean.apply(answers, lesson.targets()));
     }
 
     /** The block's output in training mode. */
     NDArray forward(Map<Parameter, NDArray> leaves, Lesson lesson) {
-        NDList input = new NDList(lesson.examples());
         return lesson.clients() > 1
-                ? stack.forward(leaves, input)
-                : block.forward(store(leaves, null, lesson.scope()), input, true)
-                        .singletonOrThrow();
+                ? adapter.adapt(stack.forward(leaves, new NDList(lesson.examples())))
+                : adapter.forward(store(leaves, null, lesson.scope()), lesson.examples(), true);
     }
 
     /** Whether a layer uses random numbers; null: not known yet. */
@@ -335,8 +365,7 @@ final class Network implements AutoCloseable {
         if (direct(row).isPresent() && DirectNetwork.reads(examples, input.slice(1)))
             return direct.outputs(row, examples, outputs);
         if (program() != null) return program().answer(row, examples);
-        return block.forward(parameters(row, examples.getManager()), new NDList(examples), false)
-                .singletonOrThrow();
+        return adapter.forward(parameters(row, examples.getManager()), examples, false);
     }
 
     /** A parameter store with one client's parameters, shape (1, d), or (1, d + s) with its statistics. */
@@ -378,12 +407,11 @@ final class Network implements AutoCloseable {
 
     /** MXNet is in training mode only while it records, and may leave the statistics to its backward pass. */
     private void trainingPass(RowParameters store, NDArray examples) {
-        if (Parallel.concurrent(manager.getEngine().getEngineName())) block.forward(store, new NDList(examples), true);
+        if (Parallel.concurrent(manager.getEngine().getEngineName())) adapter.forward(store, examples, true);
         else
             try (GradientCollector collector = manager.getEngine().newGradientCollector()) {
                 examples.setRequiresGradient(true);
-                collector.backward(
-                        block.forward(store, new NDList(examples), true).head());
+                collector.backward(adapter.forward(store, examples, true));
             }
     }
 

@@ -7,6 +7,7 @@ import ai.djl.nn.Block;
 import ai.djl.training.loss.Loss;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.tasks.internal.BlockAdapter.Outputs;
 import java.util.List;
 
 /**
@@ -39,8 +40,10 @@ public final class Regression extends BlockTask {
                 numeric(data),
                 shares,
                 block,
-                new Shape(data.train().targetWidth()),
-                "one output per target, " + data.train().targetWidth(),
+                new NeededOutputs(
+                        Outputs.NUMBERS,
+                        new Shape(data.train().targetWidth()),
+                        "one output per target, " + data.train().targetWidth()),
                 LOSS,
                 engine,
                 seed);
@@ -55,11 +58,7 @@ public final class Regression extends BlockTask {
 
     @Override
     NDArray targets(NDManager manager, Samples samples, int[] positions) {
-        int width = samples.targetWidth();
-        float[] values = new float[positions.length * width];
-        for (int k = 0; k < positions.length; k++)
-            System.arraycopy(samples.targets(), positions[k] * width, values, k * width, width);
-        return manager.create(values, new Shape(positions.length, width));
+        return targetRows(manager, samples, positions);
     }
 
     @Override

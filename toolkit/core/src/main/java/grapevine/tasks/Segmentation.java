@@ -6,6 +6,7 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.tasks.internal.BlockAdapter.Outputs;
 import grapevine.tasks.internal.FrozenEncoder;
 import java.util.Arrays;
 import java.util.List;
@@ -63,9 +64,11 @@ public final class Segmentation extends BlockTask {
                                 data.shape().get(0),
                                 data.shape().get(1),
                                 data.shape().get(2)),
-                new Shape(1, data.shape().get(1), data.shape().get(2)),
-                "one logit per pixel, (batch, 1, " + data.shape().get(1) + ", "
-                        + data.shape().get(2) + ")",
+                new NeededOutputs(
+                        Outputs.MASK,
+                        new Shape(1, data.shape().get(1), data.shape().get(2)),
+                        "one logit per pixel, (batch, 1, " + data.shape().get(1) + ", "
+                                + data.shape().get(2) + ")"),
                 new MaskLoss(),
                 engine,
                 seed);

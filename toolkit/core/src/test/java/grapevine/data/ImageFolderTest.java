@@ -45,7 +45,7 @@ class ImageFolderTest {
         assertArrayEquals(new int[] {0, 0, 1}, data.test().labels());
         for (int i = 0; i < 12; i++)
             assertEquals(data.train().labels()[i], data.train().features()[3 * i], 1e-6);
-        assertEquals(List.of("files that are not images of a class are left out: 1, such as README"), data.notes());
+        assertEquals(List.of("files that are left out: README"), data.notes());
         assertEquals(
                 List.of(1, 32, 32), new ImageFolder(folder).gray(true).load().shape());
     }

@@ -4,12 +4,15 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.core.Quoted;
+import grapevine.data.Dataset;
 import grapevine.data.Source;
+import grapevine.data.internal.labels.LabelSpace;
 import grapevine.internal.code.Text;
 import grapevine.internal.sources.ImageSizes;
 import grapevine.internal.stored.Added;
 import grapevine.pretrained.internal.export.ExportedBlock;
 import grapevine.pretrained.internal.export.ExportedFiles;
+import grapevine.pretrained.internal.export.FinalActivation;
 import grapevine.tasks.internal.SourceEncoder;
 import java.nio.file.Path;
 import java.util.OptionalInt;
@@ -85,20 +88,30 @@ public record Exported(Path file, String sha256, @Added("false") boolean legacy)
     /**
      * The data, with image files read at this model's size unless they have their own. An experiment calls this itself.
      *
-     * @throws IllegalArgumentException if they have masks, and the model ends in a sigmoid or a softmax
+     * @throws IllegalArgumentException if they have masks or several labels, or the model has one output for two classes, and it ends in a sigmoid or a softmax
      */
     @Override
     public Source encode(Source data) {
         var model = ExportedFiles.known(file, sha256);
         OptionalInt side = model.imageSize();
         Source sized = side.isPresent() ? ImageSizes.exactly(data, side.getAsInt()) : data;
-        model.activation()
-                .ifPresent(last -> require(
-                        legacy || !sized.load().masked(),
-                        this + " needs to give a logit per pixel for masks, got a model that ends in " + last
-                                + ", so that " + (last.givesProbabilities() ? "every" : "no")
-                                + " pixel would count as found; export it without that layer"));
+        if (!legacy) model.activation().ifPresent(last -> requireLogits(last, model.outputs(), sized.load()));
         return sized;
+    }
+
+    /** Where the sign of an output decides, a last layer that gives all outputs one sign is refused. */
+    private void requireLogits(FinalActivation last, long outputs, Dataset data) {
+        String ends =
+                ", got a model that ends in " + last + ", so that " + (last.givesProbabilities() ? "every" : "no");
+        String remedy = "; export it without that layer";
+        require(
+                !data.masked(),
+                this + " needs to give a logit per pixel for masks" + ends + " pixel would count as found" + remedy);
+        LabelSpace space = data.metadata().labelSpace();
+        boolean signs = space == null
+                ? !data.numeric() && data.classes().size() == 2 && outputs == 1
+                : outputs == data.train().targetWidth();
+        require(!signs, this + " needs to give logits" + ends + " output would count as yes" + remedy);
     }
 
     @Override

@@ -6,6 +6,7 @@ import ai.djl.nn.Block;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
 import grapevine.data.internal.io.Memory;
+import grapevine.internal.sources.ImageSizes;
 import grapevine.pretrained.internal.encoders.SegmenterBlock;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.ResNetTensors;
@@ -85,14 +86,15 @@ public record PretrainedSegmenter(PretrainedModel model, int size, int channels)
     }
 
     /**
-     * The same data. An experiment calls this itself.
+     * The data, with image files read at this model's size unless they have their own. An experiment calls this itself.
      *
      * @throws IllegalArgumentException unless they are grey or colour images with masks, and pixels in [0, 1]
      */
     @Override
     public Source encode(Source data) {
         String needs = "PretrainedSegmenter(name) needs ";
-        Dataset images = data.load();
+        Source sized = ImageSizes.upTo(data, size);
+        Dataset images = sized.load();
         require(
                 images.masked(),
                 needs + "images with masks, got " + images.name()
@@ -101,6 +103,6 @@ public record PretrainedSegmenter(PretrainedModel model, int size, int channels)
             ImagePreparation.requireImages(needs, images, "choose model(\"uNet\")"); // reads every pixel, so once
             return needs;
         });
-        return data;
+        return sized;
     }
 }

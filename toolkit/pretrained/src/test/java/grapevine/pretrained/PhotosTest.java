@@ -6,6 +6,8 @@ import static grapevine.pretrained.TinyModels.refusal;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
@@ -16,6 +18,7 @@ import grapevine.data.FirstExamples;
 import grapevine.data.HeldOut;
 import grapevine.data.ImageFolder;
 import grapevine.data.Leaf;
+import grapevine.data.Npz;
 import grapevine.data.Source;
 import grapevine.inference.TrainedModel;
 import grapevine.pretrained.fixtures.Negatives;
@@ -83,6 +86,43 @@ class PhotosTest {
         assertSameExamples(
                 features(photos.size(SIDE).gray(true)).imageSize(128),
                 features(photos.gray(true)).imageSize(128));
+    }
+
+    @Test
+    void aSegmenterReadsAFolderWithMasksAtItsOwnSize() throws IOException {
+        Path images = photo.getParent(),
+                masks = Files.createDirectory(caches.folder().resolve("masks"));
+        for (int k = 5; k < 10; k++) {
+            BufferedImage mask = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_BYTE_GRAY);
+            for (int p = 0; p < SIDE * 10 * k; p++) mask.getRaster().setSample(p % SIDE, p / SIDE, 0, 1);
+            ImageIO.write(mask, "png", masks.resolve(k + ".png").toFile());
+        }
+        ImageFolder masked = new ImageFolder(images).masks(masks);
+        String message = assertThrows(IllegalArgumentException.class, features(masked)::load)
+                .getMessage();
+        assertTrue(message.endsWith("choose model(new PretrainedSegmenter(name))"), message);
+        PretrainedSegmenter segmenter =
+                new PretrainedSegmenter(TinyModels.model("timm-basic")).size(40).channels(4);
+        Npz arrays = new Npz(Npz.write(masked.size(40).load(), caches.folder().resolve("masks.npz")));
+        Experiment lab = Experiment.complete(2).model(segmenter).batch(2);
+        try (Run run = lab.data(masked).run(1);
+                Run same = lab.data(arrays).run(1)) {
+            assertEquals(40 * 40, run.model().predict(photo).probabilities()[0].length);
+            assertEquals(run.value("loss"), same.value("loss"));
+        }
+    }
+
+    @Test
+    void featuresKeepTheSitesOfAFolder() throws IOException {
+        Path sites = caches.folder().resolve("sites");
+        for (int k = 0; k < 10; k++) {
+            String label = k < 5 ? "columns" : "rows";
+            Path target = Files.createDirectories(sites.resolve((k % 2 == 0 ? "east/" : "west/") + label));
+            Files.copy(photos.folder().resolve(label + "/" + k + ".png"), target.resolve(k + ".png"));
+        }
+        Features features = features(new ImageFolder(sites).clients(true)).imageSize(48);
+        assertEquals(List.of("east", "west"), features.load().clients());
+        assertArrayEquals(new int[] {0, 0, 1, 1}, features.load().test().subjects());
     }
 
     @Test

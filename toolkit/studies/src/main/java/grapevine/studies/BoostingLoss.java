@@ -20,6 +20,9 @@ enum BoostingLoss {
     private static final double UNSEEN = 0.5; // counts for a class without examples, whose logit would be infinite
 
     static BoostingLoss of(Dataset data) {
+        if (data.metadata().labelSpace() != null)
+            throw new IllegalArgumentException("Gbnn needs data with classes or targets, got "
+                    + data.metadata().labelSpace() + " in " + data.name());
         return data.numeric() ? SQUARED : data.classes().size() == 2 ? LOGISTIC : SOFTMAX;
     }
 

@@ -70,9 +70,9 @@ public final class SiteTests {
 
     /** The error for something that names no sites. */
     public static IllegalArgumentException withoutSites(String call, String got) {
-        return new IllegalArgumentException(
-                call + " needs data that name their sites, got " + got
-                        + "; use new Csv(file, label).clients(column), or new PersonalAccuracy() for data that a partition splits");
+        return new IllegalArgumentException(call + " needs data that name their sites, got " + got
+                + "; use new Csv(file, label).clients(column) or new ImageFolder(folder).clients(true),"
+                + " or new PersonalAccuracy() for classes that a partition splits");
     }
 
     public List<String> names() {

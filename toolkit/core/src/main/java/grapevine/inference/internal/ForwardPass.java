@@ -5,7 +5,6 @@ import static grapevine.core.Records.require;
 import ai.djl.Device;
 import ai.djl.engine.EngineException;
 import ai.djl.ndarray.NDArray;
-import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
@@ -19,6 +18,8 @@ import grapevine.inference.internal.safetensors.Tensor;
 import grapevine.machine.Parallel;
 import grapevine.machine.internal.PinnedOperands;
 import grapevine.tasks.Vae;
+import grapevine.tasks.internal.BlockAdapter;
+import grapevine.tasks.internal.BlockAdapter.Outputs;
 import grapevine.tasks.internal.EngineLock;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.OutputLayer;
@@ -28,6 +29,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.ToIntFunction;
@@ -36,12 +38,13 @@ import java.util.function.UnaryOperator;
 /** A block with given weights on an engine. It draws no random numbers, so runs in other threads are not affected. */
 final class ForwardPass implements AutoCloseable {
     private static final int MAX_BATCH = 256; // examples
-    private static final int MAX_BATCH_NUMBERS = 1 << 17;
+    private static final int MAX_BATCH_NUMBERS = 1 << 17, MAX_BATCH_OUTPUTS = 1 << 25;
 
     private final Block block;
     private final Shape input;
     private final int features;
     private final int outputs;
+    private final BlockAdapter adapter;
     private final NDManager manager;
     private final IdentityHashMap<Parameter, Tensor> tensors = new IdentityHashMap<>();
 
@@ -62,7 +65,6 @@ final class ForwardPass implements AutoCloseable {
                 "the weights do not belong to this pretrained encoder");
         OutputLayer.fit(block, description.output().width());
         features = description.input().width();
-        outputs = description.output().width();
         int latent = block instanceof Vae vae ? vae.latent() : 0; // noise follows the pixels, and stays 0 here
         input = latent > 0
                 ? new Shape((long) features + latent)
@@ -71,7 +73,10 @@ final class ForwardPass implements AutoCloseable {
                         .toArray());
         manager = Engines.manager(engine);
         try {
-            initialize(weights, outputs + 2L * latent);
+            adapter = adapter(description, initialize(weights), 2L * latent);
+            outputs = block instanceof Vae
+                    ? description.output().width()
+                    : (int) adapter.shape().size();
         } catch (RuntimeException e) {
             manager.close();
             throw e instanceof EngineException
@@ -80,7 +85,8 @@ final class ForwardPass implements AutoCloseable {
         }
     }
 
-    private void initialize(Map<String, Tensor> weights, long expectedOutputs) {
+    /** Returns the shape of the outputs for one example. */
+    private Shape initialize(Map<String, Tensor> weights) {
         Map<String, Parameter> parameters = ParameterNames.of(block);
         requireNames(parameters.keySet(), weights.keySet());
         parameters.forEach((name, parameter) -> {
@@ -96,9 +102,26 @@ final class ForwardPass implements AutoCloseable {
         });
         Shape[] one = {new Shape(1).addAll(input)};
         block.initialize(manager, DataType.FLOAT32, one);
-        Shape output = block.getOutputShapes(one)[0];
-        long made = block instanceof LanguageModel ? output.tail() : output.size();
-        require(made == expectedOutputs, "the model has " + made + " outputs instead of " + expectedOutputs);
+        return block.getOutputShapes(one)[0].slice(1);
+    }
+
+    /** One logit for two classes stays as it is, since predictions show the network's own outputs. */
+    private BlockAdapter adapter(ModelDescription description, Shape made, long latent) {
+        OutputEncoding output = description.output();
+        long needed = output.width() + latent, given = block instanceof LanguageModel ? made.tail() : made.size();
+        if (output.kind() == OutputEncoding.Kind.SEQUENCE) {
+            Shape tokens = new Shape(output.width(), output.classes().size());
+            return BlockAdapter.of(block, Outputs.TOKENS, tokens, made)
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "the model has outputs of the shape " + made + " instead of " + tokens));
+        }
+        boolean oneLogit = output.kind() == OutputEncoding.Kind.CLASSES && needed == 2 && given == 1;
+        if (given == needed || oneLogit) return BlockAdapter.plain(block, made);
+        return Optional.of(input)
+                .filter(image -> output.kind() == OutputEncoding.Kind.PIXELS && image.dimension() == 3)
+                .flatMap(image -> BlockAdapter.of(block, Outputs.MASK, new Shape(1).addAll(image.slice(1)), made))
+                .orElseThrow(
+                        () -> new IllegalArgumentException("the model has " + given + " outputs instead of " + needed));
     }
 
     private void requireNames(Set<String> needed, Set<String> given) {
@@ -121,7 +144,8 @@ final class ForwardPass implements AutoCloseable {
     /** The outputs for encoded examples, without dropout; a row each. */
     float[][] apply(float[] examples) {
         float[][] rows = new float[examples.length / features][];
-        int batch = Math.max(1, Math.min(MAX_BATCH, MAX_BATCH_NUMBERS / features));
+        int batch =
+                Math.max(1, Math.min(MAX_BATCH, Math.min(MAX_BATCH_NUMBERS / features, MAX_BATCH_OUTPUTS / outputs)));
         Parallel.each(manager.getEngine().getEngineName(), (rows.length + batch - 1) / batch, job -> {
             if (Thread.currentThread().isInterrupted()) throw new CancellationException();
             int from = job * batch, size = Math.min(batch, rows.length - from);
@@ -156,7 +180,7 @@ final class ForwardPass implements AutoCloseable {
                 GradientCollector collector = manager.getEngine().newGradientCollector()) {
             NDArray x = scope.create(Arrays.copyOf(example, (int) input.size()), new Shape(1).addAll(input));
             x.setRequiresGradient(true);
-            NDArray y = block.forward(store(scope), new NDList(x), false).singletonOrThrow();
+            NDArray y = adapter.forward(store(scope), x, false);
             float[] slopes = Arrays.copyOf(slope.apply(Arrays.copyOf(y.toFloatArray(), outputs)), (int) y.size());
             collector.backward(y.mul(scope.create(slopes, y.getShape())).sum());
             return Arrays.copyOf(x.getGradient().toFloatArray(), features);
@@ -180,9 +204,7 @@ final class ForwardPass implements AutoCloseable {
         for (int k = 0; k < size; k++) System.arraycopy(examples, (from + k) * features, padded, k * stride, features);
         try (NDManager scope = manager.newSubManager()) {
             NDArray batch = scope.create(padded, new Shape(size).addAll(input));
-            return block.forward(store(scope), new NDList(batch), false)
-                    .singletonOrThrow()
-                    .toFloatArray();
+            return adapter.forward(store(scope), batch, false).toFloatArray();
         }
     }
 

@@ -2,7 +2,9 @@ package grapevine.internal.report;
 
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.data.internal.labels.LabelSpace;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * The test score of the best answer that ignores the input.
@@ -15,24 +17,35 @@ import java.util.Arrays;
 public record ChanceLevel(Goal goal, double value, double margin, String answer) {
     private static final double MAX_MARGIN = 0.02; // of accuracy, however few the test examples are
     private static final double IMBALANCED = 0.75; // the share of the most frequent class
+    private static final String MOST_FREQUENT = "always predicting the most frequent class";
     private static final double RELATIVE_MARGIN = 0.005;
 
-    /** For classes, masks or numeric targets. */
+    /** For classes, several labels, tokens, masks or numeric targets. */
     public static ChanceLevel of(Dataset data) {
         if (data.masked()) return ofMasks(data.test());
         if (data.numeric())
             return ofTargets(data.test(), data.metadata().targetScale().deviation());
-        return ofClasses(data.test());
+        LabelSpace space = data.metadata().labelSpace();
+        if (space == null) return ofClasses(data.test().labels(), MOST_FREQUENT);
+        if (space.kind() == LabelSpace.Kind.MULTI_LABEL)
+            return new ChanceLevel(new Goal("macroAuc", true), 0.5, MAX_MARGIN, "any constant answer");
+        float[] tokens = data.test().targets();
+        return ofClasses(
+                IntStream.range(0, tokens.length)
+                        .map(k -> (int) tokens[k])
+                        .filter(label -> label >= 0)
+                        .toArray(),
+                MOST_FREQUENT + " of a token");
     }
 
     /** The margin is two standard errors of a binomial share, but at most a tenth of that answer's errors. */
-    private static ChanceLevel ofClasses(Samples test) {
-        int[] counts = new int[Arrays.stream(test.labels()).max().orElse(0) + 1];
-        for (int label : test.labels()) counts[label]++;
-        double share = Arrays.stream(counts).max().orElseThrow() / (double) test.size();
+    private static ChanceLevel ofClasses(int[] labels, String answer) {
+        int[] counts = new int[Arrays.stream(labels).max().orElse(0) + 1];
+        for (int label : labels) counts[label]++;
+        double share = Arrays.stream(counts).max().orElseThrow() / (double) labels.length;
         double margin =
-                Math.min(2 * Math.sqrt(share * (1 - share) / test.size()), Math.min(MAX_MARGIN, (1 - share) / 10));
-        return new ChanceLevel(new Goal("accuracy", true), share, margin, "always predicting the most frequent class");
+                Math.min(2 * Math.sqrt(share * (1 - share) / labels.length), Math.min(MAX_MARGIN, (1 - share) / 10));
+        return new ChanceLevel(new Goal("accuracy", true), share, margin, answer);
     }
 
     private static ChanceLevel ofMasks(Samples test) {
@@ -62,7 +75,7 @@ public record ChanceLevel(Goal goal, double value, double margin, String answer)
 
     /** Whether one class is so frequent that accuracy says little. */
     public boolean imbalanced() {
-        return goal.metric().equals("accuracy") && value >= IMBALANCED;
+        return answer.equals(MOST_FREQUENT) && value >= IMBALANCED;
     }
 
     /** Whether a score is no better than this level. False for NaN, and if even a constant answer is perfect. */

@@ -25,6 +25,9 @@ public final class Quantity {
             Map.entry("balancedAccuracy", "balanced accuracy"),
             Map.entry("f1", "F1 score"),
             Map.entry("auc", "area under the ROC curve"),
+            Map.entry("macroAuc", "mean area under the labels' ROC curves"),
+            Map.entry("macroF1", "macro F1 score"),
+            Map.entry("microF1", "micro F1 score"),
             Map.entry("dice", "Dice score"),
             Map.entry("iou", "intersection over union"),
             Map.entry("pixelAccuracy", "accuracy per pixel"),
@@ -38,8 +41,19 @@ public final class Quantity {
             Map.entry("averageVarianceRatio", "variance of the network average / posterior variance"));
     private static final Set<String> SPREAD =
             Set.of("consensusDistance", "V", "E_t", "error", "posteriorKl", "averageKl");
-    private static final Set<String> SHARES =
-            Set.of("accuracy", "dice", "iou", "pixelAccuracy", "balancedAccuracy", "precision", "recall", "f1", "auc");
+    private static final Set<String> SHARES = Set.of(
+            "accuracy",
+            "dice",
+            "iou",
+            "pixelAccuracy",
+            "balancedAccuracy",
+            "precision",
+            "recall",
+            "f1",
+            "auc",
+            "macroAuc",
+            "macroF1",
+            "microF1");
     private static final String MEAN_MODEL = "meanModel";
 
     private Quantity() {}

@@ -29,7 +29,12 @@ public final class FileTree {
 
     /** The name of a file or folder, also of {@code .}. */
     public static String name(Path path) {
-        return Objects.toString(path.toAbsolutePath().normalize().getFileName(), "data");
+        return Objects.toString(absolute(path).getFileName(), "data");
+    }
+
+    /** The one spelling of a path, by which two are compared. */
+    static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
     }
 
     /** The files and folders in a folder. */

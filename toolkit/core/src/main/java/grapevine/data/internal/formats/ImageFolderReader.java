@@ -3,21 +3,20 @@ package grapevine.data.internal.formats;
 import static grapevine.core.Records.require;
 
 import grapevine.data.internal.images.ImageEncoding;
+import grapevine.data.internal.images.MaskReader;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.sampling.Copies;
 import grapevine.internal.notes.UserNotes;
-import java.nio.file.Files;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.text.Normalizer;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** Reads a folder that has a subfolder of images per class. */
+/** Finds image files, and reads those of an {@link ImageListing}. */
 public final class ImageFolderReader {
     /** Also kinds that Java cannot decode, so that these are refused and not passed over. */
     private static final Pattern IMAGE =
@@ -27,29 +26,6 @@ public final class ImageFolderReader {
     private static final long PROGRESS_NANOS = 5_000_000_000L;
 
     private ImageFolderReader() {}
-
-    /** The folder for training and, if there is one, that for testing. */
-    public static List<Path> parts(Path folder, Consumer<String> notes) {
-        require(Files.isDirectory(folder), "ImageFolder needs a folder, got none at " + folder);
-        Optional<Path> train = FileTree.subfolder(folder, "train", "training")
-                .filter(ImageFolderReader::hasFolders); // else it shows trains
-        Optional<Path> test = Stream.of("test", "testing", "val", "valid", "validation")
-                .flatMap(name -> FileTree.subfolder(folder, name).stream())
-                .filter(ImageFolderReader::hasFolders)
-                .findFirst();
-        if (train.isEmpty()) {
-            require(
-                    FileTree.subfolder(folder, "train").isEmpty()
-                            || FileTree.subfolder(folder, "test", "val").isEmpty(),
-                    "ImageFolder needs a folder per class, got none in " + folder.resolve("train"));
-            return List.of(folder);
-        }
-        List<Path> parts = Stream.concat(train.stream(), test.stream()).toList();
-        for (Path other : FileTree.children(folder))
-            if (Files.isDirectory(other) && !parts.contains(other))
-                notes.accept("the folder " + FileTree.name(other) + " is not used; test(folder) tests on it");
-        return parts;
-    }
 
     /** The images in a folder and below it, by name. */
     public static List<Path> images(Path folder) {
@@ -65,36 +41,43 @@ public final class ImageFolderReader {
                 ImageFolderReader.class, List.of(FileTree.state(images)), () -> ImageEncoding.longestSide(images));
     }
 
-    private static boolean hasFolders(Path folder) {
-        return FileTree.children(folder).stream().anyMatch(Files::isDirectory);
+    /** The pixels of the listed images, with their labels or masks. */
+    public static RawExamples read(String name, ImageListing files, ImageEncoding encoding, Consumer<String> notes) {
+        float[] pixels = pixels(name, files.images(), encoding);
+        byte[] masks = files.masks().isEmpty() ? new byte[0] : masks(name, files, encoding, notes);
+        return new RawExamples(
+                encoding.shape(), pixels, new double[0], files.labels(), Copies.ints(files.sites()), masks);
     }
 
-    /** The images by class and name, with the names of their folders as labels. */
-    public static RawExamples read(Path folder, ImageEncoding encoding, Consumer<String> notes) {
-        return read(folder, encoding.shape(), images -> pixels(FileTree.name(folder), images, encoding), notes);
+    /** The listed images with their labels, and one number each instead of pixels. */
+    public static RawExamples read(ImageListing files, Function<List<Path>, float[]> numbers) {
+        return new RawExamples(
+                List.of(1), numbers.apply(files.images()), new double[0], files.labels(), Copies.ints(files.sites()));
     }
 
-    /** The same with other features than the pixels. */
-    public static RawExamples read(
-            Path folder, List<Integer> shape, Function<List<Path>, float[]> features, Consumer<String> notes) {
-        List<Path> images = new ArrayList<>(), others = new ArrayList<>();
-        List<String> labels = new ArrayList<>();
-        for (Path child : FileTree.children(folder)) {
-            boolean isClass = Files.isDirectory(child);
-            for (Path file : FileTree.files(child))
-                (isClass && IMAGE.matcher(FileTree.name(file)).matches() ? images : others).add(file);
-            int count = images.size() - labels.size();
-            String label = Normalizer.normalize(FileTree.name(child), Normalizer.Form.NFC); // macOS splits accents off
-            labels.addAll(Collections.nCopies(count, label));
-            if (isClass && count == 0) notes.accept("the folder " + label + " has no images and is left out");
-            else if (isClass && hasFolders(child))
-                notes.accept("images in folders below " + label + " belong to the class " + label);
+    private static byte[] masks(String name, ImageListing files, ImageEncoding encoding, Consumer<String> notes) {
+        MaskReader reader = new MaskReader(encoding.height(), encoding.width());
+        ByteBuffer masks = ByteBuffer.allocate(files.masks().size() * encoding.height() * encoding.width());
+        IntConsumer progress = progress(name, files.masks().size(), "masks");
+        for (int i = 0; i < files.masks().size(); i++) {
+            masks.put(reader.read(files.masks().get(i), files.images().get(i)));
+            progress.accept(i + 1);
         }
-        require(!images.isEmpty(), "ImageFolder needs a folder of images per class, got none in " + folder);
-        if (!others.isEmpty())
-            notes.accept("files that are not images of a class are left out: " + others.size() + ", such as "
-                    + folder.relativize(others.get(0)));
-        return new RawExamples(shape, features.apply(images), new double[0], labels, new int[0]);
+        if (reader.vanished() > 0)
+            notes.accept("warning: " + reader.vanished() + " of "
+                    + files.masks().size() + " masks become empty at " + encoding.width() + " x " + encoding.height()
+                    + " pixels; a larger size(pixels) keeps their objects");
+        return masks.array();
+    }
+
+    /** Gets the number of files that have been read, and prints it now and then. */
+    private static IntConsumer progress(String name, int files, String noun) {
+        long[] told = {System.nanoTime()};
+        return done -> {
+            if (System.nanoTime() - told[0] <= PROGRESS_NANOS) return;
+            UserNotes.print(name + ": read " + done + " of " + files + " " + noun);
+            told[0] = System.nanoTime();
+        };
     }
 
     /** Goes on after a damaged image, so that one error names several. */
@@ -103,17 +86,14 @@ public final class ImageFolderReader {
         RawExamples.requireMemory(name + " at size(" + encoding.width() + ")", images.size(), width);
         float[] features = new float[images.size() * width];
         List<String> errors = new ArrayList<>();
-        long told = System.nanoTime();
+        IntConsumer progress = progress(name, images.size(), "images");
         for (int i = 0; i < images.size() && errors.size() < LISTED; i++) {
             try {
                 System.arraycopy(encoding.encode(images.get(i)), 0, features, i * width, width);
             } catch (IllegalArgumentException damaged) {
                 errors.add(damaged.getMessage());
             }
-            if (System.nanoTime() - told > PROGRESS_NANOS) {
-                UserNotes.print(name + ": read " + (i + 1) + " of " + images.size() + " images");
-                told = System.nanoTime();
-            }
+            progress.accept(i + 1);
         }
         require(errors.isEmpty(), String.join("\n", errors));
         return features;

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
 import grapevine.data.internal.io.Reading;
+import grapevine.data.internal.labels.LabelRows;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -25,6 +25,7 @@ import org.apache.commons.io.input.ChecksumInputStream;
 /** Finds features and labels among the arrays of an .npz file, by the names that are usual in Python. */
 public final class NpzFile {
     private static final String X = "x|data|features|images?|inputs", Y = "y|labels?|targets?";
+    private static final String TOKENS = "input_ids|tokens", MASKS = "masks?"; // if there is none of those
     private static final String ENDING = ".npy";
 
     private final Path file;
@@ -73,21 +74,43 @@ public final class NpzFile {
                 ? npz.names.get(0)
                 : npz.find(part(X, "test"))
                         .or(() -> npz.find(X + "|arr_0"))
+                        .or(() -> npz.find(part(TOKENS, "test")))
+                        .or(() -> npz.find(TOKENS))
                         .orElseThrow(() -> npz.missing("an array x_test or x", ""));
         return npz.read(name, array -> {
             List<Integer> stored = exampleShape(array);
-            if (!ImageLayout.shape(stored).equals(shape) && !stored.equals(List.of(RawExamples.width(shape))))
+            boolean arranged = ImageLayout.shape(stored).equals(shape);
+            if (!arranged && stored.equals(shape) && shape.size() == 2) return array.floats(); // sequences
+            if (!arranged && !stored.equals(List.of(RawExamples.width(shape))))
                 throw array.error("examples of the shape " + shape, stored.toString());
             return npz.prepared(array, pixels);
         });
     }
 
-    /** The training examples and, if there are any, the test examples: of the chosen arrays, or of the usual ones. */
-    public List<RawExamples> examples(List<String> chosen) {
+    /**
+     * The training examples and, if there are any, the test examples: of the chosen arrays, or of the usual ones.
+     *
+     * @param sequences whether examples of two axes stay as they are, instead of being images
+     */
+    public List<RawExamples> examples(List<String> chosen, boolean sequences) {
         List<String> arrays = chosen.isEmpty() ? usualArrays() : chosen;
         List<RawExamples> parts = new ArrayList<>();
-        for (int k = 0; k < arrays.size(); k += 2) parts.add(pair(arrays.get(k), arrays.get(k + 1)));
+        for (int k = 0; k < arrays.size(); k += 2) parts.add(pair(arrays.get(k), arrays.get(k + 1), sequences));
         return parts;
+    }
+
+    /** The labels, if examples of the shape (T) or (T, d) have T numbers each, and T > 1. */
+    public Optional<LabelRows> labelPerStep(List<String> chosen) {
+        List<String> arrays = chosen.isEmpty() ? usualArrays() : chosen;
+        List<Integer> example = read(arrays.get(0), NpzFile::exampleShape);
+        if (example.isEmpty() || example.size() > 2 || example.get(0) == 1) return Optional.empty();
+        List<double[]> parts = new ArrayList<>();
+        for (int k = 1; k < arrays.size(); k += 2) {
+            if (!read(arrays.get(k), y -> !y.hasWords() && labelShape(y).equals(example.subList(0, 1))))
+                return Optional.empty();
+            parts.add(read(arrays.get(k), NpyReader::doubles));
+        }
+        return Optional.of(new LabelRows(parts, example.get(0)));
     }
 
     /** The names of the labels 0, 1, ..., if an array has them. */
@@ -106,13 +129,13 @@ public final class NpzFile {
     private List<String> usualArrays() {
         if (names.equals(List.of("arr_0", "arr_1"))) return names;
         String remedy = "; name them with arrays(x, y) or arrays(x, y, xTest, yTest)";
-        List<String> arrays = new ArrayList<>();
-        for (String role : List.of(X, Y))
+        List<String> arrays = new ArrayList<>(), roles = List.of(role(X, TOKENS), role(Y, MASKS));
+        for (String role : roles)
             arrays.add(find(part(role, "train"))
                     .or(() -> find(role))
                     .orElseThrow(() -> missing("the arrays x and y, or x_train and y_train", remedy)));
         for (String part : List.of("test", "val|valid|validation")) {
-            List<String> both = Stream.of(X, Y)
+            List<String> both = roles.stream()
                     .flatMap(role -> find(part(role, part)).stream())
                     .toList();
             if (both.size() < 2) continue;
@@ -121,6 +144,10 @@ public final class NpzFile {
             break;
         }
         return arrays;
+    }
+
+    private String role(String usual, String other) {
+        return find(part(usual, "train")).or(() -> find(usual)).isPresent() ? usual : other;
     }
 
     private static String part(String role, String part) {
@@ -137,18 +164,28 @@ public final class NpzFile {
         return found.stream().findFirst();
     }
 
-    private RawExamples pair(String x, String y) {
-        List<Integer> shape = ImageLayout.shape(read(x, NpzFile::exampleShape));
-        float[] features = read(x, array -> prepared(array, shape.size() == 3));
+    private RawExamples pair(String x, String y, boolean sequences) {
+        List<Integer> stored = read(x, NpzFile::exampleShape), shape = sequences ? stored : ImageLayout.shape(stored);
+        float[] features = read(x, array -> sequences ? array.floats() : prepared(array, shape.size() == 3));
         int size = features.length / RawExamples.width(shape);
         return read(y, array -> {
-            List<Integer> row = exampleShape(array);
-            if (array.shape().get(0) != size || row.size() > 1 || (array.hasWords() && RawExamples.width(row) > 1))
+            List<Integer> row = labelShape(array);
+            if (array.shape().get(0) != size || (array.hasWords() && RawExamples.width(row) > 1))
                 throw array.error("a label for each of the " + size + " rows of " + x, "the shape " + array.shape());
+            if (row.size() > 1)
+                return new RawExamples(
+                        shape, features, new double[0], List.of(), new int[0], NpzMasks.read(array, row, shape));
             return array.hasWords()
                     ? new RawExamples(shape, features, new double[0], array.words(), new int[0])
                     : new RawExamples(shape, features, array.doubles(), List.of(), new int[0]);
         });
+    }
+
+    /** The shape of an example's labels, without a last or first axis of one entry. */
+    private static List<Integer> labelShape(NpyReader array) {
+        List<Integer> row = exampleShape(array);
+        if (row.size() > 1 && row.get(row.size() - 1) == 1) return row.subList(0, row.size() - 1);
+        return row.size() == 3 && row.get(0) == 1 ? row.subList(1, 3) : row;
     }
 
     private static List<Integer> exampleShape(NpyReader array) {

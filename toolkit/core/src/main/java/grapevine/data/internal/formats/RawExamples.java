@@ -23,10 +23,17 @@ import java.util.stream.IntStream;
  * @param numbers the labels, equally many per example; empty if they are words
  * @param words the labels; empty if they are numbers
  * @param clients the client of each example; empty if unknown
+ * @param masks 0 or 1 for each pixel, instead of labels; empty if there are labels
  */
 @SuppressWarnings("ArrayRecordComponent") // too large to box, and never compared
-public record RawExamples(List<Integer> shape, float[] features, double[] numbers, List<String> words, int[] clients) {
+public record RawExamples(
+        List<Integer> shape, float[] features, double[] numbers, List<String> words, int[] clients, byte[] masks) {
     private static final int TEST_SHARE = 5;
+
+    /** Examples without masks. */
+    public RawExamples(List<Integer> shape, float[] features, double[] numbers, List<String> words, int[] clients) {
+        this(shape, features, numbers, words, clients, new byte[0]);
+    }
 
     /** Refuses what cannot be in memory twice, as it is while it is split. */
     public static void requireMemory(String name, long examples, long width) {

@@ -52,7 +52,10 @@ public record ImageEncoding(int channels, int height, int width) {
 
     /** The features of an image. */
     public float[] encode(Path image) {
-        ImageFile file = ImageFile.read(image);
+        return encode(ImageFile.read(image));
+    }
+
+    float[] encode(ImageFile file) {
         int rows = file.transposed() ? width : height, columns = file.transposed() ? height : width;
         double[][] resized = new double[rows][3 * columns];
         int stored = file.image().getHeight();

@@ -1,5 +1,7 @@
 package grapevine.data.internal.images;
 
+import grapevine.data.internal.io.Reading;
+import java.awt.Dimension;
 import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
 import java.awt.image.ColorModel;
@@ -32,6 +34,7 @@ import javax.imageio.stream.MemoryCacheImageInputStream;
 record ImageFile(BufferedImage image, int orientation) {
     private static final int MOST_PIXELS = 64_000_000;
     private static final int MOST_BYTES = 256_000_000;
+    private static final int FIRST_TRANSPOSED = 5; // of the orientations
 
     /** An image that may be intact, but is above a limit. */
     private static final class ImageTooLarge extends IOException {
@@ -66,18 +69,38 @@ record ImageFile(BufferedImage image, int orientation) {
 
     /** The larger of height and width, from the header alone; 0 for a file that {@link #read} refuses as damaged. */
     static int longerSide(Path file) {
+        Dimension stored = storedSize(file);
+        return Math.max(stored.width, stored.height);
+    }
+
+    /** The size of an upright image that {@link #read} takes, without decoding it. */
+    static String size(Path file) {
+        try {
+            return size(storedSize(file), ExifOrientation.of(Files.readAllBytes(file)));
+        } catch (IOException e) {
+            throw Reading.unreadable(file, e);
+        }
+    }
+
+    private static String size(Dimension stored, int orientation) {
+        return orientation >= FIRST_TRANSPOSED
+                ? stored.height + " x " + stored.width
+                : stored.width + " x " + stored.height;
+    }
+
+    private static Dimension storedSize(Path file) {
         try (ImageInputStream stream = new FileImageInputStream(file.toFile())) {
             Iterator<ImageReader> readers = ImageIO.getImageReaders(stream);
-            if (!readers.hasNext()) return 0;
+            if (!readers.hasNext()) return new Dimension();
             ImageReader reader = readers.next();
             try {
                 reader.setInput(stream, true, true);
-                return Math.max(reader.getWidth(0), reader.getHeight(0));
+                return new Dimension(reader.getWidth(0), reader.getHeight(0));
             } finally {
                 reader.dispose();
             }
         } catch (IOException | RuntimeException damaged) {
-            return 0;
+            return new Dimension();
         }
     }
 
@@ -124,7 +147,12 @@ record ImageFile(BufferedImage image, int orientation) {
 
     /** Whether stored rows are columns of the upright image. */
     boolean transposed() {
-        return orientation >= 5;
+        return orientation >= FIRST_TRANSPOSED;
+    }
+
+    /** The width and height of the upright image, for messages. */
+    String size() {
+        return size(new Dimension(image.getWidth(), image.getHeight()), orientation);
     }
 
     /** Where a stored pixel lies, row by row, in an upright image of this size. */

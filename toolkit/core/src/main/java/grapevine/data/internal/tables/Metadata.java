@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables;
 
 import grapevine.core.Records;
+import grapevine.data.internal.labels.LabelSpace;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
  * @param cuts if the test rows are the latest or whole groups, the numbers of training examples after which the rest
  *     are such rows too, and last the number of all; otherwise empty
  * @param findings further notes, from checks of a table. Jobs leave them out, so that a new check renames no answer
+ * @param labelSpace null unless the targets are several labels per example, or a class per token
  */
 @Persistent("job files")
 public record Metadata(
@@ -33,10 +35,10 @@ public record Metadata(
         List<ColumnSummary> columns,
         @Added String pretrained,
         @Added("[]") List<Integer> cuts,
-        @Added("[]") List<String> findings) {
+        @Added("[]") List<String> findings, @Added LabelSpace labelSpace) {
     /** Nothing is known. */
     public static final Metadata NONE =
-            new Metadata(List.of(), List.of(), Scaling.NONE, List.of(), 1, null, List.of(), null, List.of(), List.of());
+            new Metadata(List.of(), List.of(), Scaling.NONE, List.of(), 1, null, List.of(), null, List.of(), List.of(), null);
 
     public Metadata {
         clients = List.copyOf(clients);

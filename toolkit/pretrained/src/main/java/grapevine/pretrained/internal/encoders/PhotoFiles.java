@@ -44,11 +44,11 @@ public final class PhotoFiles {
         all = folder.load(this::numbers);
     }
 
-    /** The files of a folder, or of the folder from which a source selects; empty for other sources. */
+    /** The files of a folder, or of the folder from which a source selects; empty for masks and for other sources. */
     public static Optional<PhotoFiles> of(Source source) {
         if (source instanceof EachSeed each) return of(each.source());
         if (selects(source)) return of(((Derived) source).source());
-        if (!(source instanceof ImageFolder folder)) return Optional.empty();
+        if (!(source instanceof ImageFolder folder) || folder.masks() != null) return Optional.empty();
         List<String> states = Stream.concat(Stream.of(folder.folder()), Stream.ofNullable(folder.test()))
                 .map(FileTree::state)
                 .toList();

@@ -136,6 +136,11 @@ public final class ExportedModel {
                         + ", but the losses for classes and masks need logits; leave that layer out");
     }
 
+    /** How many numbers it gives for one example. */
+    public long outputs() {
+        return (long) output.size(1);
+    }
+
     /** The side of its examples, if they are square images. */
     public OptionalInt imageSize() {
         double[] shape = input.shape(1);

@@ -46,7 +46,7 @@ final class NodeChecks {
     private double bound() {
         return switch (node.operator().kind()) {
             case VIEW, VIEW_OR_COPY -> view();
-            case NO_LARGER -> inputs();
+            case NO_LARGER -> noLarger();
             case SPLIT -> PER_TENSOR * Arrays.stream(first()).max().orElse(1);
             case ELEMENTWISE -> broadcast(node.tensors(), 0);
             case SHUFFLE -> shuffle();
@@ -79,6 +79,10 @@ final class NodeChecks {
         return inputs();
     }
 
+    private double noLarger() {
+        return node.operator().name().equals("diff") ? inputs() * within("n", 1, MAX_WINDOW)[0] : inputs();
+    }
+
     private double shuffle() {
         within(node.operator().arguments().get(1).name(), 1, MAX_WINDOW);
         require(first().length >= 3);
@@ -101,7 +105,9 @@ final class NodeChecks {
     }
 
     private double matrixProduct() {
-        double[] a = first(), b = node.tensors().get(1).shape(batch);
+        List<Value> factors =
+                node.tensors().subList(node.tensors().size() - 2, node.tensors().size()); // of addmm too
+        double[] a = factors.get(0).shape(batch), b = factors.get(1).shape(batch);
         require(a.length >= 1 && b.length >= 1);
         double rows = a.length > 1 ? last(a, 2) : 1, columns = b.length > 1 ? last(b, 1) : 1;
         double right = b.length > 2 ? last(b, 2) * columns : 0; // a single matrix is not copied

@@ -25,7 +25,8 @@ public enum Architecture {
                 throw new IllegalArgumentException(model + " needs to be a ResNet, BERT, DistilBERT or Llama, got "
                         + Quoted.of(!timm.isEmpty() ? timm : !type.isEmpty() ? type : "no model_type")
                                 .replaceAll("\\R", " ")
-                        + " in config.json; save other models with torch.export and use Exported");
+                        + " in config.json; export other models in Python for model(new Exported(file)). They get no"
+                        + " tokenizer, so for texts save the token numbers and the labels for data(new Npz(file))");
         };
     }
 }

@@ -41,7 +41,7 @@ public final class FederationRounds implements AutoCloseable {
         source = settings.data().forSeed(seed);
         Dataset data = source.load();
         require(
-                !data.masked() && !data.numeric(),
+                !data.masked() && data.train().targetWidth() == 0,
                 "KnexaFederation(data) needs data with classes, got the " + (data.masked() ? "masks" : "targets")
                         + " of " + data.name());
         SplittableRandom random = new SplittableRandom(seed);

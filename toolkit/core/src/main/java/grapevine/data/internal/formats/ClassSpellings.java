@@ -1,0 +1,101 @@
+package grapevine.data.internal.formats;
+
+import grapevine.core.Quoted;
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Warns of class folders at different sites that look like one class. A site that merely lacks a class is usual. */
+final class ClassSpellings {
+    private static final List<Set<String>> SYNONYMS = List.of(
+            Set.of("yes", "y", "true", "positive", "pos", "1"), Set.of("no", "n", "false", "negative", "neg", "0"));
+    private static final int SHORTEST_TYPO = 5, SHORTEST_REPLACED = 7; // letters; mouse and house are two words
+
+    private ClassSpellings() {}
+
+    /** @param sitesOf for each class, the sites that have a folder of it */
+    static void warn(SortedMap<String, Set<String>> sitesOf, Consumer<String> notes) {
+        List<String> classes = List.copyOf(sitesOf.keySet());
+        List<List<String>> words = classes.stream().map(ClassSpellings::words).toList();
+        boolean warned = false;
+        for (int a = 0; a < classes.size(); a++)
+            for (int b = a + 1; b < classes.size(); b++) {
+                String one = classes.get(a), other = classes.get(b);
+                if (!Collections.disjoint(sitesOf.get(one), sitesOf.get(other)) || !alike(words.get(a), words.get(b)))
+                    continue;
+                notes.accept("warning: " + at(one, sitesOf) + " and " + at(other, sitesOf)
+                        + " are two classes; if they mean the same, give their folders one name");
+                warned = true;
+            }
+        if (!warned) warnOfNumbers(sitesOf, notes);
+    }
+
+    /** Some sites may number the classes that others name. */
+    private static void warnOfNumbers(SortedMap<String, Set<String>> sitesOf, Consumer<String> notes) {
+        List<String> numbering = sites(sitesOf, true), naming = sites(sitesOf, false);
+        if (numbering.isEmpty() || naming.isEmpty() || !Collections.disjoint(numbering, naming)) return;
+        notes.accept("warning: the classes have numbers at " + Quoted.of(String.join(", ", numbering))
+                + " and names at " + Quoted.of(String.join(", ", naming))
+                + ", so these sites share none; give the folders of a class one name at all sites");
+    }
+
+    private static List<String> sites(Map<String, Set<String>> sitesOf, boolean numbered) {
+        return sitesOf.entrySet().stream()
+                .filter(one -> one.getKey().matches("-?\\d+(\\.\\d+)?") == numbered)
+                .flatMap(one -> one.getValue().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static String at(String name, Map<String, Set<String>> sitesOf) {
+        return name + " (at " + Quoted.of(String.join(", ", sitesOf.get(name))) + ")";
+    }
+
+    /** Without case, accents, separators and leading zeros. A final + or - stays, as in the blood group A+. */
+    private static List<String> words(String name) {
+        String plain = Normalizer.normalize(name, Normalizer.Form.NFD)
+                .replaceAll("\\p{InCombiningDiacriticalMarks}", "")
+                .toLowerCase(Locale.ROOT);
+        return Arrays.stream(plain.split("[\\s_]+|(?<!\\d)\\.|(?<=.)-(?=.)|(?<=\\p{L})(?=\\d)"))
+                .filter(word -> !word.isEmpty())
+                .map(word -> word.replaceFirst("^0+(?=\\d)", ""))
+                .toList();
+    }
+
+    private static boolean alike(List<String> one, List<String> other) {
+        String first = String.join("", one), second = String.join("", other);
+        if (first.equals(second) || SYNONYMS.stream().anyMatch(same -> same.containsAll(List.of(first, second))))
+            return true;
+        return one.size() == other.size()
+                && IntStream.range(0, one.size()).allMatch(k -> alike(one.get(k), other.get(k)));
+    }
+
+    private static boolean alike(String one, String other) {
+        if (one.length() > other.length()) return alike(other, one);
+        if (one.equals(other)) return true;
+        if (!(one + other).chars().allMatch(Character::isLetter)) return false;
+        boolean plural =
+                other.equals(one + "s") || other.equals(one + "es") || other.equals(one.replaceFirst("y$", "ies"));
+        return (plural && one.length() >= 3) || (one.length() >= SHORTEST_TYPO && isTypo(one, other));
+    }
+
+    /** Whether the longer word has one letter more or another one, or two swapped. The first letter may negate it. */
+    private static boolean isTypo(String one, String longer) {
+        int at = Arrays.mismatch(one.toCharArray(), longer.toCharArray());
+        if (at == 0) return false;
+        if (one.length() < longer.length()) return one.substring(at).equals(longer.substring(at + 1));
+        if (one.substring(at + 1).equals(longer.substring(at + 1)))
+            return one.length() >= SHORTEST_REPLACED && at < one.length() - 1; // not stagea and stageb
+        return one.charAt(at) == longer.charAt(at + 1)
+                && one.charAt(at + 1) == longer.charAt(at)
+                && one.substring(at + 2).equals(longer.substring(at + 2));
+    }
+}
