@@ -68,6 +68,6 @@ public record JpegNoise(int clients, double quality) implements Corruption {
             jpeg.compress(pixels, position * clean.width());
         }
         Samples corrupted = new Samples(pixels, clean.labels(), clean.masks(), clean.targets(), clean.subjects());
-        return new Dataset(data.name(), data.shape(), data.classes(), corrupted, data.test()).clients(data.clients());
+        return data.with(corrupted, data.test());
     }
 }

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import tech.tablesaw.api.DoubleColumn;
+import tech.tablesaw.api.IntColumn;
 import tech.tablesaw.api.StringColumn;
 import tech.tablesaw.api.Table;
 
@@ -29,7 +30,15 @@ public final class Predictions {
     private final List<float[]> outputs;
     private final List<String> files;
 
+    /** The row of the input, from 0, at which each window ends; empty for other models. */
+    private final int[] ends;
+
     Predictions(OutputEncoding encoding, List<float[]> outputs, List<String> files) {
+        this(encoding, outputs, files, new int[0]);
+    }
+
+    Predictions(OutputEncoding encoding, List<float[]> outputs, List<String> files, int[] ends) {
+        this.ends = ends;
         this.encoding = encoding;
         this.outputs = outputs;
         this.files = files;
@@ -121,7 +130,7 @@ public final class Predictions {
     }
 
     /**
-     * A row per example: its {@code file} if it is an image, the {@code prediction}, and {@code p(class)} for each class.
+     * A row per example: its {@code file} if it is an image, the last {@code row} if it is a window, the {@code prediction}, and {@code p(class)} for each class.
      * Several labels stand between commas, and the classes of tokens between spaces, without probabilities.
      *
      * @throws IllegalArgumentException if the model predicts pixels
@@ -131,6 +140,7 @@ public final class Predictions {
         boolean classes = encoding.kind() != Kind.TARGETS, tokens = encoding.kind() == Kind.SEQUENCE;
         Table table = Table.create("predictions");
         if (!files.isEmpty()) table.addColumns(StringColumn.create("file", files));
+        if (ends.length > 0) table.addColumns(IntColumn.create("row", ends));
         if (classes)
             table.addColumns(StringColumn.create(
                     "prediction",

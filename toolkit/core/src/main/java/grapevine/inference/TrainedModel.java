@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.data.Samples;
+import grapevine.data.internal.tables.NewRows;
 import grapevine.inference.internal.AdapterFolder;
 import grapevine.inference.internal.InputEncoding;
 import grapevine.inference.internal.InputFiles;
@@ -14,6 +15,7 @@ import grapevine.inference.internal.TokenSampler;
 import grapevine.tasks.internal.LanguageModel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -83,6 +85,7 @@ public final class TrainedModel {
      */
     public Predictions predict(Path file) {
         require(file != null, "predict(file) needs a file, got null");
+        if (input.table() != null && Files.isRegularFile(file)) return predictRows(NewRows.of(input.table(), file));
         List<float[]> outputs = new ArrayList<>();
         List<String> images =
                 InputFiles.read(input, file, features -> Collections.addAll(outputs, predictor.outputs(features)));
@@ -96,9 +99,14 @@ public final class TrainedModel {
      */
     public Predictions predict(Table table) {
         require(table != null, "predict(table) needs a table, got null");
-        float[] features = input.scale(input.read(table).features);
+        return predictRows(input.read(table));
+    }
+
+    private Predictions predictRows(NewRows rows) {
+        float[] features = input.scale(rows.features);
         input.warnIfFar(features);
-        return predictEncoded(features);
+        return new Predictions(
+                predictor.description().output(), List.of(predictor.outputs(features)), List.of(), rows.ends);
     }
 
     /**

@@ -86,6 +86,7 @@ class ArffTest {
             {"1,3,no}", "to end after its values, got }; correct the row"}
         };
         for (String[] one : cases) assertEquals("t.arff line 8 needs " + one[1], refusal(arff(HEADER + one[0])));
+        assertTrue(refusal(arff("@relation r\n@attribute a {x, {y}\n")).contains("needs a } after the values of a"));
         assertTrue(refusal(arff("@relation r\n@attribute bag relational\n")).contains("got relational; flatten it"));
     }
 

@@ -2,6 +2,7 @@ package grapevine.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import grapevine.data.internal.tables.SiteFiles;
 import grapevine.data.internal.tables.TableReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ final class TableWriters {
     static double[] values(Csv csv, String column) {
         Dataset data = csv.test(csv.file()).read();
         var encoding = data.metadata().encoding();
-        int at = encoding.featureNames().indexOf(column), width = encoding.width();
+        int at = encoding.featureNames().indexOf(column), width = encoding.rowWidth();
         var scaling = encoding.columns()
                 .get(encoding.columnNames().indexOf(column.replaceFirst("=.*", "")))
                 .scaling();
@@ -49,7 +50,9 @@ final class TableWriters {
     /** The error in a heap of so many megabytes. */
     static String refusal(Csv csv, int megabytes) {
         TableReader reader = new TableReader(csv.options(), csv.dialect(), (long) megabytes << 20);
-        return Assertions.assertThrows(IllegalArgumentException.class, () -> reader.read(csv.file(), null))
+        return Assertions.assertThrows(
+                        IllegalArgumentException.class,
+                        () -> reader.read(new SiteFiles(csv.file(), null, List.of(), true)))
                 .getMessage();
     }
 

@@ -249,7 +249,8 @@ class ExportedTest {
         Samples all = new Samples(new float[4 * 6], new int[] {0, 1, 0, 1});
         Dataset two = new Dataset("two", List.of(6), List.of("a", "b"), all, all);
         assertEquals(
-                new Exported(file("lstm")) + " needs one output per class, 2, or one logit, got the shape [(1, 3)] for a batch of 1",
+                new Exported(file("lstm"))
+                        + " needs one output per class, 2, or one logit, got the shape [(1, 3)] for a batch of 1",
                 refusal(() -> on(file("lstm")).data(two).run(1)));
     }
 

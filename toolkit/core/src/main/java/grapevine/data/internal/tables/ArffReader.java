@@ -118,7 +118,8 @@ final class ArffReader {
         if (line.take('{')) {
             Set<String> values = new LinkedHashSet<>();
             while (!line.take('}')) {
-                if (line.atEnd()) throw line.problem("a } after the values of " + name, "", "correct the header");
+                if (line.atEnd() || line.at('{'))
+                    throw line.problem("a } after the values of " + name, "", "correct the header");
                 values.add(line.field());
                 line.take(',');
             }

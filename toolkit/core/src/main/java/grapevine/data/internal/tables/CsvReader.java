@@ -4,14 +4,11 @@ import grapevine.data.internal.io.Reading;
 import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -82,23 +79,9 @@ final class CsvReader {
         return table;
     }
 
-    /** Reads UTF-8 or the user's encoding. A file that is not UTF-8 is read again as Windows-1252. */
     private TextTable inAnyEncoding() {
-        boolean fixed = dialect.charset() != null && !dialect.hint();
-        String other = Objects.requireNonNullElse(dialect.charset(), "windows-1252");
         try {
-            try {
-                return read(fixed ? Charset.forName(other) : StandardCharsets.UTF_8);
-            } catch (CharacterCodingException e) {
-                if (fixed) throw e;
-                notes.accept("read as " + other + ", since it is not UTF-8; charset(name) overrules");
-                return read(Charset.forName(other));
-            }
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(
-                    name() + " needs text in " + (fixed ? "" : "UTF-8 or ") + other
-                            + ", got other bytes; call charset(name) with its encoding",
-                    e);
+            return TextFile.decoded(file, dialect, notes, this::read);
         } catch (IOException e) {
             throw Reading.unreadable(file, e);
         }

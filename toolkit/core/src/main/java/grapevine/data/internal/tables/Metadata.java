@@ -35,10 +35,11 @@ public record Metadata(
         List<ColumnSummary> columns,
         @Added String pretrained,
         @Added("[]") List<Integer> cuts,
-        @Added("[]") List<String> findings, @Added LabelSpace labelSpace) {
+        @Added("[]") List<String> findings,
+        @Added LabelSpace labelSpace) {
     /** Nothing is known. */
-    public static final Metadata NONE =
-            new Metadata(List.of(), List.of(), Scaling.NONE, List.of(), 1, null, List.of(), null, List.of(), List.of(), null);
+    public static final Metadata NONE = new Metadata(
+            List.of(), List.of(), Scaling.NONE, List.of(), 1, null, List.of(), null, List.of(), List.of(), null);
 
     public Metadata {
         clients = List.copyOf(clients);

@@ -2,14 +2,14 @@ package grapevine.data.internal.tables;
 
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.Map;
-import java.nio.file.Path;
 
 /** Reads a table from start to end: cells, corrections, column types, the split, and the encoding fitted on the training rows. */
 public final class TableReader {
@@ -50,8 +50,11 @@ public final class TableReader {
         files.notes.forEach(report.findings()::note);
         List<TextTable> tables = new ArrayList<>();
         MemoryBudget left = budget;
-        Map<Path, Dialect> dialects = TableFiles.dialects(files.train.stream().map(SiteFile::file).toList(), dialect);
- for (SiteFile file : files.train) { TextTable table = file.read(dialects.get(file.file()),
+        Map<Path, Dialect> dialects =
+                TableFiles.dialects(files.train.stream().map(SiteFile::file).toList(), dialect);
+        for (SiteFile file : files.train) {
+            TextTable table = file.read(
+                    dialects.get(file.file()),
                     selection,
                     left,
                     files.folder ? note -> report.note("{}: " + note, file.name()) : report::note);

@@ -15,19 +15,7 @@ import java.util.stream.IntStream;
 /** Reads the table in a sheet of an xlsx file. Titles, units, totals and footnotes are skipped as in a CSV file. */
 record WorkbookReader(Path file, Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes) {
 
-    /** The rows to skip in another file count only if this one cannot be read otherwise. */
     TextTable read() throws IOException {
-        if (!dialect.hint() || dialect.skipLines() == null) return open();
-        Dialect inferred =
-                new Dialect(null, null, dialect.header(), null, dialect.columns(), true, null, dialect.sheet());
-        try {
-            return new WorkbookReader(file, inferred, selection, budget, notes).open();
-        } catch (IllegalArgumentException refused) {
-            return open();
-        }
-    }
-
-    private TextTable open() throws IOException {
         try (WorkbookParts parts = new WorkbookParts(file)) {
             SheetChoice choice =
                     new SheetChoice(name(), new Workbook(name(), parts, budget), new HeaderRow(dialect, selection));
