@@ -468,7 +468,9 @@ record Setup(
     FailedTraining failedTraining(long ofSeed) {
         String messages = channel.delay() > 0 ? "The delay" : channel.reliable() ? null : "The channel's faults";
         return new FailedTraining(
-                learning.chance(ofSeed), training.localSteps(), attack != null ? "The attackers" : messages);
+                training.weightsClasses() ? null : learning.chance(ofSeed), // weights give up accuracy on purpose
+                training.localSteps(),
+                attack != null ? "The attackers" : messages);
     }
 
     /** The algorithm for charts, by which it keeps its colour; it loads no data. */

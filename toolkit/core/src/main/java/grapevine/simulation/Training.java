@@ -149,6 +149,11 @@ public record Training(
         return localParameters() != null;
     }
 
+    /** Whether the classes have weights in the loss. */
+    public boolean weightsClasses() {
+        return !options(ClassWeighting.class).isEmpty();
+    }
+
     /** The columns of the task's models that are not sent. */
     LocalColumns localColumns(Task task) {
         LocalParameters choice = localParameters();

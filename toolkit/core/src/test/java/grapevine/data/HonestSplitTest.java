@@ -60,6 +60,38 @@ class HonestSplitTest {
     }
 
     @Test
+    void severalSeriesAndClassesThatOnlyTheTestRowsHaveGetAWarning() throws IOException {
+        Csv pigs = new Csv(
+                write(
+                        folder.resolve("pigs.csv"),
+                        "pig,time,x,label",
+                        240,
+                        i -> "p" + i / 8 + "," + i % 8 + "," + i * 37 % 41 + "," + i / 8 % 2),
+                "label");
+        assertTrue(warnings(pigs).get(0).endsWith("holdOutGroups(\"pig\") to test on new ones"));
+        assertTrue(warnings(pigs.window(new Window(3))).get(0).contains("per(\"pig\")"));
+        assertEquals(List.of(), warnings(pigs.window(new Window(3).per("pig"))));
+        Csv runs = new Csv(
+                write(folder.resolve("runs.csv"), "time,x,label", 60, i -> i % 12 + "," + i * 37 % 41 + "," + i / 25),
+                "label");
+        assertEquals(
+                List.of("warning: time starts again", "warning: only test rows have the label 2"),
+                warnings(runs.window(new Window(2))).stream()
+                        .map(line -> line.replaceFirst("( within|, so).*", ""))
+                        .toList());
+    }
+
+    @Test
+    void aDayOfTheMonthIsAdvisedWithItsMonth() throws IOException {
+        Path file = write(
+                folder.resolve("days.csv"),
+                "Day,Month,label",
+                90,
+                i -> 1 + i % 30 + "," + (1 + i / 30) + "," + i / 7 % 2);
+        assertTrue(warnings(new Csv(file, "label")).get(0).contains("holdOutLatest(\"Month\", \"Day\")"));
+    }
+
+    @Test
     void monthsAreDates() {
         assertEquals(2, csv("months.csv").load().train().width());
     }

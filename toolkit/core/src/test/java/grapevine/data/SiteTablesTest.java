@@ -103,6 +103,32 @@ class SiteTablesTest {
     }
 
     @Test
+    void twoCodesAreMatchedByHowCommonTheyAreAndLettersAreNotGuessed() throws IOException {
+        for (String name : List.of("codes/a.csv", "letters/a.csv"))
+            write(folder.resolve(name), "sex,x,label", 50, i -> (i % 5 == 0 ? "0," : "1,") + plain(i));
+        write(folder.resolve("codes/b.csv"), "sex,x,label", 40, i -> (i % 5 == 0 ? "2," : "1,") + plain(i));
+        write(folder.resolve("letters/b.csv"), "sex,x,label", 40, i -> (i % 5 == 0 ? "F," : "M,") + plain(i));
+        assertTrue(warnings(new Csv(folder.resolve("codes"), "label"))
+                .get(0)
+                .endsWith("check which code is which, and call replace(\"sex\", \"2\", \"0\", \"b\")"));
+        assertTrue(refusal(new Csv(folder.resolve("letters"), "label"))
+                .endsWith("replace(\"sex\", \"F\", ...) and so on"));
+    }
+
+    @Test
+    void aGapCodeIsNamedInAllItsColumns() throws IOException {
+        Path file = write(
+                folder.resolve("a.csv"),
+                "age,sex,slope,label",
+                60,
+                i -> (i % 15 == 0 ? "-9,-9,-9" : 40 + i % 29 + "," + i % 3 / 2 + "," + (i % 11 - 2)) + "," + i % 2);
+        assertEquals(
+                List.of(
+                        "warning: -9 is far from the other numbers in age, sex, slope; call missing(\"-9\") if it marks a gap"),
+                warnings(new Csv(file, "label")));
+    }
+
+    @Test
     void unknownNamesOfOneClassAreFoundByTheirRows() throws IOException {
         site("a.csv", i -> 5 * (i % 2) + i / 100.0 + "," + (i % 2 == 0 ? "healthy" : "sick"));
         site("b.csv", i -> 5 * (i % 2) + i / 99.0 + "," + (i % 2 == 0 ? "control" : "case"));

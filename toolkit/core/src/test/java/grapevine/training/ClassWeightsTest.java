@@ -23,11 +23,13 @@ import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.LeastSquares;
 import grapevine.data.Samples;
+import grapevine.fixtures.StandardError;
 import grapevine.tasks.Classification;
 import grapevine.tasks.Models;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,5 +125,16 @@ class ClassWeightsTest {
                         .data(new Digits(200, 20, 0))
                         .algorithm(new FederatedActiveLearning())
                         .trainWith(new ClassWeights()));
+    }
+
+    @Test
+    void aWeightedRunIsNotJudgedByItsAccuracy() {
+        Samples noise = new Samples(
+                new float[40], IntStream.range(0, 40).map(i -> i / 36).toArray());
+        Experiment plain = PAIR.data(new Dataset("noise", List.of(1), List.of("no", "yes"), noise, noise));
+        assertEquals(1, StandardError.warningsOf(() -> plain.run(200).close()).size());
+        assertEquals(List.of(), StandardError.warningsOf(() -> plain.trainWith(new ClassWeights())
+                .run(200)
+                .close()));
     }
 }

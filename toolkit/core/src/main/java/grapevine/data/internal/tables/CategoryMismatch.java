@@ -18,13 +18,14 @@ import java.util.stream.Stream;
 final class CategoryMismatch {
 
     private static final int MAX_WORDS = 100, MAX_CODES = 6, MIN_SHIFTED_ROWS = 20;
-    private static final double FREQUENT = 0.1;
+    private static final double FREQUENT = 0.02;
 
     private final String name;
     private final List<String> words;
     private final Sites sites;
     private final ClassMeans means;
     private final int[][] counts;
+    private boolean guessedOrder;
 
     /** Sites that have the same categories. */
     private record Group(BitSet words, List<Integer> sites, int[] counts) {
@@ -72,7 +73,8 @@ final class CategoryMismatch {
         }
         if (odd.isEmpty()) return null;
         return Cells.shown(name) + " has " + described(usual) + ", but "
-                + String.join(" and ", odd.subList(0, Math.min(3, odd.size()))) + "; if they mean the same, call "
+                + String.join(" and ", odd.subList(0, Math.min(3, odd.size()))) + "; if they mean the same, "
+                + (guessedOrder ? "check which code is which, and " : "") + "call "
                 + calls.stream().distinct().collect(Collectors.joining("."));
     }
 
@@ -117,12 +119,15 @@ final class CategoryMismatch {
                     .toArray();
             if (alike.length == 1) pairs.put(word, alike[0]);
         }
-        if (2 * pairs.size() >= own.length) return calls(pairs, List.of());
+        if (pairs.size() == own.length || (2 * pairs.size() >= own.length && !areNumbers(group) && !areNumbers(usual)))
+            return calls(pairs, List.of());
         if (group.words.intersects(usual.words) || usual.words.cardinality() < 2) return List.of();
         if (means != null && own.length == lacking.length) pairs = means.pairs(own, group.sites, lacking, usual.sites);
         else pairs.clear();
         if (!pairs.isEmpty()) return calls(pairs, List.of());
-        boolean otherKind = (areNumbers(group) && areWords(usual)) || (areWords(group) && areNumbers(usual));
+        boolean otherKind = (areNumbers(group) && areWords(usual))
+                || (areWords(group) && areNumbers(usual))
+                || (own.length == 2 && lacking.length == 2 && areYesAndNo(group) != areYesAndNo(usual));
         return otherKind && own.length > 1
                 ? List.of(Cells.call("replace", name, words.get(own[0])).replaceFirst("\\)$", ", ...) and so on"))
                 : List.of();
@@ -143,6 +148,11 @@ final class CategoryMismatch {
 
     private boolean areNumbers(Group group) {
         return texts(group.words).allMatch(word -> WordColumn.key(word).matches("-?\\d{1,9}"));
+    }
+
+    private boolean areYesAndNo(Group group) {
+        return Stream.of("true", "false")
+                .allMatch(answer -> texts(group.words).anyMatch(word -> Synonyms.areAlike(word, answer)));
     }
 
     private boolean areWords(Group group) {
@@ -166,6 +176,11 @@ final class CategoryMismatch {
         int shared = from.stream().filter(to::contains).findFirst().orElseThrow();
         if (means != null && !both.startsWith("-") && means.nearest(shared, group.sites, to, usual.sites) == shared)
             return pairs;
+        double here = (double) group.counts[shared] / group.rows(),
+                there = (double) usual.counts[shared] / usual.rows();
+        guessedOrder = !both.startsWith("-");
+        if (means == null && both.equals("01 12") && (here - 0.5) * (there - 0.5) > FREQUENT) // 1 is as common in both
+        return Map.of(from.get(1 - from.indexOf(shared)), to.get(1 - to.indexOf(shared)));
         for (int k = 0; k < from.size(); k++) if (!from.get(k).equals(to.get(k))) pairs.put(from.get(k), to.get(k));
         return pairs;
     }

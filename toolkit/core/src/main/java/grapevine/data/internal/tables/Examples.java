@@ -4,7 +4,9 @@ import grapevine.core.Records;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Decides which rows of a table give the training and the test examples, and which rows make up each of these. */
@@ -75,7 +77,27 @@ final class Examples {
         }
         trainingRows = train;
         if (choices.hasWindows()) keepWholeWindows(label, sites);
-        if (blocks != null) cuts = blocks.cuts(train);
+        if (blocks == null) return;
+        cuts = blocks.cuts(train);
+        if (label.isWords()) warnOfOneSidedClasses(label);
+    }
+
+    /** In a file that is sorted by class, the last rows have classes of their own. */
+    private void warnOfOneSidedClasses(TypedColumn label) {
+        Set<Double> trained = Arrays.stream(label.at(train)).boxed().collect(Collectors.toSet());
+        List<String> unseen = Arrays.stream(label.at(test))
+                .distinct()
+                .sorted()
+                .filter(one -> !trained.contains(one))
+                .mapToObj(one -> label.encoding.words().get((int) one))
+                .toList();
+        if (!unseen.isEmpty())
+            report.findings()
+                    .note("warning: only test rows have the label " + Cells.listed(unseen)
+                            + ", so no model can learn it"
+                            + (choices.groups() == null
+                                    ? "; if the rows are in order of their labels, call holdOutGroups(column) or test(file)"
+                                    : ""));
     }
 
     private void keepWholeWindows(TypedColumn label, int[] sites) {

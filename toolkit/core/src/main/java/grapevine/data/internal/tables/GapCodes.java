@@ -34,6 +34,13 @@ final class GapCodes {
                 if (codes.isEmpty() && end.size > 0) atSites(column, sign * end.values[0], sites, all);
             }
         }
+        for (double code : all.stream()
+                .mapToDouble(Found::value)
+                .filter(value -> value < 0)
+                .distinct()
+                .toArray())
+            for (TypedColumn column : numbers)
+                if (isOnlyNegative(code, column, all)) all.add(new Found(column, code, List.of()));
         for (Found found : all) {
             String name = found.column.encoding.name(), mark = found.column.text(found.value);
             if (!found.sites.isEmpty())
@@ -49,6 +56,14 @@ final class GapCodes {
                                 + " if it marks a gap",
                         name);
         }
+    }
+
+    /** A code of other columns counts in this one too if no other number here is as far below 0. */
+    private static boolean isOnlyNegative(double code, TypedColumn column, List<Found> all) {
+        return all.stream().noneMatch(found -> found.column == column && found.value == code)
+                && code < -1
+                && Arrays.stream(column.values).anyMatch(value -> value == code)
+                && Arrays.stream(column.values).noneMatch(value -> value != code && value < code / 2);
     }
 
     private static boolean occursElsewhere(Found found, List<Found> all, List<TypedColumn> columns) {
@@ -134,7 +149,8 @@ final class GapCodes {
             int count = counts.get(values[k]);
             if (NINES.matcher(text).matches()) return true;
             if (CODE.matcher(text).matches())
-                return size >= codes + Sites.MIN_ROWS && (count > 1 || (codes > 1 && text.matches("-?(\\d)\\1+\\d")));
+                return size >= codes + (values[k] < -1 ? 2 : Sites.MIN_ROWS)
+                        && (count > 1 || (codes > 1 && text.matches("-?(\\d)\\1+\\d")));
             return size >= codes + MIN_OTHERS && count > 2 * usualCount(codes);
         }
 

@@ -150,7 +150,7 @@ final class RowParser {
         for (String cell : cells) {
             if (cell.indexOf('\n') < 0) continue;
             String[] parts = cell.split("\n", -1);
-            long separators = (cell.length() - cell.replace(separator, "").length()) / separator.length();
+            int separators = (cell.length() - cell.replace(separator, "").length()) / separator.length();
             breaks += parts.length - 1;
             likeRows |= !separator.equals(SPACES)
                     && cells.length > 1

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 record SiteFile(Path file, String name, String site, Part part) {
 
-    private static final String WORD = "(?<part>train(?:ing)?|test(?:ing)?|val(?:id(?:ation)?)?)";
+    private static final String WORD = "(?<part>train(?:ing)?|test(?:ing)?|hold-?out|val(?:id(?:ation)?)?)";
     private static final List<Pattern> FORMS = List.of(
             Pattern.compile("(?i)(?<site>)" + WORD + "(?:[ _-]?(?:data|set))?"),
             Pattern.compile("(?i)(?<site>.+?)[ _.-]+" + WORD),
@@ -72,7 +72,7 @@ record SiteFile(Path file, String name, String site, Part part) {
         Matcher form = form(step);
         if (form == null) return Part.NONE;
         String word = form.group("part").toLowerCase(Locale.ROOT);
-        return word.startsWith("train") ? Part.TRAIN : word.startsWith("test") ? Part.TEST : Part.VALIDATION;
+        return word.startsWith("train") ? Part.TRAIN : word.startsWith("val") ? Part.VALIDATION : Part.TEST;
     }
 
     /** Reads its cells. Messages name the subfolder too, since the files of all sites may have one name. */

@@ -133,6 +133,9 @@ public final class SiteFiles {
                     patterns.stream().map(SiteFiles::matcher).toList();
             files = entries(place, MAX_DEPTH, other).stream()
                     .filter(isFile.and(entry -> matchers.stream().anyMatch(glob -> glob.matches(entry))))
+                    .filter(entry -> patterns.contains(slashed(entry))
+                            || !PROSE.matcher(String.valueOf(entry.getFileName()))
+                                    .matches())
                     .toList();
         }
         nameTheRest(place, other, files);

@@ -52,6 +52,8 @@ final class UnitMismatch {
             new Conversion(17.1, 0, "bili"),
             new Conversion(12, 0, "\\bage|duration|tenure"),
             new Conversion(365.25, 0, "\\bage|duration|tenure"),
+            new Conversion(7, 0, "week|day|gestation|duration"),
+            new Conversion(453.592, 0, "weight|mass"),
             new Conversion(60, 0, "time|duration"));
 
     private UnitMismatch() {}
