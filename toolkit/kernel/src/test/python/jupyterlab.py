@@ -355,9 +355,10 @@ class JupyterLab(unittest.TestCase):
         if not LONG:
             self.until(SKIP_THE_WAIT)
         self.page.get_by_text("Was this page reloaded?").wait_for()
-        self.page.locator(".jp-CodeCell .cm-content").nth(1).click()
+        cells = ".jp-NotebookPanel:not(.lm-mod-hidden) .jp-CodeCell"  # a reload may also restore the tab of an earlier test
+        self.page.locator(f"{cells} .cm-content").nth(1).click()
         self.page.keyboard.press("Shift+Enter")
-        line = "document.querySelectorAll('.jp-CodeCell')[1].querySelector('.jp-RenderedHTMLCommon')?.innerText.match(/round (\\d+)/)?.[1]"
+        line = f"document.querySelectorAll('{cells}')[1].querySelector('.jp-RenderedHTMLCommon')?.innerText.match(/round (\\d+)/)?.[1]"
         round = int(self.until(line).json_value())
         self.picture("reloaded")
         self.until(f"Number({line}) > {round}")

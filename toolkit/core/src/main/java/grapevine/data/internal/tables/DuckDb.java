@@ -43,7 +43,8 @@ final class DuckDb {
     private static synchronized Driver driver(String file) {
         try {
             if (driver == null)
-                driver = (Driver) Class.forName(DRIVER, true, loader(file))
+                driver = Class.forName(DRIVER, true, loader(file))
+                        .asSubclass(Driver.class)
                         .getConstructor()
                         .newInstance();
             return driver;
