@@ -41,6 +41,8 @@ class ReadmeTest {
     @MethodSource("pages")
     void theJavaOfAPageRunsAsItStands(String page, @TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("my.csv"), "x,y,label\n" + "1,2,a\n3,4,b\n".repeat(20));
+        for (String name : List.of("chestmnist.npz", "scans.npz", "characters.npz")) // made-up numbers
+        Files.copy(Path.of("src/test/resources/formats/manual", name), folder.resolve(name));
         String text = Files.readString(ROOT.resolve(page))
                 .replaceAll("\"(\\w+\\.\\w+)\"", "\"" + folder + "/$1\"")
                 .replaceAll("run\\(\\d+\\)", "run(2)");

@@ -82,7 +82,7 @@ class ImageSitesTest {
                     String path = origin(part, i);
                     assertTrue(path.contains("/" + names.get(part.subjects()[i]) + "/"), path);
                     assertTrue(path.endsWith(data.classes().get(part.labels()[i])), path);
-                    if (layout > 0) assertEquals(part == data.test(), path.contains("test"), path);
+                    if (layout > 0) assertEquals(part.equals(data.test()), path.contains("test"), path);
                 }
             }
         }

@@ -105,8 +105,15 @@ class TableFormatsTest {
                     })
                     .toList();
             Csv csv = file("t.csv", "x,count,soil,label\n" + lines(rows, row -> joined(row, "", "")));
-            String header = "@relation t\n@attribute x real\n@attribute count integer\n@attribute soil string\n"
-                    + "@attribute label {0,1,2}\n@data\n";
+            String header =
+                    """
+                    @relation t
+                    @attribute x real
+                    @attribute count integer
+                    @attribute soil string
+                    @attribute label {0,1,2}
+                    @data
+                    """;
             assertSameData(csv, file("t.arff", header + lines(rows, row -> joined(row, "?", "'"))));
             assertSameData(csv, file("t.jsonl", lines(rows, row -> new Gson().toJson(record(row)))));
             assertSameData(csv, file("t.json", new Gson().toJson(Map.of("columns", NAMES, "data", rows))));

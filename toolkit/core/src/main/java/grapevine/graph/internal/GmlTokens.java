@@ -81,7 +81,7 @@ final class GmlTokens {
         }
     }
 
-    /** A value without its quotes, and with characters in place of entities such as {@code &#252;}. */
+    /** A value without its quotes, and with characters in place of HTML entities. */
     static String text(String value) {
         if (!value.startsWith("\"")) return value;
         String plain = ENTITY.matcher(value.substring(1, value.length() - 1))
