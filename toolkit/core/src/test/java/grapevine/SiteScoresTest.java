@@ -204,7 +204,7 @@ class SiteScoresTest {
                     && Double.isNaN(gains.gain("east").low()));
             assertFalse(gains.chart().json().isEmpty());
             refused(
-                    "OwnTestScores() needs test rows for every client, got none of north; SiteScores.table(run) scores the other sites",
+                    "OwnTestScores() needs test rows for every client, got none for north; SiteScores.table(run) scores the other sites",
                     () -> run.measure(new OwnTestScores()));
         }
     }

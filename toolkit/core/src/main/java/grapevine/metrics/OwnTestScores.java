@@ -29,7 +29,7 @@ public record OwnTestScores() implements Metric {
         SiteTests sites = SiteTests.of(CALL, start.task()).requireWholeSites();
         for (int row = 0; row < start.models().size(0); row++)
             if (ownRows(sites, start.client(row)).length == 0)
-                throw new IllegalArgumentException(CALL + " needs test rows for every client, got none of "
+                throw new IllegalArgumentException(CALL + " needs test rows for every client, got none for "
                         + sites.sitesOf(start.client(row))
                                 .mapToObj(sites.names()::get)
                                 .collect(Collectors.joining(", "))
