@@ -1,6 +1,6 @@
-// The long runs with the MNIST classifier of the nonlinear gossip paper: Table 1 and Figures 2 and 4 to 8.
+// The long runs with MNIST in the nonlinear gossip paper: Tables 1 and S2, and Figures 2 and 4 to 8.
 // From the project's folder:  ./lab exec notebooks/papers/nonlinear-gossip-mnist.jsh
-// It takes about four hours on one core. Each finished sweep is saved, and a later call goes on with the missing ones.
+// It takes about four hours on one fast core. Each finished sweep is saved, and a later call goes on with the missing ones.
 //
 // The paper gives the network, the ten clients, the graphs, the 20 of 300 shards and Figure 7's 300 epochs. The batch, the
 // constant learning rates, p, gamma, the other numbers of rounds and the data of Figures 4 to 8 are ours.
@@ -64,11 +64,42 @@ for (int steps : new int[] {1, 2, 5}) {
 }
 
 // Figure 7: 300 epochs over each client's 400 images, with the rates of Table 1.
-for (int clients : new int[] {4, 16, 36, 64}) {
+for (int clients : new int[] {4, 16, 36}) {
     var seven = Sweep.of(ring.topology(Topology.ring(clients)).evaluateEvery(150)).seeds(0, 1, 2)
             .setting(clients + " clients", shardsOf(clients), e -> e.shards(2))
             .algorithm("Centralized", e -> e.gossipSgd(tuned.get("non-iidCentralized")).centralized());
     for (String method : both)
         seven = seven.algorithm(method, e -> gossip(powers.get(method), 0.5).apply(e).learningRate(tuned.get("non-iid" + method)));
     run("figure-7-" + clients, seven, 3_750);
+}
+
+// Figure 7 up to 64 clients, with a cheaper network that is tuned on 16.
+var three = List.of("Centralized", "Gossip", "NGO");
+UnaryOperator<Experiment> method(String name) {
+    return name.equals("Centralized") ? e -> e.gossipSgd().centralized() : gossip(powers.get(name), 0.5);
+}
+Sweep small(int clients, String name) {
+    return Sweep.of(ring.model("mlp(32)").topology(Topology.ring(clients)).shards(2).evaluateEvery(150))
+            .setting("ring", shardsOf(clients), e -> e).algorithm(name, method(name));
+}
+void figure7(String name) {
+    double rate = run("figure-7-small-16-" + name, small(16, name).rates(0.05, 0.1, 0.2), 3_750).rate(name);
+    for (int clients : new int[] {4, 36, 64}) run("figure-7-small-" + clients + "-" + name, small(clients, name).rates(rate), 3_750);
+}
+
+// Table S2, with a smaller autoencoder than the paper's.
+var coder = ring.model("vae(64, 16)").trainWith(new Momentum(0.9), new GradientClipping(30));
+void tableS2(String split, Source data, Experiment base, String name) {
+    var onRing = Sweep.of(base.evaluateEvery(100)).setting("ring", data, e -> e).algorithm(name, method(name));
+    double rate = run("vae-" + split + "-ring-" + name, onRing.rates(0.005, 0.01, 0.02), 2_000).rate(name);
+    if (name.equals("Centralized")) return;
+    var others = Sweep.of(base.evaluateEvery(400)).algorithm(name, method(name)).rates(rate);
+    for (String graph : List.of("random", "complete")) others = others.setting(graph, data, e -> on(graph, e));
+    run("vae-" + split + "-" + name, others, 2_000);
+}
+
+for (String name : three) {
+    figure7(name);
+    tableS2("iid", new Mnist(), coder, name);
+    tableS2("non-iid", shardsOf(10), coder.shards(2), name);
 }
