@@ -13,11 +13,13 @@ if (photos.load().train().size() != 50_000)
 int rounds = 8_000, epochs = 16;
 var leNet = Experiment.ring(10).model("leNet").batch(16).trainWith(new GradientClipping(5));
 Map<String, UnaryOperator<Experiment>> methods = Map.of("Centralized", e -> e.gossipSgd().centralized(),
-        "Gossip", e -> e.algorithm(new NonlinearGossip(1, 0.5)), "NGO", e -> e.algorithm(new NonlinearGossip(0.9, 0.5)));
+        "Gossip", e -> e.algorithm(new NonlinearGossip(1, 0.5)), "NGO", e -> e.algorithm(new NonlinearGossip(0.9, 0.5)),
+        "plain averaging", e -> e.algorithm(new NonlinearGossip(1, 1)));
 
 Results run(String name, Experiment base, String method, int length, double... rates) {
     var sweep = Sweep.of(base).seeds(0, 1, 2).setting(name, photos, e -> e).algorithm(method, methods.get(method));
-    var results = paper.run(("cifar-10-all-" + name + "-" + method).toLowerCase(Locale.ROOT), sweep.rates(rates), length);
+    var results = paper.run(("cifar-10-all-" + name + "-" + method).toLowerCase(Locale.ROOT).replace(' ', '-'),
+            sweep.rates(rates), length);
     System.out.println(results.table());
     return results;
 }
@@ -25,7 +27,7 @@ Results run(String name, Experiment base, String method, int length, double... r
 // Each method is tuned on the ring of a split, and keeps that rate on the two other graphs.
 double table1(String split, Experiment ring, String method) {
     double rate = run(split + "-ring", ring.evaluateEvery(rounds / 20), method, rounds, 0.025, 0.05, 0.1).rate(method);
-    if (method.equals("Centralized")) return rate;
+    if (method.equals("Centralized") || method.equals("plain averaging")) return rate;
     var complete = ring.topology(Topology.complete(10)).evaluateEvery(rounds / 5);
     run(split + "-random", complete.graphs(new RandomEdges(0.4)), method, rounds, rate);
     run(split + "-complete", complete, method, rounds, rate);
@@ -41,5 +43,5 @@ void figureS3(String method, double rate) {
 }
 
 // The shards cover all images, so both splits have the same centralized runs.
-for (String method : List.of("Gossip", "NGO")) table1("non-iid", leNet.shards(4), method);
+for (String method : List.of("Gossip", "NGO", "plain averaging")) table1("non-iid", leNet.shards(4), method);
 for (String method : List.of("Centralized", "Gossip", "NGO")) figureS3(method, table1("iid", leNet, method));
