@@ -151,6 +151,16 @@ class Commands(LabCase):
                 cli.run(installation, [*options.split(), str(self.folder / self.notebook("a.ipynb", "1"))])
             self.assertEqual(seconds, made.call_args.args[3], options)
 
+    def test_a_page_folds_the_code_of_collapsed_cells_and_shows_their_outputs(self):
+        with mock.patch.object(sys, "path", [str(ROOT / "toolkit/kernel/src/wheel"), *sys.path]):
+            from grapevine_kernel import runner
+        helper = nbformat.v4.new_code_cell("helperCall", metadata={"jupyter": {"source_hidden": True}})
+        helper.outputs = [nbformat.v4.new_output("stream", text="itsOutput")]
+        runner.write_page(nbformat.v4.new_notebook(cells=[helper, nbformat.v4.new_code_cell("mainCall")]), self.folder / "a.html")
+        page = (self.folder / "a.html").read_text("utf-8").partition("<body")[2]
+        parts = re.findall(r"</?details|helperCall|itsOutput|mainCall", page)
+        self.assertEqual(["<details", "helperCall", "</details", "itsOutput", "mainCall"], parts)
+
     def test_run_ends_its_kernel_when_it_is_terminated(self):
         loop = 'Files.writeString(Path.of("pid"), ProcessHandle.current().pid() + "\\n"); while (true) {}'
         command, pid = [ROOT / "lab", "run", "--output=out", self.notebook("loop.ipynb", loop)], self.folder / "pid"

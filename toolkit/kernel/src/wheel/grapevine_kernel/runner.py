@@ -21,6 +21,13 @@ from traitlets.config import Config
 from .ports import reserve_ports
 
 COLORS = re.compile(r"\x1b\[[0-9;]*m")
+# nbconvert's own template shows the code of a collapsed cell in full.
+PAGE = """{% extends 'index.html.j2' %}
+{% block input %}
+{% if cell.metadata.get('jupyter', {}).get('source_hidden') %}
+<details class="jp-InputArea-editor"><summary>Code</summary>{{ super() }}</details>
+{% else %}{{ super() }}{% endif %}
+{% endblock input %}"""
 
 
 def find_notebooks(names: Sequence[str], home: Path, output: Path) -> list[Path]:
@@ -49,7 +56,7 @@ def find_notebooks(names: Sequence[str], home: Path, output: Path) -> list[Path]
 
 
 def write_page(notebook: NotebookNode, page: Path) -> None:
-    html, _ = HTMLExporter().from_notebook_node(notebook, {"metadata": {"name": page.stem}})
+    html, _ = HTMLExporter(raw_template=PAGE).from_notebook_node(notebook, {"metadata": {"name": page.stem}})
     page.parent.mkdir(parents=True, exist_ok=True)
     page.write_text(html, encoding="utf-8")
 
