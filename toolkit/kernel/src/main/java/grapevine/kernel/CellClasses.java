@@ -1,5 +1,6 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.values.Linker;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.InputStream;
@@ -8,10 +9,12 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.stream.Collectors;
 import jdk.jshell.execution.LoaderDelegate;
 import jdk.jshell.spi.ExecutionControl.ClassBytecodes;
 import jdk.jshell.spi.ExecutionControl.ClassInstallException;
@@ -35,10 +38,21 @@ final class CellClasses implements LoaderDelegate {
         return loader.cancellation;
     }
 
+    Linker linker() {
+        return loader.linker;
+    }
+
+    /** Whether the loaded class of this name does just what this code does. */
+    boolean hasEquivalent(ClassBytecodes code) {
+        return loader.linker.areEquivalent(loader.compiled.get(file(code.name())), code.bytecodes());
+    }
+
     @Override
     public void load(ClassBytecodes[] classes) throws ClassInstallException {
         boolean[] loaded = new boolean[classes.length];
         for (ClassBytecodes c : classes) loader.compiled.put(file(c.name()), c.bytecodes());
+        loader.linker.add(
+                Arrays.stream(classes).collect(Collectors.toMap(ClassBytecodes::name, ClassBytecodes::bytecodes)));
         try {
             for (int i = 0; i < classes.length; i++) {
                 loader.loadClass(classes[i].name());
@@ -75,7 +89,8 @@ final class CellClasses implements LoaderDelegate {
         return name.replace('.', '/') + ".class";
     }
 
-    static final class Loader extends URLClassLoader {
+    static final class Loader extends URLClassLoader implements Linker.Owner {
+        private final Linker linker = new Linker(this);
         final Cancellation cancellation = new Cancellation();
         private final Map<String, byte[]> compiled = new ConcurrentHashMap<>(); // by file
         private final Deque<String> names = new ConcurrentLinkedDeque<>(); // of those that were loaded, newest first
@@ -83,6 +98,11 @@ final class CellClasses implements LoaderDelegate {
         Loader() {
             super("cells", new URL[0], ClassLoader.getSystemClassLoader());
             setPackageAssertionStatus("REPL", true); // the cells' own classes, not those of jars
+        }
+
+        @Override
+        public Linker linker() {
+            return linker;
         }
 
         @Override
@@ -94,17 +114,25 @@ final class CellClasses implements LoaderDelegate {
         protected Class<?> findClass(String name) throws ClassNotFoundException {
             byte[] code = compiled.get(file(name));
             if (code == null) return super.findClass(name);
-            byte[] woven = Weaver.woven(code);
+            byte[] woven = Linker.lateBound(Weaver.woven(code));
             return defineClass(name, woven, 0, woven.length);
         }
 
-        /** Finds classes of cells as well, as they were compiled: another process can run these. Their names are in
-         * {@code META-INF/cell-classes.txt}, the newest first. */
+        /**
+         * Finds classes of cells as well, in a form that another process can run. Their names are in {@code
+         * META-INF/cell-classes.txt}, the newest first. They are linked to the present variables and methods, and so may
+         * change whenever {@code META-INF/cell-revision.txt} does.
+         */
         @Override
         public InputStream getResourceAsStream(String name) {
-            byte[] code = name.equals("META-INF/cell-classes.txt")
-                    ? String.join("\n", names).getBytes(StandardCharsets.UTF_8)
-                    : compiled.get(name);
+            byte[] code =
+                    switch (name) {
+                        case "META-INF/cell-classes.txt" ->
+                            String.join("\n", names).getBytes(StandardCharsets.UTF_8);
+                        case "META-INF/cell-revision.txt" ->
+                            Long.toString(linker.revision()).getBytes(StandardCharsets.UTF_8);
+                        default -> compiled.containsKey(name) ? linker.standalone(compiled.get(name)) : null;
+                    };
             return code == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(code);
         }
     }

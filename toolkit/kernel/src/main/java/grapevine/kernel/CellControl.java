@@ -1,14 +1,17 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.jshell.ClassFiles;
 import grapevine.kernel.internal.jshell.Housekeeper;
 import grapevine.kernel.internal.jshell.Stopwatch;
-import grapevine.kernel.internal.jshell.Variables;
+import grapevine.kernel.internal.values.Linker;
+import grapevine.kernel.internal.values.StaleValues;
+import grapevine.kernel.internal.values.Variables;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import jdk.jshell.execution.DirectExecutionControl;
 import jdk.jshell.spi.ExecutionControl;
 import jdk.jshell.spi.ExecutionControlProvider;
@@ -23,16 +26,23 @@ import jdk.jshell.spi.SPIResolutionException;
  */
 final class CellControl extends DirectExecutionControl implements ExecutionControlProvider {
 
+    /** Is told which statement is about to run. */
+    interface Observer {
+        StaleValues.Statement begin(String wrapper);
+    }
+
     private final UserThread thread;
-    private final Variables variables = new Variables();
+    private final CellClasses cells;
     private final Housekeeper housekeeper = new Housekeeper();
     private final Stopwatch stopwatch = new Stopwatch();
-    private final List<String> loaded = new ArrayList<>();
+    private ClassFiles classFiles;
+    private Observer observer;
     private Object value;
     private Throwable thrown;
 
     CellControl(CellClasses classes, UserThread thread) {
         super(classes);
+        cells = classes;
         this.thread = thread;
     }
 
@@ -53,26 +63,43 @@ final class CellControl extends DirectExecutionControl implements ExecutionContr
 
     /** The variables of the cells. */
     Variables variables() {
-        return variables;
+        return linker().variables();
+    }
+
+    Linker linker() {
+        return cells.linker();
+    }
+
+    /** Sets the files of the shell that uses this control, before it compiles anything. */
+    void use(ClassFiles files) {
+        classFiles = files;
+    }
+
+    /** Lets JShell evaluate a piece. Without an observer, its code is loaded but does not run. */
+    <T> T observed(Observer next, Supplier<T> evaluation) {
+        Observer outer = observer; // a cell may evaluate code
+        observer = next;
+        if (next != null) thrown = null;
+        try {
+            return evaluation.get();
+        } finally {
+            observer = outer;
+        }
     }
 
     @Override
     public void load(ClassBytecodes[] classes)
             throws ClassInstallException, NotImplementedException, EngineTerminationException {
         super.load(classes);
-        for (ClassBytecodes code : classes) loaded.add(code.name());
+        for (ClassBytecodes code : classes) classFiles.loaded(code.name());
     }
 
-    /** Returns the classes that were loaded since the last call. */
-    List<Class<?>> takeLoaded() {
-        List<Class<?>> classes = new ArrayList<>();
-        try {
-            for (String name : loaded) classes.add(findClass(name));
-        } catch (ClassNotFoundException e) {
-            throw new IllegalStateException("Bug: a compiled cell cannot be found", e);
-        }
-        loaded.clear();
-        return classes;
+    /** Keeps a class whose code is as good as unchanged, and with it its objects. JShell gives any other a new name. */
+    @Override
+    public void redefine(ClassBytecodes[] classes) throws NotImplementedException {
+        classFiles.restore();
+        if (!Arrays.stream(classes).allMatch(code -> linker().isOfType(code.name()) && cells.hasEquivalent(code)))
+            throw new NotImplementedException("a loaded class cannot be changed");
     }
 
     /** Returns the value of the last statement, once. */
@@ -91,10 +118,12 @@ final class CellControl extends DirectExecutionControl implements ExecutionContr
 
     @Override
     public String invoke(String className, String methodName) throws RunException, InternalException {
+        if (observer == null) return "";
+        if (thrown != null) throw converted(thrown); // in int a = f(), b = g(); JShell would go on after f() failed
         value = null;
-        thrown = null;
         housekeeper.begins();
         Method code = code(className, methodName);
+        StaleValues.Statement statement = observer.begin(className);
         try {
             value = stopwatch.time(() -> thread.call(() -> run(code)));
         } catch (InvocationTargetException e) {
@@ -102,7 +131,8 @@ final class CellControl extends DirectExecutionControl implements ExecutionContr
         } catch (Throwable e) {
             thrown = e;
         }
-        variables.ran(code.getDeclaringClass());
+        if (thrown == null) variables().ran(code.getDeclaringClass());
+        statement.end(thrown == null);
         housekeeper.ended();
         if (thrown != null) throw converted(thrown);
         return "";

@@ -1,5 +1,6 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.docs.ListedNames;
 import grapevine.kernel.internal.docs.Types;
 import grapevine.kernel.internal.jshell.ClassFiles;
 import grapevine.kernel.internal.jshell.Dependencies;
@@ -20,10 +21,12 @@ import jdk.jshell.Snippet.SubKind;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.SourceCodeAnalysis;
 import jdk.jshell.UnresolvedReferenceException;
-import jdk.jshell.VarSnippet;
 
 /** Runs cells, one at a time; each can use what earlier ones declared. */
 final class Evaluator {
+
+    /** The resource in which libraries list the classes whose objects can become stale. */
+    private static final String RESULTS = "META-INF/grapevine/results.txt";
 
     private final UserThread thread;
     private final CellClasses classes = new CellClasses();
@@ -37,6 +40,7 @@ final class Evaluator {
     private final Namesakes namesakes;
     private final ClassFiles classFiles;
     private final Imports imports;
+    private final Declarations declarations;
 
     Evaluator(Settings settings) {
         thread = new UserThread(settings.timeout(), classes.cancellation());
@@ -52,12 +56,20 @@ final class Evaluator {
         pieces = new Pieces(shell.sourceCodeAnalysis());
         namesakes = new Namesakes(shell, classes.loader(), settings.reserved());
         classFiles = new ClassFiles(shell);
+        control.use(classFiles);
         imports = new Imports(shell);
         Libraries libraries = new Libraries(this);
         magics = new Magics(this, libraries);
         types = new Types(shell, classes.loader(), libraries::added);
         origins = new Origins(shell.sourceCodeAnalysis());
         errors = new Errors(origins, new Suggestions(shell.sourceCodeAnalysis(), types, new Dependencies(shell)));
+        declarations = new Declarations(
+                shell, control, imports, classFiles, origins, ListedNames.read(classes.loader(), RESULTS));
+    }
+
+    /** Sets where the notes on stale and lost values go, instead of {@code System.out}. */
+    void notes(Consumer<String> notes) {
+        declarations.notes(notes);
     }
 
     /** The loader through which cells see jars and each other. */
@@ -112,7 +124,9 @@ final class Evaluator {
     Optional<Failure> run(String label, String code, Consumer<Object> show) {
         thread.begin();
         try {
-            return run(label, code, 0, show);
+            Optional<Failure> failure = run(label, code, 0, show);
+            declarations.reportLosses();
+            return failure;
         } catch (OutOfMemoryError e) { // while the cell was compiled
             control.outOfMemory();
             return Optional.of(described(e));
@@ -189,43 +203,32 @@ final class Evaluator {
     private Optional<Failure> run(Piece piece, List<Snippet> declared, Consumer<Object> show) {
         Display.begin();
         classFiles.tidy();
-        List<SnippetEvent> events = imports.eval(piece.source());
-        keepVariables(events);
+        List<SnippetEvent> events = declarations.eval(piece);
+        Object value = control.takeValue();
+        Optional<Failure> failure = accept(piece, events, declared);
+        declarations.settle(piece);
+        boolean shown = failure.isEmpty() && isResult(value) && !thread.interrupted();
+        return shown && isExpression(events.get(0).snippet()) ? onThread(() -> show.accept(value)) : failure;
+    }
+
+    /** Gives the snippets of a piece their names, and returns the first failure among them. */
+    private Optional<Failure> accept(Piece piece, List<SnippetEvent> events, List<Snippet> declared) {
+        Optional<Throwable> thrown = control.takeThrown();
         for (SnippetEvent event : events) {
-            if (event.causeSnippet() != null) continue; // an older declaration, updated after a new one
             Snippet snippet = event.snippet();
-            origins.remember(snippet, piece);
             if (event.status() == Status.REJECTED)
                 return Optional.of(
                         errors.compile(piece, shell.diagnostics(snippet).toList()));
-            declared.add(snippet);
-            Optional<Failure> reserved = namesakes.refused(snippet);
-            if (reserved.isPresent()) return reserved;
-            namesakes.giveWayTo(snippet);
-            Object value = control.takeValue();
-            Optional<Throwable> thrown = control.takeThrown();
-            if (snippet.subKind() == SubKind.TEMP_VAR_EXPRESSION_SUBKIND) shell.drop(snippet);
-            if (thrown.isPresent()) return Optional.of(failure(thrown.get(), event));
-            if (isResult(value) && isExpression(snippet) && !thread.interrupted()) {
-                Optional<Failure> failure = onThread(() -> show.accept(value));
-                if (failure.isPresent()) return failure;
+            if (shell.status(snippet).isActive()) {
+                declared.add(snippet);
+                Optional<Failure> reserved = namesakes.refused(snippet);
+                if (reserved.isPresent()) return reserved;
+                namesakes.giveWayTo(snippet);
+                if (snippet.subKind() == SubKind.TEMP_VAR_EXPRESSION_SUBKIND) shell.drop(snippet);
             }
+            if (event.exception() != null) return Optional.of(failure(thrown.orElseThrow(), event));
         }
         return Optional.empty();
-    }
-
-    /** Variables keep their values when a class or method that made them is defined again. */
-    private void keepVariables(List<SnippetEvent> events) {
-        List<Class<?>> compiled = control.takeLoaded();
-        List<String> lost = new ArrayList<>();
-        for (SnippetEvent event : events)
-            if (event.causeSnippet() != null
-                    && event.status().isActive()
-                    && event.snippet() instanceof VarSnippet variable
-                    && !control.variables().keep(variable.name(), compiled)) lost.add(variable.name());
-        if (!lost.isEmpty())
-            System.out.println(
-                    "These variables are null, since their type was defined again: " + String.join(", ", lost));
     }
 
     /**
@@ -241,9 +244,15 @@ final class Evaluator {
 
     private Failure failure(Throwable thrown, SnippetEvent event) {
         if (thread.interrupted()) return errors.interrupted(why(thrown), thrown);
-        if (event.exception() instanceof UnresolvedReferenceException e)
-            return errors.unresolved(shell, e.getSnippet());
+        if (event.exception() instanceof UnresolvedReferenceException e) return unresolved(e.getSnippet());
         return described(thrown);
+    }
+
+    private Failure unresolved(DeclarationSnippet snippet) {
+        Failure failure = errors.unresolved(shell, snippet);
+        List<String> lines = new ArrayList<>(failure.lines());
+        lines.addAll(declarations.explain(snippet));
+        return new Failure(failure.name(), failure.message(), lines);
     }
 
     /** Runs the kernel's own code as part of the cell, so that it can be interrupted. */
@@ -279,8 +288,7 @@ final class Evaluator {
         for (Snippet snippet : declared) {
             Status status = shell.status(snippet);
             if (status != Status.RECOVERABLE_DEFINED && status != Status.RECOVERABLE_NOT_DEFINED) continue;
-            System.err.println(
-                    errors.unresolved(shell, (DeclarationSnippet) snippet).plain());
+            System.err.println(unresolved((DeclarationSnippet) snippet).plain());
         }
     }
 }

@@ -1,9 +1,9 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.values.WrapperNames;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import jdk.jshell.Snippet;
 import jdk.jshell.SourceCodeAnalysis;
@@ -15,7 +15,8 @@ final class Origins {
     static final Pattern WRAPPER = Pattern.compile("REPL\\.\\$JShell\\$(\\d+)[A-Z]*[.$]?");
 
     private final SourceCodeAnalysis analysis;
-    private final Map<String, Origin> byId = new ConcurrentHashMap<>();
+    private final Map<Snippet, Piece> pieces = new ConcurrentHashMap<>();
+    private final Map<String, Origin> byWrapper = new ConcurrentHashMap<>();
 
     Origins(SourceCodeAnalysis analysis) {
         this.analysis = analysis;
@@ -24,13 +25,26 @@ final class Origins {
     private record Origin(Snippet snippet, Piece piece) {}
 
     /** Remembers where a snippet comes from, so that errors of later cells can name its lines. */
-    void remember(Snippet snippet, Piece piece) {
-        byId.put(snippet.id(), new Origin(snippet, piece));
+    void remember(Snippet snippet, Piece piece, Snippet.Status status) {
+        pieces.put(snippet, piece);
+        if (status.isDefined() && snippet.kind() != Snippet.Kind.IMPORT) compiledAgain(snippet);
+    }
+
+    /** Remembers the present class of a snippet. One that was kept after an edit has the line numbers of its old source. */
+    void compiledAgain(Snippet snippet) {
+        piece(snippet)
+                .ifPresent(piece -> byWrapper.merge(
+                        analysis.wrapper(snippet).fullClassName(),
+                        new Origin(snippet, piece),
+                        (old, now) -> snippet.kind() == Snippet.Kind.TYPE_DECL
+                                        && !old.piece().source().equals(piece.source())
+                                ? old
+                                : now));
     }
 
     /** The piece of a snippet, if it comes from a cell. */
     Optional<Piece> piece(Snippet snippet) {
-        return Optional.ofNullable(byId.get(snippet.id())).map(Origin::piece);
+        return Optional.ofNullable(pieces.get(snippet));
     }
 
     /** Whether the frame belongs to code from a cell. */
@@ -40,8 +54,7 @@ final class Origins {
 
     /** The place of a frame's code, if it is known. */
     Optional<Piece.Place> place(StackTraceElement frame) {
-        Matcher matcher = WRAPPER.matcher(frame.getClassName());
-        Origin origin = matcher.lookingAt() ? byId.get(matcher.group(1)) : null;
+        Origin origin = byWrapper.get(WrapperNames.wrapperOf(frame.getClassName()));
         return origin == null ? Optional.empty() : Optional.of(place(origin, frame.getLineNumber()));
     }
 

@@ -1,6 +1,7 @@
 package grapevine.kernel;
 
 import grapevine.kernel.internal.jshell.Failure;
+import grapevine.kernel.internal.values.Linker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
 final class Trace {
 
     private static final Pattern LAMBDA = Pattern.compile("lambda\\$[\\w$]*\\$\\d+");
+    private static final String ACCESSOR = Pattern.quote(Linker.ACCESSOR) + "([^(]+)\\(\\)";
     private static final int LINES = 12;
     private static final int LIBRARY_LINES = 4;
 
@@ -113,6 +115,7 @@ final class Trace {
     private static boolean isMachinery(StackTraceElement frame) {
         String name = frame.getClassName();
         return name.startsWith("grapevine.kernel.")
+                || frame.getMethodName().startsWith(Linker.ACCESSOR)
                 || name.startsWith("org.dflib.jjava.jupyter.")
                 || name.equals("java.lang.Thread")
                 || name.startsWith("java.lang.reflect.")
@@ -139,6 +142,8 @@ final class Trace {
     static String readable(String text) {
         return text.replaceAll("[\\w.$]*\\$JShell\\$anonymous\\$+\\d+", "an anonymous class")
                 .replaceAll("REPL\\.\\$JShell\\$\\w+[.$]", "")
+                .replaceAll("the return value of (\"" + ACCESSOR + "\")", "$1")
+                .replaceAll(ACCESSOR, "$1")
                 .replaceAll("\\bjava\\.lang\\.(?=[A-Z])", "");
     }
 }

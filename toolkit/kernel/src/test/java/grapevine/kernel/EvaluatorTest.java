@@ -59,7 +59,7 @@ public class EvaluatorTest {
         value("record Edited(int x) {} var made = List.of(new Edited(3).x()); int doubled = 2 * new Edited(4).x();");
         value("Edited own = new Edited(5); int twice() { return 2 * doubled; }");
         value("record Edited(int x) { int y() { return 0; } }");
-        assertEquals("[3] 8 16 null", value("made + \" \" + doubled + \" \" + twice() + \" \" + own"));
+        assertEquals("[3] 8 16 Edited[x=5]", value("made + \" \" + doubled + \" \" + twice() + \" \" + own"));
     }
 
     @Test

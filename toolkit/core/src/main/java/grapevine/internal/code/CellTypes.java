@@ -9,20 +9,29 @@ import java.util.List;
 /** Finds the classes that the cells of this notebook have defined. Grapevine's kernel lists them in a resource. */
 public final class CellTypes {
     private static final String LIST = "META-INF/cell-classes.txt";
+    private static final String REVISION = "META-INF/cell-revision.txt";
 
     private CellTypes() {}
 
     /** All versions of the class with this simple name, the newest first; none outside the kernel. */
     public static List<Class<?>> named(String name) {
         ClassLoader cells = Thread.currentThread().getContextClassLoader();
-        try (InputStream list = cells == null ? null : cells.getResourceAsStream(LIST)) {
-            if (list == null) return List.of();
-            return new String(list.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(binary -> binary.endsWith("$" + name))
-                    .<Class<?>>map(binary -> load(binary, cells))
-                    .filter(type -> type.getSimpleName().equals(name))
-                    .toList();
+        return read(cells, LIST)
+                .lines()
+                .filter(binary -> binary.endsWith("$" + name))
+                .<Class<?>>map(binary -> load(binary, cells))
+                .filter(type -> type.getSimpleName().equals(name))
+                .toList();
+    }
+
+    /** A text that changes whenever a class of a cell may have been linked to edited methods or variables. */
+    static String revision(Class<?> type) {
+        return read(type.getClassLoader(), REVISION);
+    }
+
+    private static String read(ClassLoader cells, String resource) {
+        try (InputStream text = cells == null ? null : cells.getResourceAsStream(resource)) {
+            return text == null ? "" : new String(text.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

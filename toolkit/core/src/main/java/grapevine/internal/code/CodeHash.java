@@ -47,12 +47,14 @@ public final class CodeHash {
     private static final int DIGITS = 24;
     private static final int DEEPEST = 32; // values within values; a deeper one contains itself
 
-    private static final ClassValue<Optional<Code>> CODE = new ClassValue<>() {
+    private static final ClassValue<CachedCode> CODE = new ClassValue<>() {
         @Override
-        protected Optional<Code> computeValue(Class<?> type) {
-            return Code.of(type);
+        protected CachedCode computeValue(Class<?> type) {
+            return new CachedCode(CellTypes.revision(type), Code.of(type));
         }
     };
+
+    private record CachedCode(String revision, Optional<Code> code) {}
 
     private final Set<Class<?>> visited = new LinkedHashSet<>();
 
@@ -78,7 +80,6 @@ public final class CodeHash {
     /** The hash of some classes, and their static fields, whose values may change. */
     private record Code(String hash, List<Field> fields) {
         static Optional<Code> of(Class<?> type) {
-            if (!SNIPPET.matcher(type.getName()).find()) return Optional.empty();
             CellCode cells = new CellCode();
             try {
                 if (type.isHidden()) cells.addAround(type);
@@ -139,7 +140,10 @@ public final class CodeHash {
 
     private Optional<String> ofClass(Class<?> type) {
         if (!visited.add(type)) return Optional.of("seen");
-        return CODE.get(type).flatMap(code -> joined(code.fields().stream().map(this::ofField))
+        if (!SNIPPET.matcher(type.getName()).find()) return Optional.empty();
+        if (!CODE.get(type).revision().equals(CellTypes.revision(type))) CODE.remove(type);
+        return CODE.get(type).code().flatMap(code -> joined(
+                        code.fields().stream().map(this::ofField))
                 .map(values -> code.hash() + values));
     }
 

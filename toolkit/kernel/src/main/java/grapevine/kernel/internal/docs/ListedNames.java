@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the names that libraries list in a resource, one per line; {@code #} begins a line of comment. */
-final class ListedNames {
+public final class ListedNames {
     private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
     private ListedNames() {}
 
-    static Set<String> read(ClassLoader loader, String resource) {
+    public static Set<String> read(ClassLoader loader, String resource) {
         Set<String> listed = new LinkedHashSet<>();
         for (URL list : loader.resources(resource).toList())
             try (InputStream in = list.openStream()) {

@@ -1,0 +1,180 @@
+package grapevine.kernel;
+
+import grapevine.kernel.internal.jshell.ClassFiles;
+import grapevine.kernel.internal.jshell.Imports;
+import grapevine.kernel.internal.jshell.SnippetTable;
+import grapevine.kernel.internal.values.Definition;
+import grapevine.kernel.internal.values.Linker;
+import grapevine.kernel.internal.values.StaleValues;
+import grapevine.kernel.internal.values.Variable;
+import grapevine.kernel.internal.values.Variables;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import jdk.jshell.DeclarationSnippet;
+import jdk.jshell.JShell;
+import jdk.jshell.MethodSnippet;
+import jdk.jshell.Snippet;
+import jdk.jshell.Snippet.Status;
+import jdk.jshell.SnippetEvent;
+import jdk.jshell.TypeDeclSnippet;
+import jdk.jshell.VarSnippet;
+
+/**
+ * Hands pieces to JShell so that a variable changes only when code assigns to it, and a declaration that fails leaves the
+ * earlier one in place.
+ */
+final class Declarations {
+    private final JShell shell;
+    private final CellControl control;
+    private final Imports imports;
+    private final ClassFiles classFiles;
+    private final Origins origins;
+    private final Linker linker;
+    private final SnippetTable table;
+    private final VariableTypes types;
+    private final StaleValues stale;
+    private final Map<Snippet, String> wrappers = new HashMap<>(); // of methods and classes
+    private final Set<Snippet> usable = new HashSet<>(); // classes whose code could run
+    private final Set<String> restarted = new TreeSet<>(); // classes whose static fields began anew unasked
+    private Consumer<String> notes = note -> System.out.println(note);
+
+    Declarations(
+            JShell shell,
+            CellControl control,
+            Imports imports,
+            ClassFiles classFiles,
+            Origins origins,
+            Set<String> resultClasses) {
+        this.shell = shell;
+        this.control = control;
+        this.imports = imports;
+        this.classFiles = classFiles;
+        this.origins = origins;
+        linker = control.linker();
+        table = new SnippetTable(shell, imports);
+        types = new VariableTypes(shell, table, linker, source -> compile(source, null));
+        stale = new StaleValues(linker, resultClasses);
+    }
+
+    /** Sets where the notes on stale and lost values go. */
+    void notes(Consumer<String> notes) {
+        this.notes = notes;
+    }
+
+    /** Compiles and runs a piece, and returns what happened to its own snippets. {@link #settle} must follow. */
+    List<SnippetEvent> eval(Piece piece) {
+        Runnable undo = table.savepoint();
+        List<SnippetEvent> events = attempt(piece);
+        boolean upgraded = false;
+        if (!events.isEmpty() && events.stream().allMatch(Declarations::isRejected)) { // so nothing has run
+            undo.run();
+            upgraded = types.upgradeFor(events.get(0).snippet());
+            if (upgraded) events = attempt(piece);
+        }
+        boolean threw = events.stream().anyMatch(event -> event.exception() != null);
+        boolean undone = events.stream().anyMatch(Declarations::isRejected)
+                || (threw && (upgraded || events.stream().anyMatch(this::wouldHideValue)));
+        if (undone) undo.run();
+        else if (events.stream().anyMatch(this::needsNewStaticFields)) {
+            table.renew(events.get(0).snippet());
+            events = attempt(piece);
+        }
+        if (undone || upgraded) detachAll();
+        for (SnippetEvent event : events)
+            if (event.snippet() instanceof VarSnippet variable
+                    && Variables.isNamed(variable.name())
+                    && shell.status(variable).isActive()) types.declared(variable, piece.label());
+        return events;
+    }
+
+    /** Brings variables and existing code in line with what JShell has now. */
+    void settle(Piece piece) {
+        classFiles.restore();
+        types.align(piece.label());
+        linker.bind(defined(shell.methods()).map(this::wrapper).toList());
+        defined(Stream.concat(shell.methods(), shell.types())).forEach(this::register);
+    }
+
+    /** Says which values the cell has cost. What it has declared again by its end is not among them. */
+    void reportLosses() {
+        List<String> losses = new ArrayList<>(types.takeLosses());
+        for (String name : restarted)
+            losses.add("The static fields of `" + name + "` start anew, since a type that it uses has changed");
+        restarted.clear();
+        losses.forEach(notes);
+    }
+
+    /** Sentences on the variables that may keep a declaration from compiling. */
+    List<String> explain(Snippet snippet) {
+        return types.explain(snippet);
+    }
+
+    private List<SnippetEvent> attempt(Piece piece) {
+        List<SnippetEvent> events = compile(piece.source(), wrapper -> stale.begin(wrapper, piece.source(), notes));
+        for (SnippetEvent event : events) origins.remember(event.snippet(), piece, event.status());
+        return events;
+    }
+
+    private List<SnippetEvent> compile(String source, CellControl.Observer observer) {
+        try {
+            return control.observed(observer, () -> imports.eval(source)).stream()
+                    .filter(event -> event.causeSnippet() == null)
+                    .toList();
+        } finally {
+            classFiles.restore();
+        }
+    }
+
+    private static boolean isRejected(SnippetEvent event) {
+        return event.status() == Status.REJECTED;
+    }
+
+    private boolean wouldHideValue(SnippetEvent event) {
+        return event.exception() != null
+                && event.snippet() instanceof VarSnippet variable
+                && linker.variables()
+                        .named(variable.name())
+                        .filter(Variable::isAssigned)
+                        .isPresent();
+    }
+
+    /** Whoever runs the declaration of a class again expects its constants to follow the variables that they use. */
+    private boolean needsNewStaticFields(SnippetEvent event) {
+        return event.snippet() instanceof TypeDeclSnippet type
+                && event.status().isDefined()
+                && stale.hasStaleStaticFields(wrapper(type));
+    }
+
+    private void detachAll() {
+        table.detach(defined(shell.variables()).toList());
+    }
+
+    private void register(DeclarationSnippet snippet) {
+        String wrapper = wrapper(snippet), earlier = wrappers.put(snippet, wrapper);
+        if (wrapper.equals(earlier)) return;
+        origins.compiledAgain(snippet);
+        if (snippet instanceof MethodSnippet method) {
+            stale.declared(wrapper, Definition.ofMethod(method.name(), method.parameterTypes(), method.source()));
+            return;
+        }
+        stale.declared(wrapper, Definition.ofType(snippet.name(), snippet.source()));
+        if (earlier == null) restarted.remove(snippet.name());
+        else if (usable.remove(snippet) && linker.hasStaticState(earlier)) restarted.add(snippet.name());
+        if (shell.status(snippet) == Status.VALID) usable.add(snippet);
+    }
+
+    private <S extends Snippet> Stream<S> defined(Stream<S> snippets) {
+        return snippets.filter(snippet -> shell.status(snippet).isDefined());
+    }
+
+    private String wrapper(Snippet snippet) {
+        return shell.sourceCodeAnalysis().wrapper(snippet).fullClassName();
+    }
+}

@@ -1,0 +1,99 @@
+package grapevine.kernel.internal.values;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/** What the bytecode of a wrapper and its nested classes declares, and which parts of the notebook it uses. */
+final class CompiledSnippet {
+    static final CompiledSnippet EMPTY = new CompiledSnippet(List.of());
+
+    /** The name and generic signature of each of its variables and methods. */
+    final Map<MemberReference, String> signatures = new HashMap<>();
+
+    /** The variables that its statement or method reads, and the methods that it calls. */
+    final Set<MemberReference> uses = new LinkedHashSet<>();
+
+    /** The same for its lambdas and classes, whose code may run much later. */
+    final Set<MemberReference> deferredUses = new LinkedHashSet<>();
+
+    /** The names of the variables to which it may assign. */
+    final Set<String> assigned = new LinkedHashSet<>();
+
+    /** The wrappers of the classes that it declares or names. */
+    final Set<String> types = new LinkedHashSet<>();
+
+    /** Whether a class in it has a static field whose value is computed, such as the constant of an enum. */
+    boolean hasStaticFields;
+
+    /** Whether one of them is neither such a constant nor a final number. */
+    boolean hasStaticState;
+
+    CompiledSnippet(List<byte[]> classes) {
+        for (byte[] code : classes) {
+            types.addAll(WrapperNames.typesIn(new String(code, StandardCharsets.UTF_8)));
+            ClassReader reader = LinkRewriter.reader(code);
+            reader.accept(new Scanner(reader.getClassName()), ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        }
+    }
+
+    private final class Scanner extends ClassVisitor {
+        private final String className;
+
+        Scanner(String className) {
+            super(Opcodes.ASM9);
+            this.className = className;
+        }
+
+        @Override
+        public FieldVisitor visitField(int access, String name, String type, String generic, Object constant) {
+            declare(access, name, type, generic);
+            if (isOwnStatic(access) && constant == null && !WrapperNames.isWrapper(className)) {
+                hasStaticFields = true;
+                boolean fixed =
+                        (access & Opcodes.ACC_ENUM) != 0 || ((access & Opcodes.ACC_FINAL) != 0 && type.length() == 1);
+                hasStaticState |= !fixed;
+            }
+            return null;
+        }
+
+        @Override
+        public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
+            if (!name.startsWith("<")) declare(access, name, type, generic);
+            Set<MemberReference> used = WrapperNames.isWrapper(className) && isOwnStatic(access) ? uses : deferredUses;
+            return new MethodVisitor(Opcodes.ASM9) {
+                @Override
+                public void visitFieldInsn(int opcode, String owner, String field, String descriptor) {
+                    MemberReference.of(owner, field, descriptor).ifPresent(variable -> {
+                        if (opcode == Opcodes.GETSTATIC) used.add(variable);
+                        else assigned.add(field);
+                    });
+                }
+
+                @Override
+                public void visitMethodInsn(int opcode, String owner, String method, String descriptor, boolean face) {
+                    if (opcode == Opcodes.INVOKESTATIC)
+                        MemberReference.of(owner, method, descriptor).ifPresent(used::add);
+                }
+            };
+        }
+
+        private void declare(int access, String name, String type, String generic) {
+            if (!isOwnStatic(access)) return;
+            MemberReference.of(className, name, type)
+                    .ifPresent(member -> signatures.put(member, name + " " + (generic == null ? type : generic)));
+        }
+
+        private static boolean isOwnStatic(int access) {
+            return (access & (Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC)) == Opcodes.ACC_STATIC;
+        }
+    }
+}

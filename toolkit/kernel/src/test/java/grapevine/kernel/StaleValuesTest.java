@@ -1,0 +1,72 @@
+package grapevine.kernel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The notes on stale values. A supplier stands for an experiment, and the builder that it makes for a run. */
+@Tag("slow")
+class StaleValuesTest {
+    private static final String ALGORITHM = "record Edm(int n) implements Supplier<StringBuilder> {"
+            + " public StringBuilder get() { return new StringBuilder(n + rate + shift()); } }";
+    private static final String SETTINGS = "int clients = 8, unused = 0; int rate = 1; int shift() { return 0; }";
+    private static final String EXPERIMENT = "Supplier<StringBuilder> experiment = new Edm(clients);";
+    private static final String RUN = "var run = experiment.get();";
+
+    private final TestNotebook notebook = new TestNotebook();
+
+    @BeforeEach
+    void runFromTopToBottom() {
+        assertQuiet(SETTINGS, ALGORITHM, EXPERIMENT, RUN);
+    }
+
+    private void assertQuiet(String... cells) {
+        assertEquals(List.of(), notebook.notes(cells));
+    }
+
+    private void assertNote(String note, String... cells) {
+        assertEquals(List.of(note), notebook.notes(cells));
+    }
+
+    @Test
+    void anEditedAlgorithmIsNamedOnceForEachValueThatIsUsed() {
+        assertQuiet(ALGORITHM.replace("n + rate", "n * rate"), "{ int run = 1; run++; }");
+        assertNote("`run` was computed with the earlier `Edm`", "run", "run", "var same = run; same");
+        assertNote("`experiment` was computed with the earlier `Edm`", RUN, "run");
+        assertQuiet(EXPERIMENT, RUN, "run");
+    }
+
+    @Test
+    void whatWentIntoAResultIndirectlyIsNamedToo() {
+        assertNote("`run` was computed with the earlier `clients`", "int clients = 9;", EXPERIMENT, "run");
+        assertQuiet(RUN, "int rate = 2; int shift() { return 1; } int size() { return run.length(); }");
+        assertNote("`run` was computed with the earlier `rate` and `shift`", "size()");
+        assertQuiet(RUN, "run"); // the experiment uses the new ones by itself
+    }
+
+    @Test
+    void unchangedCellsCommentsAssignmentsAndUndoneEditsCauseNoNote() {
+        assertQuiet(SETTINGS.replace("unused = 0", "unused = 1"), ALGORITHM.replace("{", "{ // why\n"), "run");
+        assertQuiet(EXPERIMENT.replace("=", "= /* why */\n"), "experiment = new Edm(3);", "run");
+        assertQuiet(EXPERIMENT.replace("clients", "4"), EXPERIMENT);
+        notebook.failure("int clients = failing(9);");
+        assertQuiet("run");
+    }
+
+    @Test
+    void resultsInACollectionAreStaleUntilTheyAreReplaced() {
+        String fill = "for (int i = 0; i < 2; i++) runs.put(i, experiment.get());";
+        assertQuiet("var runs = new TreeMap<Integer, StringBuilder>();", fill, EXPERIMENT.replace("clients", "4"));
+        assertNote("`runs` and `run` were computed with the earlier `experiment`", "runs.get(0).compareTo(run)");
+        assertQuiet(fill, "int clients = 3;", "runs");
+    }
+
+    @Test
+    void aLambdaIsStaleIfItCannotCallTheEditedMethod() {
+        assertQuiet("IntSupplier f = () -> shift();", "int shift() { return 1; }", "f.getAsInt()");
+        assertNote("`f` was computed with the earlier `shift`", "double shift() { return 0.5; }", "f.getAsInt()");
+    }
+}
