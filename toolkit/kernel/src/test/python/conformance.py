@@ -60,8 +60,11 @@ class KernelTest(jupyter_kernel_test.KernelTests):
         impatient = channel.get_msg
 
         async def patient(timeout=None):
-            message = impatient(timeout=PATIENCE)
-            return await message if inspect.isawaitable(message) else message
+            while True:  # the status of an earlier test's request may still arrive
+                message = impatient(timeout=PATIENCE)
+                message = await message if inspect.isawaitable(message) else message
+                if message["msg_type"] != "status" or message["parent_header"].get("msg_type") == "execute_request":
+                    return message
 
         channel.get_msg = patient
         try:

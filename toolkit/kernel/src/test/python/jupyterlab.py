@@ -298,6 +298,50 @@ class JupyterLab(unittest.TestCase):
         self.assert_live(2)
         self.assertEqual(1, self.page.locator(".jp-OutputArea-output table").count())
 
+    def run_cell(self, index, code=None):
+        """Runs a cell, after typing other code into it; returns its output."""
+        cell = self.page.locator(".jp-CodeCell").nth(index)
+        count = f"{PANEL}.content.widgets[{index}].model.executionCount"
+        before = self.page.evaluate(count) or 0
+        cell.locator(".cm-content").click()
+        if code:
+            self.page.keyboard.press("ControlOrMeta+a")
+            self.page.keyboard.insert_text(code)
+        self.page.keyboard.press("Control+Enter")
+        self.until(f"{count} > {before} && {IDLE}")
+        return cell.locator(".jp-OutputArea").inner_text().strip()
+
+    def assert_run_outlives_edits(self, settings, rounds):
+        """It ends with the very numbers of a run that was never disturbed."""
+        experiment = f"Experiment.ring(8).dirichlet(0.1).klAdam(){settings}"
+        self.open_cells(
+            "double alpha = 0.1;",
+            f"var experiment = {experiment.replace('0.1', 'alpha')};",
+            f"var run = experiment.run({rounds});",
+            "var table = run.table();",
+            f'run.run({rounds}).chart("loss")',
+            'run.save(Path.of("edited.run"));\nvar loaded = Run.resume(Path.of("edited.run"));\n'
+            f'var fresh = {experiment}.run({2 * rounds});\n'
+            '"same: " + Arrays.deepEquals(loaded.models(), fresh.models())')
+        self.run_cells(4)
+        self.run_cell(1, "var experiment = Experiment.ring(9).dirichlet(alpha).klAdam();")
+        self.run_cell(0, "double alpha = 0.5;")
+        self.assertIn("got -1", self.run_cell(2, "var run = experiment.run(-1);"))
+        self.assertIn("`run` was computed with the earlier `alpha` and `experiment`", self.run_cell(4))
+        self.page.locator(".jp-CodeCell").nth(4).locator("svg.main-svg").first.wait_for()
+        self.assertEqual("", self.run_cell(3))
+        self.picture("edited")
+        self.assertIn("same: true", self.run_cell(5))
+
+    def test_a_run_continues_draws_and_saves_after_earlier_cells_are_edited(self):
+        self.assert_run_outlives_edits("", 3)
+
+    @long
+    def test_lenet_on_mnist_continues_draws_and_saves_after_earlier_cells_are_edited(self):
+        if not pathlib.Path(os.environ.get("GRAPEVINE_DATASETS", ""), "mnist").is_dir():
+            self.skipTest("GRAPEVINE_DATASETS has no MNIST")
+        self.assert_run_outlives_edits('.data("mnist").model("leNet")', 100)
+
     def test_tab_offers_the_metrics_of_a_run(self):
         self.open_cells("var run = Experiment.ring(4).consensusOnly().run(1);", 'run.chart("')
         self.run_cells(1)

@@ -10,6 +10,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,8 +52,8 @@ final class CellClasses implements LoaderDelegate {
     public void load(ClassBytecodes[] classes) throws ClassInstallException {
         boolean[] loaded = new boolean[classes.length];
         for (ClassBytecodes c : classes) loader.compiled.put(file(c.name()), c.bytecodes());
-        loader.linker.add(
-                Arrays.stream(classes).collect(Collectors.toMap(ClassBytecodes::name, ClassBytecodes::bytecodes)));
+        loader.linker.add(Arrays.stream(classes)
+                .collect(Collectors.toMap(ClassBytecodes::name, ClassBytecodes::bytecodes, (one, same) -> one)));
         try {
             for (int i = 0; i < classes.length; i++) {
                 loader.loadClass(classes[i].name());
@@ -120,20 +121,26 @@ final class CellClasses implements LoaderDelegate {
 
         /**
          * Finds classes of cells as well, in a form that another process can run. Their names are in {@code
-         * META-INF/cell-classes.txt}, the newest first. They are linked to the present variables and methods, and so may
+         * META-INF/cell-classes.txt}, the present ones first, and then by age. They are linked to the present variables and methods, and so may
          * change whenever {@code META-INF/cell-revision.txt} does.
          */
         @Override
         public InputStream getResourceAsStream(String name) {
             byte[] code =
                     switch (name) {
-                        case "META-INF/cell-classes.txt" ->
-                            String.join("\n", names).getBytes(StandardCharsets.UTF_8);
+                        case "META-INF/cell-classes.txt" -> list().getBytes(StandardCharsets.UTF_8);
                         case "META-INF/cell-revision.txt" ->
                             Long.toString(linker.revision()).getBytes(StandardCharsets.UTF_8);
                         default -> compiled.containsKey(name) ? linker.standalone(compiled.get(name)) : null;
                     };
             return code == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(code);
+        }
+
+        /** The newest version of a class is not the present one if the declaration that caused it has failed. */
+        private String list() {
+            return names.stream()
+                    .sorted(Comparator.comparing(name -> !linker.isCurrent(name)))
+                    .collect(Collectors.joining("\n"));
         }
     }
 }

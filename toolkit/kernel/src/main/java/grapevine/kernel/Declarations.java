@@ -98,8 +98,10 @@ final class Declarations {
     void settle(Piece piece) {
         classFiles.restore();
         types.align(piece.label());
-        linker.bind(defined(shell.methods()).map(this::wrapper).toList());
-        defined(Stream.concat(shell.methods(), shell.types())).forEach(this::register);
+        List<DeclarationSnippet> current = defined(Stream.<DeclarationSnippet>concat(shell.methods(), shell.types()))
+                .toList();
+        linker.bind(current.stream().map(this::wrapper).toList());
+        current.forEach(this::register);
     }
 
     /** Says which values the cell has cost. What it has declared again by its end is not among them. */
@@ -161,6 +163,7 @@ final class Declarations {
         if (wrapper.equals(earlier)) return;
         origins.compiledAgain(snippet);
         if (snippet instanceof MethodSnippet method) {
+            if (linker.hasOverloads(wrapper)) table.followOverloads(method);
             stale.declared(wrapper, Definition.ofMethod(method.name(), method.parameterTypes(), method.source()));
             return;
         }

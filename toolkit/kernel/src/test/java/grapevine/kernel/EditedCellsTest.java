@@ -135,6 +135,12 @@ class EditedCellsTest {
     }
 
     @Test
+    void oneOfTwoOverloadsCanBeEditedAfterAVariableThatBothUse() {
+        value("int k = 1; int f(int x) { return k; } int f(String s) { return k; }", "int k = 2;");
+        assertEquals(102, value("int f(int x) { return 100; }", "f(1) + f(\"\")"));
+    }
+
+    @Test
     void aVariableCanBeDeclaredBeforeItsClass() {
         assertEquals(true, value("int later = 1;", "Later later;", "class Later {}", "later == null"));
     }

@@ -3,11 +3,13 @@ package grapevine.kernel.internal.jshell;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import jdk.jshell.JShell;
+import jdk.jshell.MethodSnippet;
 import jdk.jshell.PersistentSnippet;
 import jdk.jshell.Snippet;
 import jdk.jshell.VarSnippet;
@@ -29,16 +31,18 @@ public final class SnippetTable {
     private final JShell shell;
     private final Map<String, Field> fields = new HashMap<>();
     private List<Snippet> byKey = List.of();
-    private Map<?, ?> dependents = Map.of(); // of each name, the keys of the snippets that use it
+    private Map<String, Set<Integer>> dependents =
+            new HashMap<>(); // of each name, the keys of the snippets that use it
 
     /** The table of a shell whose list of snippets has been replaced by these imports. */
+    @SuppressWarnings("unchecked")
     public SnippetTable(JShell shell, Imports imports) {
         this.shell = shell;
         if (!JShell.class.getModule().isOpen("jdk.jshell", SnippetTable.class.getModule())) return;
         try {
             for (String name : STATE) fields.put(name, Snippet.class.getDeclaredField(name));
             fields.values().forEach(field -> field.setAccessible(true));
-            dependents = (Map<?, ?>) ClassFiles.field(ClassFiles.field(shell, "maps"), "dependencies");
+            dependents = (Map<String, Set<Integer>>) ClassFiles.field(ClassFiles.field(shell, "maps"), "dependencies");
             byKey = imports;
         } catch (ReflectiveOperationException e) {
             fields.clear();
@@ -51,7 +55,15 @@ public final class SnippetTable {
     public void detach(List<VarSnippet> variables) {
         Set<Integer> detached =
                 variables.stream().map(v -> Integer.valueOf(v.id())).collect(Collectors.toSet());
-        for (Object keys : dependents.values()) ((Set<?>) keys).removeAll(detached);
+        for (Set<Integer> keys : dependents.values()) keys.removeAll(detached);
+    }
+
+    /**
+     * Makes JShell compile a method again when an overload of it is edited. If they share a class, the overload's old
+     * version would otherwise stay visible, and make every call ambiguous.
+     */
+    public void followOverloads(MethodSnippet method) {
+        dependents.computeIfAbsent(method.name(), name -> new HashSet<>()).add(Integer.valueOf(method.id()));
     }
 
     /** Makes JShell compile the next version of a declaration into a new class, even if its code is the same. */

@@ -8,9 +8,11 @@ import java.lang.invoke.MethodType;
 import java.lang.invoke.MutableCallSite;
 import java.lang.reflect.Field;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -39,6 +41,7 @@ public final class Linker {
     private final Map<String, MemberReference> methods = new ConcurrentHashMap<>(); // the latest, by signature
     private final Map<String, MutableCallSite> calls = new ConcurrentHashMap<>(); // by signature
     private final AtomicLong revision = new AtomicLong();
+    private volatile Set<String> current = Set.of();
 
     public Linker(ClassLoader loader) {
         this.loader = loader;
@@ -78,16 +81,19 @@ public final class Linker {
         byWrapper.forEach((wrapper, code) -> snippets.computeIfAbsent(wrapper, any -> new CompiledSnippet(code)));
     }
 
-    /** From now on, all code calls the methods of these wrappers instead of others with the same signatures. */
+    /** Sets the wrappers of the present classes and methods. All code calls these, if their signatures fit. */
     public synchronized void bind(List<String> wrappers) {
+        current = Set.copyOf(wrappers);
         revision.incrementAndGet();
+        Map<String, MemberReference> latest = new HashMap<>();
         for (String wrapper : wrappers)
-            snippet(wrapper).signatures.forEach((method, signature) -> {
-                MutableCallSite site = calls.get(signature);
-                if (method.equals(methods.put(signature, method)) || site == null) return;
-                site.setTarget(handle(method));
-                MutableCallSite.syncAll(new MutableCallSite[] {site});
-            });
+            snippet(wrapper).signatures.forEach((method, signature) -> latest.put(signature, method));
+        latest.forEach((signature, method) -> {
+            MutableCallSite site = calls.get(signature);
+            if (method.equals(methods.put(signature, method)) || site == null) return;
+            site.setTarget(handle(method));
+            MutableCallSite.syncAll(new MutableCallSite[] {site});
+        });
     }
 
     /** Whether two versions of a class differ only in line numbers, and in links that are bound late anyway. */
@@ -108,6 +114,16 @@ public final class Linker {
     /** Whether a class is part of a type's declaration, and not of a variable's or a method's. */
     public boolean isOfType(String className) {
         return snippet(WrapperNames.wrapperOf(className)).signatures.isEmpty();
+    }
+
+    /** Whether a class belongs to the wrappers that were bound last. */
+    public boolean isCurrent(String className) {
+        return current.contains(WrapperNames.wrapperOf(className));
+    }
+
+    /** Whether a wrapper has several methods. */
+    public boolean hasOverloads(String wrapper) {
+        return snippet(wrapper).signatures.size() > 1;
     }
 
     /** Whether the classes of a wrapper keep values in static fields. */
