@@ -2,6 +2,7 @@ package grapevine.kernel;
 
 import grapevine.kernel.internal.jshell.ClassFiles;
 import grapevine.kernel.internal.jshell.Housekeeper;
+import grapevine.kernel.internal.jshell.SnippetTable;
 import grapevine.kernel.internal.jshell.Stopwatch;
 import grapevine.kernel.internal.values.Linker;
 import grapevine.kernel.internal.values.StaleValues;
@@ -98,8 +99,14 @@ final class CellControl extends DirectExecutionControl implements ExecutionContr
     @Override
     public void redefine(ClassBytecodes[] classes) throws NotImplementedException {
         classFiles.restore();
-        if (!Arrays.stream(classes).allMatch(code -> linker().isOfType(code.name()) && cells.hasEquivalent(code)))
+        if (!Arrays.stream(classes).allMatch(this::canStay))
             throw new NotImplementedException("a loaded class cannot be changed");
+    }
+
+    /** Without access to JShell, static fields could not be renewed when their class is declared again. */
+    private boolean canStay(ClassBytecodes code) {
+        boolean renewable = SnippetTable.isAccessible() || !linker().hasStaticFields(code.name());
+        return linker().isOfType(code.name()) && renewable && cells.hasEquivalent(code);
     }
 
     /** Returns the value of the last statement, once. */

@@ -38,7 +38,7 @@ public final class SnippetTable {
     @SuppressWarnings("unchecked")
     public SnippetTable(JShell shell, Imports imports) {
         this.shell = shell;
-        if (!JShell.class.getModule().isOpen("jdk.jshell", SnippetTable.class.getModule())) return;
+        if (!isAccessible()) return;
         try {
             for (String name : STATE) fields.put(name, Snippet.class.getDeclaredField(name));
             fields.values().forEach(field -> field.setAccessible(true));
@@ -49,6 +49,11 @@ public final class SnippetTable {
             LOG.warn(
                     "a failed declaration will remove the earlier one: the JShell of this JDK keeps them elsewhere", e);
         }
+    }
+
+    /** Whether Java was started with the option. */
+    public static boolean isAccessible() {
+        return JShell.class.getModule().isOpen("jdk.jshell", SnippetTable.class.getModule());
     }
 
     /** Keeps JShell from compiling these variables again when something that their declarations name is edited. */

@@ -3,6 +3,7 @@ package grapevine.kernel.internal.values;
 import java.lang.invoke.CallSite;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.util.List;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
@@ -15,11 +16,17 @@ import org.objectweb.asm.Type;
  */
 final class LateBindingRewriter extends LinkRewriter {
 
+    /**
+     * Begins the names of the methods that read and write a wrapper's own field. A method handle for the field itself would
+     * keep loops from being vectorized.
+     */
+    static final String FIELD = "field$";
+
     @Override
     void link(MethodVisitor code, int opcode, MemberReference member) {
         if (member.isMethod()) invoke(code, "method", member, member.descriptor());
         else {
-            MemberReference accessor = accessor(member, opcode == Opcodes.GETSTATIC);
+            MemberReference accessor = accessor(Linker.ACCESSOR, member, opcode == Opcodes.GETSTATIC);
             redirect(code, Opcodes.INVOKESTATIC, accessor, member.wrapper());
         }
     }
@@ -27,25 +34,29 @@ final class LateBindingRewriter extends LinkRewriter {
     @Override
     public FieldVisitor visitField(int access, String name, String type, String generic, Object constant) {
         MemberReference.of(className(), name, type).ifPresent(variable -> {
-            addAccessor(variable, true);
-            addAccessor(variable, false);
+            for (String prefix : List.of(Linker.ACCESSOR, FIELD)) {
+                addAccessor(prefix, variable, true);
+                addAccessor(prefix, variable, false);
+            }
         });
         return super.visitField(access, name, type, generic, constant);
     }
 
-    private static MemberReference accessor(MemberReference variable, boolean reads) {
+    private static MemberReference accessor(String prefix, MemberReference variable, boolean reads) {
         String type = reads ? "()" + variable.descriptor() : "(" + variable.descriptor() + ")V";
-        return new MemberReference(variable.wrapper(), Linker.ACCESSOR + variable.name(), type);
+        return new MemberReference(variable.wrapper(), prefix + variable.name(), type);
     }
 
-    private void addAccessor(MemberReference variable, boolean reads) {
-        MemberReference accessor = accessor(variable, reads);
+    private void addAccessor(String prefix, MemberReference variable, boolean reads) {
+        MemberReference accessor = accessor(prefix, variable, reads);
         Type type = Type.getType(variable.descriptor());
         MethodVisitor code = cv.visitMethod(
                 Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC, accessor.name(), accessor.descriptor(), null, null);
         code.visitCode();
         if (!reads) code.visitVarInsn(type.getOpcode(Opcodes.ILOAD), 0);
-        invoke(code, "variable", variable, accessor.descriptor());
+        if (prefix.equals(FIELD))
+            redirect(code, reads ? Opcodes.GETSTATIC : Opcodes.PUTSTATIC, variable, variable.wrapper());
+        else invoke(code, "variable", variable, accessor.descriptor());
         code.visitInsn(reads ? type.getOpcode(Opcodes.IRETURN) : Opcodes.RETURN);
         code.visitMaxs(0, 0);
         code.visitEnd();

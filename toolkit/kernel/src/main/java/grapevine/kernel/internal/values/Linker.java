@@ -126,7 +126,12 @@ public final class Linker {
         return snippet(wrapper).signatures.size() > 1;
     }
 
-    /** Whether the classes of a wrapper keep values in static fields. */
+    /** Whether the declaration that contains a class has static fields whose values are computed. */
+    public boolean hasStaticFields(String className) {
+        return snippet(WrapperNames.wrapperOf(className)).hasStaticFields;
+    }
+
+    /** Whether the classes of a wrapper have static fields whose content can change. */
     public boolean hasStaticState(String wrapper) {
         return snippet(wrapper).hasStaticState;
     }

@@ -140,11 +140,11 @@ public final class Variable {
             MethodHandles.Lookup lookup = MethodHandles.lookup();
             boolean direct = isDirect(access.type());
             MethodHandle getter = direct
-                    ? lookup.unreflectGetter(holder)
+                    ? accessor(access.getter().type())
                     : lookup.bind(this, "read", MethodType.methodType(Object.class, Access.class))
                             .bindTo(access);
             MethodHandle setter = direct
-                    ? lookup.unreflectSetter(holder)
+                    ? accessor(access.setter().type())
                     : lookup.bind(this, "write", MethodType.methodType(void.class, Access.class, Object.class))
                             .bindTo(access);
             access.getter().setTarget(getter.asType(access.getter().type()));
@@ -153,6 +153,12 @@ public final class Variable {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Bug: " + holder + " cannot be linked", e);
         }
+    }
+
+    private MethodHandle accessor(MethodType signature) throws ReflectiveOperationException {
+        Class<?> wrapper = holder.getDeclaringClass();
+        return MethodHandles.privateLookupIn(wrapper, MethodHandles.lookup())
+                .findStatic(wrapper, LateBindingRewriter.FIELD + name, signature);
     }
 
     @SuppressWarnings("unused") // called through a call site
