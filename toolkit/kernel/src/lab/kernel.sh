@@ -8,10 +8,18 @@ jars() { # every jar by its name, in order: an archive of loaded classes knows n
     "$build/lib/grapevine-peers.jar" "$root"/toolkit/core/target/lib/*.jar "$root"/toolkit/pretrained/target/lib/*.jar "$root"/toolkit/kernel/target/lib/*.jar
 }
 
-java_arguments() { # java.args has one option per line, after the oldest Java that knows it
-  awk -v java="$java_version" '$1 <= java { print $2 }' "$root/toolkit/kernel/src/lab/java.args"
-  quoted "-Djna.tmpdir=$DJL_CACHE_DIR/jna"
-  printf '\n-cp %s\n' "$(quoted "$(jars | paste -s -d : -)")"
+java_options() { # java_options FROM TO: java.args has one option per line, after the oldest Java that knows it
+  awk -v from="$1" -v to="$2" 'from <= $1 && $1 <= to { print $2 }' "$root/toolkit/kernel/src/lab/java.args"
+}
+
+build_arguments() { # those for every JDK and cache
+  java_options 17 17
+  printf '%s %s\n' -cp "$(quoted "$(jars | paste -s -d : -)")"
+}
+
+settings_arguments() { # those for this JDK and this cache
+  java_options 18 "$java_version"
+  printf '%s\n' "$(quoted "-Djna.tmpdir=$DJL_CACHE_DIR/jna")"
 }
 
 # Models' arrays of megabytes come and go in every round. The system's own allocator hands them back at once and gets fresh
@@ -75,7 +83,7 @@ END
 
 first_cell='Experiment.ring(8).dirichlet(0.1).klAdam().run(1);'
 
-archive_key() { echo "$java_build"; java_arguments; echo "$first_cell"; }
+archive_key() { echo "$java_build"; java_options 18 "$java_version"; build_arguments; echo "$first_cell"; }
 
 archived() { # is there an archive, or was it tried, for this JDK and these jars?
   [ "$(cat "$archive.key" 2>/dev/null)" = "$(archive_key)" ] &&
@@ -94,7 +102,7 @@ rehearse() { "$java" "@$archive.args" grapevine.kernel.Rehearsal "$first_cell" <
 record() {
   rm -f "$archive" "$archive.new"
   archive_key >"$archive.key.new"
-  { java_arguments; quoted "-XX:ArchiveClassesAtExit=$archive.new"; } >"$archive.args"
+  { settings_arguments; build_arguments; quoted "-XX:ArchiveClassesAtExit=$archive.new"; } >"$archive.args"
   # The archive serves all terminals, so it is made without the options of this one, unless Java does not run without them.
   if (unset JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS; rehearse) || rehearse; then
     mv -f "$archive.new" "$archive"
@@ -116,15 +124,36 @@ END
 prepare() { # prepare TOOL ...: the tools, the build, and the kernel as Jupyter and Java look for it
   need java "$@"
   build
-  spec=$own/jupyter/kernels/grapevine # the name that notebooks ask for
-  mkdir -p "$spec"
   record_classes
   share_libraries
   share_user_cache
-  { java_arguments; archive_arguments; } | write "$own/java.args"
-  kernel_json "Grapevine (Java)" "$(quoted "$java"), $(quoted "@$own/java.args"), \"grapevine.kernel.Main\"" | write "$spec/kernel.json"
-  write "$spec/logo-svg.svg" <"$root/toolkit/kernel/src/wheel/kernelspec/logo-svg.svg"
+  write_kernels
+  export JUPYTER_PATH="$settings${JUPYTER_PATH:+:$JUPYTER_PATH}"
+}
+
+# Jupyter and Java read their files anew for each kernel. So every choice of JDK, cache, data folder and allocator has a
+# folder of its own, which commands with other settings leave alone. All share the class path, and so follow a new build.
+
+write_kernels() { # sets settings, that folder, and common_arguments, the file that all share
+  settings=$own/settings/$({ kernel_json '' "$java"; echo "$java_version"; } | cksum | tr -c '0-9\n' -)
+  common_arguments=$own/settings/java.args
+  spec=$settings/kernels/grapevine # the name that notebooks ask for
+  mkdir -p "$spec"
+  { build_arguments; archive_arguments; } | write "$common_arguments"
+  settings_arguments | write "$settings/java.args"
+  kernel_json "Grapevine (Java)" \
+    "$(quoted "$java"), $(quoted "@$settings/java.args"), $(quoted "@$common_arguments"), \"grapevine.kernel.Main\"" | write "$spec/kernel.json"
   stock_kernel
+  copy_latest_settings
+  write "$settings/kernels/grapevine/logo-svg.svg" <"$root/toolkit/kernel/src/wheel/kernelspec/logo-svg.svg"
+}
+
+copy_latest_settings() { # to fixed places: for kernels that releases up to 0.4.0 installed, and for JUPYTER_PATH=build/jupyter
+  cat "$settings/java.args" "$common_arguments" | write "$own/java.args"
+  for kernel in "$settings"/kernels/*; do
+    mkdir -p "$own/jupyter/kernels/${kernel##*/}"
+    write "$own/jupyter/kernels/${kernel##*/}/kernel.json" <"$kernel/kernel.json"
+  done
 }
 
 share_libraries() { # native ones, which engines unpack at their first start, into folders that are closed to others
@@ -169,7 +198,7 @@ link_missing() { # link_missing FOLDER PATTERN: a folder that both caches have i
 }
 
 stock_kernel() { # JJava as pip brings it, with the toolkit on its class path; notebooks that ask for "java" find it
-  jjava=$build/python/share/jupyter/kernels/java/jjava.jar spec=$own/jupyter/kernels/java
+  jjava=$build/python/share/jupyter/kernels/java/jjava.jar spec=$settings/kernels/java
   [ -e "$jjava" ] || return 0
   mkdir -p "$spec"
   kernel_json "Java (JJava)" "$(quoted "$java"), \"--add-opens\", \"jdk.jshell/jdk.jshell=ALL-UNNAMED\", \"-Dai.djl.offline=true\",
@@ -200,13 +229,13 @@ start_script() { # what Jupyter starts: it says what is wrong when this folder w
   cat <<END
 #!/bin/sh
 # Starts Grapevine's kernel; written by ./lab install. The build behind it may change, this script need not.
-for needed in $(shell_quoted "$java") $(shell_quoted "$own/java.args"); do
+for needed in $(shell_quoted "$java") $(shell_quoted "$common_arguments"); do
   [ -e "\$needed" ] || {
     echo "Grapevine's kernel needs \$needed, which is gone; run ./lab install again in the folder of Grapevine" >&2
     exit 1
   }
 done
-exec $(shell_quoted "$java") $(shell_quoted "@$own/java.args") grapevine.kernel.Main "\$1"
+exec $(shell_quoted "$java") "@\$(dirname "\$0")/java.args" $(shell_quoted "@$common_arguments") grapevine.kernel.Main "\$1"
 END
 }
 
@@ -220,7 +249,7 @@ install_kernel() {
   mkdir "$tmp/grapevine"
   start_script >"$tmp/grapevine/start.sh"
   kernel_json "Grapevine (Java)" '"sh", "{resource_dir}/start.sh"' >"$tmp/grapevine/kernel.json"
-  cp "$root/toolkit/kernel/src/wheel/kernelspec/logo-svg.svg" "$tmp/grapevine"
+  cp "$settings/java.args" "$root/toolkit/kernel/src/wheel/kernelspec/logo-svg.svg" "$tmp/grapevine"
   "$jupyter" kernelspec install "$place" --replace --name=grapevine "$tmp/grapevine"
 }
 

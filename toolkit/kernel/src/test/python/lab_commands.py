@@ -27,6 +27,8 @@ from offline import offline_browser
 ROOT = Path(__file__).resolve().parents[5]
 BUILD = ROOT / "build"
 CHECKS = 'for (int i = 1; i < 3; i++) Check.same(i, 2);\nCheck.same(3, 4).about("x");\nCheck.same(5, 6)'
+SETTINGS = """String.join(",", System.getenv("GRAPEVINE_DATASETS"), System.getenv("DJL_CACHE_DIR"),
+    System.getProperty("jna.tmpdir"), System.getProperty("chosen.jdk"))"""
 
 
 class LabCase(unittest.TestCase):
@@ -61,10 +63,10 @@ class LabCase(unittest.TestCase):
         self.assert_failed_checks_are_shown_once(str(failing.outputs))
         self.assertNotIn("Not yet", str(passing.outputs))
 
-    def assert_installed_kernel_computes(self):
-        name = self.notebook("links.ipynb", 'System.out.println(Topology.ring(21).links() + " links");')
+    def assert_installed_kernel_computes(self, settings=""):
+        name = self.notebook("links.ipynb", f'System.out.println(Topology.ring(21).links() + " links " + {SETTINGS});')
         options = ["--execute", "--ExecutePreprocessor.kernel_name=grapevine", "--to=markdown", "--stdout"]
-        self.assertIn("42 links", self.call(sys.executable, "-m", "nbconvert", *options, name))
+        self.assertIn(f"42 links {settings}", self.call(sys.executable, "-m", "nbconvert", *options, name))
 
 
 class Commands(LabCase):
@@ -80,8 +82,8 @@ class Commands(LabCase):
         self.assertIn("such as sweeps, got sweps", self.lab("pictures", "sweps", status=1))
         self.assertIn("no such notebook: none.ipynb", self.lab("run", "none.ipynb", status=1))
 
-    def served(self, *options):
-        """The names in the folder that Jupyter shows."""
+    def server(self, *options):
+        """Starts Jupyter, and returns a function that asks its API."""
         with socket.socket() as free:
             free.bind(("127.0.0.1", 0))
             port, token = free.getsockname()[1], secrets.token_hex()
@@ -92,30 +94,70 @@ class Commands(LabCase):
         server = subprocess.Popen(command, cwd=self.folder, env=environment, stdout=log, stderr=log)
         self.addCleanup(server.wait)
         self.addCleanup(server.terminate)
+
+        def ask(resource):
+            with urllib.request.urlopen(f"http://127.0.0.1:{port}/api/{resource}?token={token}") as answer:
+                return json.load(answer)
+
         end = time.monotonic() + PATIENCE
         while True:
             try:
-                with urllib.request.urlopen(f"http://127.0.0.1:{port}/api/contents?token={token}") as answer:
-                    return [entry["name"] for entry in json.load(answer)["content"]]
+                ask("status")
+                return ask
             except OSError:
                 if server.poll() is not None or time.monotonic() > end:
                     log.seek(0)
                     self.fail(f"Jupyter did not answer:\n{log.read()}")
                 time.sleep(0.2)
 
-    def test_jupyter_opens_the_shipped_notebooks(self):
-        self.assertIn("quickstart.ipynb", self.served())
+    def served(self, *options):
+        """The names in the folder that Jupyter shows."""
+        return [entry["name"] for entry in self.server(*options)("contents")["content"]]
+
+    def choose_settings(self, name):
+        """Gives later commands a data folder, a cache and a JDK of their own, and returns what SETTINGS then is."""
+        home, jdk = self.folder / name, os.environ.get("JAVA_HOME")
+        (home / "bin").mkdir(parents=True)
+        for tool in "java", "javac":
+            real = shutil.which(tool, path=f"{jdk}/bin" if jdk else None)
+            (home / "bin" / tool).write_text(f'#!/bin/sh\nexec "{real}" -Dchosen.jdk={name} "$@"\n')
+            (home / "bin" / tool).chmod(0o755)
+        (home / "djl").symlink_to(os.environ.get("DJL_CACHE_DIR", BUILD / "djl"))  # no engine is unpacked again
+        self.environment.update(GRAPEVINE_DATASETS=str(home / "data"), GRAPEVINE_CACHE=str(home), JAVA_HOME=str(home))
+        own_jdk = list(BUILD.glob("java/*")) + list(BUILD.glob("conda/lib/jvm"))  # ./lab prefers it to JAVA_HOME
+        return f"{home}/data,{home}/djl,{home}/djl/jna,{'null' if own_jdk else name}"
+
+    def test_two_jupyters_open_their_own_folders_and_keep_their_own_settings(self):
+        (self.folder / "week 1").mkdir()
+        self.notebook("week 1/mine.ipynb")
+        self.choose_settings("first")
+        first = self.server()
+        kernels = first("kernelspecs")
+        self.choose_settings("second")
+        second = self.server("week 1")
+        self.choose_settings("third")
+        self.lab("exec", "--help")
+        self.assertEqual(kernels, first("kernelspecs"))
+        for name, ask, notebook in ("first", first, "quickstart.ipynb"), ("second", second, "mine.ipynb"):
+            self.assertIn(notebook, [entry["name"] for entry in ask("contents")["content"]])
+            for kernel in "grapevine", "java":
+                variables = ask(f"kernelspecs/{kernel}")["spec"]["env"]
+                self.assertEqual(str(self.folder / name / "data"), variables["GRAPEVINE_DATASETS"])
+
+    @long
+    def test_a_running_command_keeps_its_settings_for_its_next_kernels(self):
+        expected = self.choose_settings("first")
+        unset = "-u GRAPEVINE_DATASETS -u GRAPEVINE_CACHE".split()
+        other = json.dumps(["env", *unset, f"JAVA_HOME={os.environ.get('JAVA_HOME', '')}", str(ROOT / "lab"), "exec", "--help"])
+        cell = f'System.out.println({SETTINGS} + " status " + new ProcessBuilder({other[1:-1]}).start().waitFor());'
+        self.lab("run", "--output=out", self.notebook("a.ipynb", cell), self.notebook("b.ipynb", cell))
+        self.assertIn(f"{expected} status 0", (self.folder / "out/b.ipynb").read_text("utf-8"))
 
     @long
     def test_jupyter_opens_the_folder_that_is_asked_for(self):
         (self.folder / "week 1").mkdir()
         self.notebook("week 1/mine.ipynb")
         self.assertEqual(["mine.ipynb"], self.served("--notebook-dir=week 1"))
-
-    def test_jupyter_opens_a_folder_that_is_named_alone(self):
-        (self.folder / "week 1").mkdir()
-        self.notebook("week 1/mine.ipynb")
-        self.assertEqual(["mine.ipynb"], self.served("week 1"))
 
     @unittest.skipUnless(shutil.which("git"), "the git program is missing")
     def test_a_checkout_with_the_line_ends_of_windows_starts(self):
@@ -279,9 +321,12 @@ class Commands(LabCase):
         self.assertEqual(3, said.count("new Lazy(0.1)) after 3 rounds"), said)
         self.assertEqual(2, said.count("The code of Lazy, or a variable that it reads, has changed"), said)
 
-    def test_install_gives_jupyter_a_kernel(self):
+    def test_install_gives_jupyter_a_kernel_that_keeps_its_settings(self):
+        installed = self.choose_settings("first")
         self.lab("install")
-        self.assert_installed_kernel_computes()
+        self.choose_settings("second")
+        self.lab("exec", "--help")
+        self.assert_installed_kernel_computes(installed)
 
     def test_uninstall_removes_that_kernel_alone(self):
         kernels = self.folder / "jupyter/kernels"
@@ -350,12 +395,8 @@ class CostlyCommands(LabCase):
             return {path: path.read_bytes() for path in ROOT.glob("notebooks/papers/results/*/*")}
 
         before = results()
-        spec = shutil.copytree(BUILD / "jupyter/kernels/grapevine", self.folder / "jupyter/kernels/grapevine") / "kernel.json"
-        kernel = json.loads(spec.read_text("utf-8"))
-        kernel["env"]["GRAPEVINE_DATASETS"] = str(self.folder / "data")  # ./lab would write that into the shared spec
-        spec.write_text(json.dumps(kernel), "utf-8")
-        command = [sys.executable, ROOT / "toolkit/kernel/src/lab/commands.py", self.folder, kernel["argv"][0]]
-        self.call(*command, "figures", "--output", "out")
+        self.environment["GRAPEVINE_DATASETS"] = str(self.folder / "data")
+        self.lab("figures", "--output", "out")
         self.assertEqual(before, results())
         self.assertEqual([], [path for path in self.folder.glob("data/**/*") if path.is_file()])
         for name in "kl/table-1.tex", "nonlinear/figure-4.pdf", "nonlinear/table-s2.tex", "langevin/calibration.pdf":
