@@ -242,6 +242,20 @@ class Commands(LabCase):
         (self.folder / "a.jsh").write_text('System.out.println("answer" + 6 * 7);\nmissing();\n')
         self.assertIn("answer42", self.lab("exec", "a.jsh", status=1))
 
+    def test_exec_prints_one_line_for_a_loop_that_continues_a_run(self):
+        script = """
+            var a = Experiment.ring(3).consensusOnly().run(1);
+            var b = a.fork(e -> e);
+            for (int k = 0; k < 2; k++) { a.run(10); b.run(20); System.out.println("inside"); }
+            System.out.println("after");
+            for (int k = 0; k < 2; k++) { var c = a.experiment().run(2); c.run(2).run(2); }
+            a.run(1);
+            { a.run(1); System.exit(0); }
+        """
+        said = self.call("sh", "-c", '"$0" exec - 2>&1', ROOT / "lab", typed=script)
+        expected = "1/1 inside inside 21/21 41/41 after 2/2 6/6 2/2 6/6 22/22 23/23"
+        self.assertEqual(expected.split(), re.findall(r"(?<=round )\S+|inside|after", said), said)
+
     def test_job_does_a_run_of_a_sweep_and_exec_shows_each_failed_check_once(self):
         sweep = """
             var task = Quadratic.of(new double[][] {{1}, {1}, {1}}, new double[][] {{0}, {1}, {2}});

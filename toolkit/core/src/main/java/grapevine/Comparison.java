@@ -8,6 +8,7 @@ import grapevine.charts.Tables;
 import grapevine.core.History;
 import grapevine.core.NotFinite;
 import grapevine.core.StoppingRule;
+import grapevine.core.internal.RoundText;
 import grapevine.internal.Arguments;
 import grapevine.internal.report.ThinnedHistory;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import tech.tablesaw.api.Table;
 
@@ -34,6 +36,7 @@ public final class Comparison implements AutoCloseable, Drawable {
     private static final AtomicReference<Comparison> FAILED = new AtomicReference<>();
 
     private final Map<String, Run> runs;
+    private Live lastShown; // null before the first call that shows progress
 
     private Comparison(Map<String, Run> runs) {
         this.runs = runs;
@@ -136,9 +139,7 @@ public final class Comparison implements AutoCloseable, Drawable {
             throw refused;
         }
         Comparison again = new Comparison(Collections.unmodifiableMap(runs));
-        int all = rounds.values().stream().mapToInt(Integer::intValue).sum();
-        int end = origin.runs().stream().mapToInt(Origin.Part::rounds).max().orElseThrow();
-        again.shown(Live.start("", all), end, (run, progress) -> run.run(rounds.get(run), progress));
+        again.runEach(rounds::get);
         origin.compare(again.parts());
         return again;
     }
@@ -146,23 +147,28 @@ public final class Comparison implements AutoCloseable, Drawable {
     /** Runs each experiment for this many more rounds, >= 0, one experiment after the other. */
     public Comparison run(int rounds) {
         Arguments.requireRounds(rounds);
-        int all = (int) Math.min(Integer.MAX_VALUE, (long) rounds * runs.size());
-        int before = runs.values().stream().mapToInt(Run::rounds).max().orElse(0);
-        int end = (int) Math.min(Integer.MAX_VALUE, (long) before + rounds);
-        return shown(Live.start("", all), end, (run, progress) -> run.run(rounds, progress));
+        return runEach(run -> rounds);
+    }
+
+    private Comparison runEach(ToIntFunction<Run> rounds) {
+        long all = runs.values().stream().mapToLong(rounds::applyAsInt).sum();
+        return shown(
+                Live.start("", (int) Math.min(Integer.MAX_VALUE, all)),
+                run -> (int) Math.min(Integer.MAX_VALUE, (long) run.rounds() + rounds.applyAsInt(run)),
+                (run, progress) -> run.run(rounds.applyAsInt(run), progress));
     }
 
     /** Runs each experiment until this virtual time, >= 0, however many rounds that takes. */
     public Comparison until(double time) {
         Run.requireTime(time);
-        return shown(Live.open("", 0), 0, (run, progress) -> run.until(time, progress));
+        return shown((run, progress) -> run.until(time, progress));
     }
 
     /** Runs each experiment until a rule stops it, and says where; see {@link Run#until(StoppingRule)}. */
     public Comparison until(StoppingRule rule) {
         for (Run run : runs.values()) run.watch(rule);
         Map<Run, Boolean> ended = new HashMap<>();
-        shown(Live.open("", 0), 0, (run, progress) -> {
+        shown((run, progress) -> {
             boolean stopped = run.until(rule, progress);
             if (!Thread.currentThread().isInterrupted()) ended.put(run, stopped);
         });
@@ -175,12 +181,18 @@ public final class Comparison implements AutoCloseable, Drawable {
     /** Runs each experiment as long as its clients have sent at most this many bytes: a comparison at equal cost. */
     public Comparison untilBytes(double bytes) {
         Run.requireBytes(bytes);
-        return shown(Live.open("", 0), 0, (run, progress) -> run.untilBytes(bytes, progress));
+        return shown((run, progress) -> run.untilBytes(bytes, progress));
     }
 
-    private Comparison shown(Live live, int end, BiConsumer<Run, IntConsumer> running) {
+    private Comparison shown(BiConsumer<Run, IntConsumer> running) {
+        return shown(Live.open("", 0), run -> RoundText.UNKNOWN, running);
+    }
+
+    /** @param lastRound is asked before a run goes on */
+    private Comparison shown(Live live, ToIntFunction<Run> lastRound, BiConsumer<Run, IntConsumer> running) {
+        lastShown = live.continuing(lastShown);
         try {
-            all(live, end, running);
+            all(live, lastRound, running);
         } catch (RuntimeException | Error failure) {
             FAILED.set(this);
             throw failure;
@@ -188,38 +200,50 @@ public final class Comparison implements AutoCloseable, Drawable {
         return this;
     }
 
-    private void all(Live live, int end, BiConsumer<Run, IntConsumer> running) {
+    private void all(Live live, ToIntFunction<Run> lastRound, BiConsumer<Run, IntConsumer> running) {
+        int end = runs.values().stream().mapToInt(lastRound).max().orElseThrow();
         int[] before = {0};
+        int begun = 0;
+        String stopped = null; // where the latest run that did not reach its end stands
         IllegalStateException failure = null;
         List<String> warnings = new ArrayList<>();
         try {
             for (Map.Entry<String, Run> entry : runs.entrySet()) {
                 Run run = entry.getValue();
-                int start = run.rounds();
+                int start = run.rounds(), last = lastRound.applyAsInt(run);
+                String which = " · experiment " + ++begun + " of " + runs.size();
+                live.position(() -> RoundText.of(run.rounds(), last) + which);
+                boolean complete = false;
                 try {
                     running.accept(
                             run,
                             round -> live.update(
                                     before[0] + round - start,
                                     entry.getKey() + " " + run.note(run.recorded()),
-                                    () -> chart(histories(Run::recorded), end)));
+                                    () -> chart(histories(Run::recorded), Math.max(0, end))));
+                    complete = !Thread.currentThread().isInterrupted();
                     run.warning().ifPresent(warning -> warnings.add(entry.getKey() + ": " + warning));
                 } catch (IllegalStateException diverged) { // the others continue
                     if (failure == null) failure = named(entry.getKey(), run, diverged);
+                } finally {
+                    before[0] += run.rounds() - start;
+                    if (!complete) stopped = RoundText.stopped(run.rounds(), last) + which;
                 }
-                before[0] += run.rounds() - start;
                 if (Thread.currentThread().isInterrupted()) break;
             }
         } finally {
             Map<String, History> newest = histories(run -> ThinnedHistory.after(before[0], run.newest()));
-            if (!newest.isEmpty())
-                live.finish(
-                        before[0],
-                        runs.size() + " experiments" + Run.deviceNote(runs.values()),
-                        () -> chart(newest, 0));
+            String position = (stopped == null ? ended(end) : stopped) + Run.deviceNote(runs.values());
+            live.position(() -> position);
+            if (!newest.isEmpty()) live.finish(before[0], "", () -> chart(newest, 0));
         }
         warnings.forEach(System.err::println);
         if (failure != null) throw failure;
+    }
+
+    private String ended(int last) {
+        return RoundText.ended(runs.values().stream().mapToInt(Run::rounds), last) + " · " + runs.size()
+                + (runs.size() == 1 ? " experiment" : " experiments");
     }
 
     private static IllegalStateException named(String label, Run run, IllegalStateException diverged) {

@@ -10,6 +10,7 @@ import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.core.internal.RoundText;
 import grapevine.internal.Arguments;
 import grapevine.internal.report.Checklist;
 import grapevine.internal.report.Goal;
@@ -79,6 +80,7 @@ public final class Results implements Drawable {
         Live live = Live.start("", rounds(0), shown((long) size() * rounds));
         int before = done() - saved.taken();
         all().forEach(Cell::forgetFailures);
+        live.position(this::runsDone); // a cluster does not tell the rounds
         try {
             if (sweep.parts.cluster() == null) here(live, before);
             else
@@ -91,11 +93,25 @@ public final class Results implements Drawable {
             saved.write();
             if (begun()) last = chart();
             Chart shown = last;
-            if (shown != null) live.finish(rounds(0), done() + " of " + size() + " runs", () -> shown);
+            live.position(this::ended);
+            if (shown != null) live.finish(rounds(0), runsDone(), () -> shown);
         }
         if (!Thread.currentThread().isInterrupted())
             all().forEach(cell -> cell.warning().ifPresent(System.err::println));
         return this;
+    }
+
+    private String runsDone() {
+        return done() + " of " + size() + " runs";
+    }
+
+    /** The rounds of the reported runs, which a budget of bytes may have ended early. */
+    private String ended() {
+        if (done() < size()) return "stopped";
+        return RoundText.ended(
+                all().stream().flatMap(cell -> cell.runs.values().stream()).mapToInt(history -> history.last()
+                        .round()),
+                rounds);
     }
 
     /** Does the missing runs one after the other, until an interrupt. */
@@ -116,6 +132,7 @@ public final class Results implements Drawable {
     }
 
     private void show(Live live, String setting, int round, String name, Run run) {
+        live.position(() -> RoundText.of(round, rounds) + " · run " + (done() + 1) + " of " + size());
         live.update(rounds(round), name + Run.deviceNote(List.of(run)), () -> {
             String metric = Run.headline(run.recorded());
             Map<String, History> curves = charts.averages(setting, metric);

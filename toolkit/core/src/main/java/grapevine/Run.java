@@ -74,7 +74,7 @@ import tech.tablesaw.api.Table;
  *   var run = Experiment.ring(8).dirichlet(0.1).klAdam().run(50);
  *   run.run(50);                         // goes on to round 100
  *   run.chart("consensusDistance");
- *   run.save(Path.of("ring.run"));
+ *   run.save("ring.run");
  *   var slower = run.fork(e -> e.learningRate(0.003));
  *   run.compare(slower).run(50);         // both go on, in one chart
  * }</pre>
@@ -101,6 +101,7 @@ public final class Run implements AutoCloseable, Drawable {
     private final FailedTraining failedTraining;
     private final MessageInspection messages;
     private final Stopping stopping;
+    private Live lastShown; // null before the first call that shows progress
     private boolean begunInFormat3;
     private boolean warned; // of the failed training that still lasts
     private Map<String, String> code; // the hashes of own records, as they were in the last rounds
@@ -278,6 +279,7 @@ public final class Run implements AutoCloseable, Drawable {
 
     private Run shown(Live live, int end, Consumer<IntConsumer> running) {
         int start = loop.round();
+        lastShown = live.continuing(lastShown);
         try {
             running.accept(done -> live.update(done, note(loop.recorded()), () -> chart(loop.recorded(), end)));
         } catch (NotFinite diverged) {

@@ -19,7 +19,7 @@ import org.dflib.jjava.jupyter.kernel.display.DisplayData;
  */
 final class CheckReport {
     private static final String MIME_TYPE = "application/vnd.grapevine.failed-checks+json";
-    private static final String TOP_LEVEL = "do_it$"; // JShell's methods for the statements of a cell
+    static final String TOP_LEVEL = "do_it$"; // JShell's methods for the statements of a cell
     private static final int MOST_SHOWN = 10;
 
     private final BaseKernel kernel;

@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import grapevine.core.internal.RoundText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,15 +24,18 @@ public final class Live {
 
     private static final long INTERVAL = 200_000_000;
     private static final int SHARE = 5;
-    private static final int UNKNOWN = -1;
+    private static final int UNKNOWN = RoundText.UNKNOWN;
     private static volatile Supplier<Screen> screens = Terminal::here;
 
     private final String title;
     private int from;
     private int rounds;
-    private final Screen screen;
+    private Screen screen;
     private final LongSupplier clock;
     private final long start;
+    private Supplier<String> position; // null: the rounds that are counted
+    private long earlierRounds, earlierNanos; // of the calls whose line this one replaces
+    private long shownRounds, shownNanos; // behind the speed in the latest line
     private long next;
     private boolean finished;
 
@@ -63,6 +67,33 @@ public final class Live {
     /** Shows runs on other screens from now on. */
     static void showOn(Supplier<Screen> screens) {
         Live.screens = screens;
+    }
+
+    /**
+     * Takes over the line of the call that this one continues, if that was in the same cell. Speed and time then cover
+     * both. Call it before the first update.
+     *
+     * @param earlier null if there was no such call
+     * @return this
+     */
+    public Live continuing(Live earlier) {
+        if (earlier == null) return this;
+        screen = screen.continuing(earlier.screen);
+        if (screen == earlier.screen) {
+            earlierRounds = shownRounds = earlier.shownRounds;
+            earlierNanos = shownNanos = earlier.shownNanos;
+        }
+        return this;
+    }
+
+    /**
+     * Words the position among several runs, such as {@code round 20/50 · experiment 2 of 4}. The rounds that are
+     * counted, those of all runs together, then give only the speed and the time left.
+     *
+     * @param words called for each line that is shown
+     */
+    public void position(Supplier<String> words) {
+        position = words;
     }
 
     /**
@@ -110,14 +141,17 @@ public final class Live {
     }
 
     private String line(int round, String note, long now) {
-        double seconds = (now - start) / 1e9, rate = (round - from) / Math.max(1e-9, seconds);
+        shownRounds = earlierRounds + round - from;
+        shownNanos = earlierNanos + now - start;
+        double seconds = shownNanos / 1e9, rate = shownRounds / Math.max(1e-9, seconds);
         List<String> parts = new ArrayList<>();
         parts.add(title);
-        parts.add((finished && round < rounds ? "stopped at round " : "round ")
-                + round
-                + (rounds == UNKNOWN ? "" : "/" + rounds));
+        if (position != null) parts.add(position.get());
+        else if (finished && round < rounds) parts.add(RoundText.stopped(round, rounds));
+        else parts.add(RoundText.of(round, rounds));
         parts.add(note);
-        if (round > from) parts.add(String.format(Locale.ROOT, rate < 100 ? "%.1f rounds/s" : "%.0f rounds/s", rate));
+        if (shownRounds > 0)
+            parts.add(String.format(Locale.ROOT, rate < 100 ? "%.1f rounds/s" : "%.0f rounds/s", rate));
         if (finished) parts.add(duration(seconds));
         else if (round > from && rounds != UNKNOWN) parts.add(duration((rounds - round) / rate) + " left");
         parts.removeIf(String::isEmpty);

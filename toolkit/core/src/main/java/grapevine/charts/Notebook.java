@@ -5,9 +5,11 @@ import java.lang.reflect.Field;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.dflib.jjava.jupyter.Extension;
 import org.dflib.jjava.jupyter.kernel.BaseKernel;
@@ -51,8 +53,9 @@ public final class Notebook implements Extension {
                             .map(Page::text)
                             .collect(Collectors.joining()));
         // a script that runs without a front end shows its progress in the terminal
-        Live.showOn(
-                () -> none ? Screen.NONE : kernel.getIO().display.isAttached() ? session.screen() : Terminal.here());
+        Supplier<Screen> terminal =
+                kernel instanceof Executor afterScript ? new ScriptProgress(afterScript)::screen : Terminal::here;
+        Live.showOn(() -> none ? Screen.NONE : kernel.getIO().display.isAttached() ? session.screen() : terminal.get());
     }
 
     /** Not every {@link Drawable}: a run has shown its chart while it ran, and {@code save} returns it again. */

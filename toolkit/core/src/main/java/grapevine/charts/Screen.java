@@ -19,6 +19,11 @@ interface Screen {
         public void end(String line, Supplier<Chart> chart) {}
     };
 
+    /** The screen for a call that continues a run: the earlier call's, if its line can still be replaced. */
+    default Screen continuing(Screen earlier) {
+        return this;
+    }
+
     /** Whether anything is shown before the end. */
     boolean wantsProgress();
 

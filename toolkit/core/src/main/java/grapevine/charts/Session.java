@@ -2,7 +2,9 @@ package grapevine.charts;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -64,51 +66,73 @@ final class Session {
         cell = now;
     }
 
-    /** A screen for a running experiment: one output, replaced as the run goes on. */
+    /** A screen for a running experiment: one output, replaced as the run goes on, also by later calls in its cell. */
     Screen screen() {
-        return new Screen() {
-            private final String id = UUID.randomUUID().toString();
-            private boolean begun;
+        return new Output();
+    }
 
-            @Override
-            public boolean wantsProgress() {
-                return !still;
+    private final class Output implements Screen {
+        private final String id = UUID.randomUUID().toString();
+        private final int ownCell = outlet.cell();
+        private final Set<String> displayed = ConcurrentHashMap.newKeySet();
+        private volatile boolean growing;
+
+        @Override
+        public Screen continuing(Screen earlier) {
+            boolean sameCell = earlier instanceof Output output && output.ownCell == ownCell;
+            return sameCell && ownCell != Outlet.UNKNOWN ? earlier : this;
+        }
+
+        @Override
+        public boolean wantsProgress() {
+            return !still;
+        }
+
+        @Override
+        public void progress(String line, Supplier<Chart> chart) {
+            Chart drawn = chart.get();
+            forgetEnd();
+            if (drawn == null) {
+                send(id, Bundle.line(line));
+                return;
             }
+            if (!growing) collapse();
+            growing = true;
+            send(id, new Bundle(line, Bundle.paragraph(line) + STALE + DarkTheme.around(Page.image(drawn)), null));
+        }
 
-            @Override
-            public void progress(String line, Supplier<Chart> chart) {
-                Chart drawn = chart.get();
-                if (drawn == null) {
-                    send(Bundle.line(line));
-                    return;
-                }
-                if (!begun) collapse();
-                send(new Bundle(line, Bundle.paragraph(line) + STALE + DarkTheme.around(Page.image(drawn)), null));
-            }
-
-            @Override
-            public void end(String line, Supplier<Chart> last) {
-                Chart chart = last.get();
+        @Override
+        public void end(String line, Supplier<Chart> last) {
+            Chart chart = last.get();
+            synchronized (Session.this) {
+                forgetEnd();
+                growing = false;
+                if (still) send(id + "-line", Bundle.text(line));
                 if (chart == null) {
-                    send(still ? Bundle.text(line) : Bundle.line(line));
+                    if (!still) send(id, Bundle.line(line));
                     return;
                 }
-                synchronized (Session.this) {
-                    collapse();
-                    if (still) outlet.display(UUID.randomUUID().toString(), Bundle.text(line));
-                    send(
-                            still
-                                    ? new Bundle(chart.toString(), null, chart)
-                                    : new Bundle(line, Bundle.paragraph(line) + page(chart, id), chart));
-                    ended.put(id, still ? Bundle.text("") : Bundle.line(line));
-                }
+                collapse();
+                send(
+                        id,
+                        still
+                                ? new Bundle(chart.toString(), null, chart)
+                                : new Bundle(line, Bundle.paragraph(line) + page(chart, id), chart));
+                ended.put(id, still ? Bundle.text("") : Bundle.line(line));
             }
+        }
 
-            private void send(Bundle bundle) {
-                if (begun) outlet.update(id, bundle);
-                else outlet.display(id, bundle);
-                begun = true;
+        /** The chart of an earlier call is about to be replaced, and plotly.js goes with it. */
+        private void forgetEnd() {
+            synchronized (Session.this) {
+                ended.remove(id);
+                if (id.equals(library)) library = null;
             }
-        };
+        }
+
+        private void send(String output, Bundle bundle) {
+            if (displayed.add(output)) outlet.display(output, bundle);
+            else outlet.update(output, bundle);
+        }
     }
 }

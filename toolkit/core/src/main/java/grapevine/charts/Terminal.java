@@ -17,7 +17,12 @@ final class Terminal implements Screen {
 
     /** The terminal that this program was started in. */
     static Terminal here() {
-        return new Terminal(System.err, System.console() != null);
+        return on(System.err);
+    }
+
+    /** The same through another stream. */
+    static Terminal on(PrintStream out) {
+        return new Terminal(out, System.console() != null);
     }
 
     @Override
@@ -34,6 +39,15 @@ final class Terminal implements Screen {
     @Override
     public void end(String line, Supplier<Chart> chart) {
         out.println(interactive ? "\r" + padded(line) : line);
+        width = 0;
+    }
+
+    /** Removes a line of progress, to make room for other text. */
+    void erase() {
+        if (width == 0) return;
+        out.print("\r" + padded("") + "\r");
+        out.flush();
+        width = 0;
     }
 
     /** Blanks overwrite the rest of a longer line. */

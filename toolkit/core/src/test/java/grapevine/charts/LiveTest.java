@@ -202,6 +202,18 @@ class LiveTest {
     }
 
     @Test
+    void aLineThatIsTakenOverTimesAllItsCallsButNotThePausesBetweenThem() {
+        Live live = null;
+        for (int from = 0; from < 30; from += 10) {
+            live = live(from, from + 10).continuing(live);
+            now += 2_000 * MILLISECOND;
+            live.finish(from + 10, "", chart);
+            now += 60_000 * MILLISECOND;
+        }
+        assertEquals("end: D-SGD · round 30/30 · 5.0 rounds/s · 6.0 s", lines.get(2));
+    }
+
+    @Test
     void aRunThatStopsEarlySaysSoOnce() {
         Live live = live(0, 50);
         now += 1_000 * MILLISECOND;

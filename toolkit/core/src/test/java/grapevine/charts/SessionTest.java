@@ -127,6 +127,40 @@ class SessionTest {
     }
 
     @Test
+    void aRunThatGoesOnInItsCellKeepsItsOutputAndPlotly() {
+        Screen first = session.screen();
+        first.end("round 1/1", () -> chart);
+        session.screen().continuing(first).progress("round 2/3", () -> chart);
+        session.screen().continuing(first).end("round 3/3", () -> chart);
+        assertEquals("round 3/3", only().text());
+        assertTrue(bringsLibrary(only()));
+        assertEquals(2, updates, "it does not shrink in between");
+    }
+
+    @Test
+    void aRunThatGoesOnInALaterOrUnknownCellGetsANewOutput() {
+        Screen screen = session.screen();
+        screen.end("round 1/1", () -> chart);
+        for (int next : new int[] {2, Outlet.UNKNOWN, Outlet.UNKNOWN}) {
+            cell = next;
+            screen = session.screen().continuing(screen);
+            screen.end("more", () -> chart);
+        }
+        assertEquals(4, outputs.size());
+    }
+
+    @Test
+    void aStillRunThatGoesOnKeepsOneLineAndOnePicture() {
+        Session still = new Session(outlet, true);
+        Screen first = still.screen();
+        first.end("round 1/1", () -> chart);
+        still.screen().continuing(first).end("round 2/2", () -> chart);
+        assertEquals(
+                List.of(Bundle.text("round 2/2"), new Bundle(chart.toString(), null, chart)),
+                List.copyOf(outputs.values()));
+    }
+
+    @Test
     void theChartOfAnEarlierRunShrinksWhenTheNextOneIsSeenToRun() {
         session.screen().end("run 1", () -> chart);
         session.screen().progress("run 2", () -> chart);
