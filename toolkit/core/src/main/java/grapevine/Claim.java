@@ -6,6 +6,7 @@ import grapevine.Judgement.Role;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.internal.Arguments;
+import grapevine.internal.names.FileNames;
 import grapevine.internal.report.Goal;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -221,6 +222,11 @@ public final class Claim {
         return with("file", Arguments.required("saveTo", file));
     }
 
+    /** As {@link #saveTo(Path)}, by the file's name: {@code saveTo("runs.json")}. */
+    public Claim saveTo(String file) {
+        return saveTo(FileNames.path("saveTo(file)", file));
+    }
+
     /**
      * Takes the runs that {@link Judgement#publish} wrote to this file, and computes only the others, such as those of
      * another system. The file is read now and never written. {@link #run} rejects data that differ from those of the
@@ -228,6 +234,11 @@ public final class Claim {
      */
     public Claim reuse(Path published) {
         return with("published", new PublishedRuns(List.of(Arguments.required("reuse", published))));
+    }
+
+    /** As {@link #reuse(Path)}, by the file's name: {@code reuse("published.csv")}. */
+    public Claim reuse(String published) {
+        return reuse(FileNames.path("reuse(published)", published));
     }
 
     /**

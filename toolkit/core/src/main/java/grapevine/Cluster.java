@@ -1,6 +1,7 @@
 package grapevine;
 
 import grapevine.internal.Arguments;
+import grapevine.internal.names.FileNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -38,6 +39,11 @@ public interface Cluster {
      */
     static Cluster file(Path file) {
         return new JobFile(Arguments.required("Cluster.file", file));
+    }
+
+    /** As {@link #file(Path)}, by the file's name: {@code file("sweep.jobs")}. */
+    static Cluster file(String file) {
+        return file(FileNames.path("file(file)", file));
     }
 
     /** Does a job here. */

@@ -10,6 +10,7 @@ import grapevine.core.NotFinite;
 import grapevine.core.StoppingRule;
 import grapevine.core.internal.RoundText;
 import grapevine.internal.Arguments;
+import grapevine.internal.names.FileNames;
 import grapevine.internal.report.ThinnedHistory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -142,6 +143,11 @@ public final class Comparison implements AutoCloseable, Drawable {
         again.runEach(rounds::get);
         origin.compare(again.parts());
         return again;
+    }
+
+    /** As {@link #from(Path)}, by the file's name: {@code from("figure.pdf")}. */
+    public static Comparison from(String picture) {
+        return from(FileNames.path("from(picture)", picture));
     }
 
     /** Runs each experiment for this many more rounds, >= 0, one experiment after the other. */
@@ -313,6 +319,11 @@ public final class Comparison implements AutoCloseable, Drawable {
     public Comparison csv(Path path) {
         Tables.save(table(), path);
         return this;
+    }
+
+    /** As {@link #csv(Path)}, by the file's name: {@code csv("runs.csv")}. */
+    public Comparison csv(String path) {
+        return csv(FileNames.path("csv(path)", path));
     }
 
     /** The runs by label, in the order of the experiments. */

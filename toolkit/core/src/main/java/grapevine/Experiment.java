@@ -38,6 +38,7 @@ import grapevine.graph.Topology;
 import grapevine.graph.Weights;
 import grapevine.internal.Arguments;
 import grapevine.internal.ChosenLearningRate;
+import grapevine.internal.names.FileNames;
 import grapevine.simulation.Attackers;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Models;
@@ -293,6 +294,11 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
         return with("startFrom", StartingWeights.of(weights));
     }
 
+    /** As {@link #startFrom(Path)}, by the file's name: {@code startFrom("model.safetensors")}. */
+    public Experiment startFrom(String weights) {
+        return startFrom(FileNames.path("startFrom(weights)", weights));
+    }
+
     /**
      * A task without a data set, such as a {@link grapevine.tasks.Quadratic}. Choosing data, a partition or a model
      * later replaces it. The run does not close it.
@@ -447,6 +453,11 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
         return with("checkpointEvery", new Saving(rounds, path));
     }
 
+    /** As {@link #checkpointEvery(int, Path)}, by the file's name: {@code checkpointEvery(10, "long.run")}. */
+    public Experiment checkpointEvery(int rounds, String path) {
+        return checkpointEvery(rounds, FileNames.path("checkpointEvery(rounds, path)", path));
+    }
+
     /**
      * Runs this many rounds, >= 0. If the run diverges or fails, {@link Run#failed()} returns it as it was after its
      * last complete round.
@@ -469,6 +480,11 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     /** Resumes a saved run of this experiment, even if the experiment uses classes defined in a notebook. */
     public Run resume(Path saved) {
         return Run.resume(this, saved);
+    }
+
+    /** As {@link #resume(Path)}, by the file's name: {@code resume("ring.run")}. */
+    public Run resume(String saved) {
+        return resume(FileNames.path("resume(saved)", saved));
     }
 
     /** The graph of the clients. */

@@ -11,6 +11,7 @@ import grapevine.core.Records;
 import grapevine.core.Subject;
 import grapevine.core.Verdict;
 import grapevine.internal.Arguments;
+import grapevine.internal.names.FileNames;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import java.nio.file.Path;
@@ -139,10 +140,20 @@ public final class Judgement implements Drawable {
         return new Judgement(JudgementFile.read(Arguments.required("from", file)), List.of());
     }
 
+    /** As {@link #from(Path)}, by the file's name: {@code from("claim.json")}. */
+    public static Judgement from(String file) {
+        return from(FileNames.path("from(file)", file));
+    }
+
     /** Writes the score of every run and the code of every contender as JSON, completely or not at all. */
     public Judgement save(Path file) {
         JudgementFile.write(data, Arguments.required("save", file));
         return this;
+    }
+
+    /** As {@link #save(Path)}, by the file's name: {@code save("claim.json")}. */
+    public Judgement save(String file) {
+        return save(FileNames.path("save(file)", file));
     }
 
     /**
@@ -163,6 +174,11 @@ public final class Judgement implements Drawable {
                             + "; save(file) writes any judgement");
         PublishedRuns.write(runs, path);
         return this;
+    }
+
+    /** As {@link #publish(Path)}, by the file's name: {@code publish("published.csv")}. */
+    public Judgement publish(String path) {
+        return publish(FileNames.path("publish(path)", path));
     }
 
     Side side(Role role) {

@@ -12,6 +12,7 @@ import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.internal.RoundText;
 import grapevine.internal.Arguments;
+import grapevine.internal.names.FileNames;
 import grapevine.internal.report.Checklist;
 import grapevine.internal.report.Goal;
 import grapevine.internal.report.LatexTable;
@@ -65,6 +66,11 @@ public final class Results implements Drawable {
                 .run(origin.runs().get(0).rounds());
         origin.compare(again.all().stream().map(Cell::part).toList());
         return again;
+    }
+
+    /** As {@link #from(Path)}, by the file's name: {@code from("figure.pdf")}. */
+    public static Results from(String picture) {
+        return from(FileNames.path("from(picture)", picture));
     }
 
     private Supplier<String> origin() {
@@ -453,6 +459,11 @@ public final class Results implements Drawable {
         return this;
     }
 
+    /** As {@link #csv(Path)}, by the file's name: {@code csv("results.csv")}. */
+    public Results csv(String path) {
+        return csv(FileNames.path("csv(path)", path));
+    }
+
     /**
      * Writes the final numbers of all runs so far to a small CSV file, including those for tuning. With {@link
      * Sweep#reuse}, others get the tables without the data, and add algorithms without repeating these runs. The file has
@@ -464,9 +475,19 @@ public final class Results implements Drawable {
         return publish(path, false);
     }
 
+    /** As {@link #publish(Path)}, by the file's name: {@code publish("published.csv")}. */
+    public Results publish(String path) {
+        return publish(FileNames.path("publish(path)", path));
+    }
+
     /** {@link #publish} with every measurement of the reported runs, so that others get the curves as well. */
     public Results publishCurves(Path path) {
         return publish(path, true);
+    }
+
+    /** As {@link #publishCurves(Path)}, by the file's name: {@code publishCurves("curves.csv")}. */
+    public Results publishCurves(String path) {
+        return publishCurves(FileNames.path("publishCurves(path)", path));
     }
 
     /** {@link #publishCurves} for the runs that have a key; the file keeps its other runs. */

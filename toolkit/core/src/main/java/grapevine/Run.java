@@ -30,6 +30,7 @@ import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
 import grapevine.internal.Arguments;
 import grapevine.internal.code.Text;
+import grapevine.internal.names.FileNames;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
@@ -656,6 +657,11 @@ public final class Run implements AutoCloseable, Drawable {
         return this;
     }
 
+    /** As {@link #csv(Path)}, by the file's name: {@code csv("run.csv")}. */
+    public Run csv(String path) {
+        return csv(FileNames.path("csv(path)", path));
+    }
+
     /**
      * What the best and the worst client make of test images: the images that they get wrong, with the classes that they
      * predict; or the first ones, with their masks or reconstructions.
@@ -764,6 +770,11 @@ public final class Run implements AutoCloseable, Drawable {
         return again;
     }
 
+    /** As {@link #from(Path)}, by the file's name: {@code from("figure.pdf")}. */
+    public static Run from(String picture) {
+        return from(FileNames.path("from(picture)", picture));
+    }
+
     /** The number of rounds done. */
     public synchronized int rounds() {
         return loop.round();
@@ -788,6 +799,11 @@ public final class Run implements AutoCloseable, Drawable {
         return this;
     }
 
+    /** As {@link #save(Path)}, by the file's name: {@code save("ring.run")}. */
+    public Run save(String path) {
+        return save(FileNames.path("save(path)", path));
+    }
+
     private void write(Path path) throws IOException {
         boolean interrupted = Thread.interrupted(); // engines may refuse to copy arrays in an interrupted thread
         try {
@@ -808,6 +824,11 @@ public final class Run implements AutoCloseable, Drawable {
      */
     public static Run resume(Path saved) {
         return resume(null, saved);
+    }
+
+    /** As {@link #resume(Path)}, by the file's name: {@code resume("ring.run")}. */
+    public static Run resume(String saved) {
+        return resume(FileNames.path("resume(saved)", saved));
     }
 
     /** @param typed the experiment, if it uses classes defined in a notebook; else null */

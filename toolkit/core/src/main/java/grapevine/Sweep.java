@@ -10,6 +10,7 @@ import grapevine.data.Source;
 import grapevine.internal.Arguments;
 import grapevine.internal.RateSearch;
 import grapevine.internal.code.Text;
+import grapevine.internal.names.FileNames;
 import grapevine.internal.report.Goal;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -273,6 +274,11 @@ public final class Sweep {
         return with("file", Arguments.required("saveTo", file));
     }
 
+    /** As {@link #saveTo(Path)}, by the file's name: {@code saveTo("sweep.json")}. */
+    public Sweep saveTo(String file) {
+        return saveTo(FileNames.path("saveTo(file)", file));
+    }
+
     /**
      * Takes the runs that {@link Results#publish} wrote to this file, and computes only the others, such as those of one
      * more algorithm. A run is found by its experiment, rate, seed, rounds and budget, not by its name. The file is read
@@ -281,6 +287,11 @@ public final class Sweep {
      */
     public Sweep reuse(Path published) {
         return reuse(List.of(Arguments.required("reuse", published)));
+    }
+
+    /** As {@link #reuse(Path)}, by the file's name: {@code reuse("published.csv")}. */
+    public Sweep reuse(String published) {
+        return reuse(FileNames.path("reuse(published)", published));
     }
 
     Sweep reuse(List<Path> published) {

@@ -220,7 +220,7 @@ class CheckpointEveryTest {
         Path file = folder.resolve("run");
         refused("checkpointEvery(rounds, path) needs rounds >= 1, got 0", () -> FOUR.checkpointEvery(0, file));
         refused("checkpointEvery(rounds, path) needs rounds >= 1, got -1", () -> FOUR.checkpointEvery(-1, file));
-        refused("checkpointEvery(...) needs a value, got null", () -> FOUR.checkpointEvery(1, null));
+        refused("checkpointEvery(...) needs a value, got null", () -> FOUR.checkpointEvery(1, (Path) null));
         refused(
                 "checkpointEvery(rounds, path) needs a file, got the folder " + folder + "; Path.of(\"" + folder
                         + "\", \"run\") is a file in it",

@@ -317,7 +317,7 @@ class OriginTest {
     void whatIsNoPictureIsRefused() throws IOException {
         refused("Run.from(path) needs a picture, got no file " + picture(), () -> Run.from(picture()));
         refused("Run.from(path) needs a picture, got no file " + folder, () -> Run.from(folder));
-        refused("from(...) needs a value, got null", () -> Run.from(null));
+        refused("from(...) needs a value, got null", () -> Run.from((Path) null));
         String none = "Run.from(path) needs a PNG, PDF or SVG that says how it was made, got " + picture()
                 + "; run.chart().save(path) writes one";
         Files.writeString(picture(), "only text");

@@ -140,8 +140,8 @@ class RefusedCallsTest {
         refused("compare(...) needs a value, got null", () -> Experiment.compare(ring, null));
         refused("on(...) needs a value, got null", () -> Experiment.on(null));
         refused("data(...) needs a value, got null", () -> ring.data((String) null));
-        refused("save(...) needs a value, got null", () -> SMALL.run(0).save(null));
-        refused("resume(...) needs a value, got null", () -> Run.resume(null));
+        refused("save(...) needs a value, got null", () -> SMALL.run(0).save((Path) null));
+        refused("resume(...) needs a value, got null", () -> Run.resume((Path) null));
         refused(
                 "labels() needs data with classes, got the task Quadratic.of(new double[][] {{1.0}, {1.0}}, new"
                         + " double[][] {{1.0}, {2.0}})",

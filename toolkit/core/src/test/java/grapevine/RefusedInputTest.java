@@ -114,7 +114,7 @@ class RefusedInputTest {
     @Test
     void runsWriteToFilesAndDrawOnAxes() {
         try (Run run = RING.run(0)) {
-            refused("csv(path) needs a file to be written, got null", () -> run.csv(null));
+            refused("csv(path) needs a file to be written, got null", () -> run.csv((Path) null));
             refused("csv(path) needs a file to be written, got /", () -> run.csv(Path.of("/")));
             refused("save(path) needs a file to be written, got /", () -> run.save(Path.of("/")));
             refused("chart(metric, axis) needs an axis, got null", () -> run.chart("accuracy", null));
@@ -141,7 +141,7 @@ class RefusedInputTest {
                 () -> new Samples(null, new int[1]));
         refused(
                 "Csv(file, label) needs a file and the name of a column, got null and label",
-                () -> new Csv(null, "label"));
+                () -> new Csv((Path) null, "label"));
         refused("Models.mlp(classes, widths) needs 1 to 1000000 outputs, got 0", () -> Models.mlp(0, 4));
         refused(
                 "bias(replicas, dimensions) needs dimensions >= 1 and more replicas, up to 10000000, got 2 and 2147483647",

@@ -116,7 +116,7 @@ class SavedRunsTest {
 
     @Test
     void filesThatAreNoneAreRefusedAndStay() throws Exception {
-        refused("saveTo(...) needs a value, got null", () -> sweep().saveTo(null));
+        refused("saveTo(...) needs a value, got null", () -> sweep().saveTo((Path) null));
         Path empty = Files.createFile(folder.resolve("empty.json"));
         assertEquals(2, sweep().rates(0.1).saveTo(empty).run(1).done());
         assertTrue(Files.size(empty) > 0);

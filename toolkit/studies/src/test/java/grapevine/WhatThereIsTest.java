@@ -107,6 +107,7 @@ class WhatThereIsTest {
         return Pattern.compile("(?s)/\\*\\*((?:[^*]++|\\*(?!/))*+)\\*/\\s*public static Topology (\\w+\\([^)]*\\))")
                 .matcher(Files.readString(Path.of("../core/src/main/java/grapevine/graph/Topology.java")))
                 .results()
+                .filter(doc -> !doc.group(2).endsWith("(String file)")) // the form with a path has the row
                 .map(doc -> "| `Topology." + doc.group(2).replaceAll("[\\w.\\[\\]<>]+ (\\w+)", "$1") + "` | "
                         + sentence(doc.group(1)) + " |\n")
                 .collect(Collectors.joining("", "\n## Graphs: `Experiment.on(...)`\n\n| | |\n|---|---|\n", ""));

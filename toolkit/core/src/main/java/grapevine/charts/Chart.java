@@ -19,6 +19,7 @@ import grapevine.charts.internal.render.Paper;
 import grapevine.charts.internal.render.Png;
 import grapevine.charts.internal.render.Sized;
 import grapevine.charts.internal.render.Still;
+import grapevine.internal.names.FileNames;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -258,7 +259,7 @@ public final class Chart implements Drawable {
 
     /** Saves to a file by its name, such as {@code save("figure.pdf")}. */
     public Path save(String file) {
-        return save(Path.of(file));
+        return save(FileNames.path("save(file)", file));
     }
 
     private byte[] bytes(Path file) {

@@ -6,6 +6,7 @@ import grapevine.charts.internal.render.MissingGlyphs;
 import grapevine.charts.internal.render.Paper;
 import grapevine.charts.internal.render.Png;
 import grapevine.core.Records;
+import grapevine.internal.names.FileNames;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
@@ -125,7 +126,7 @@ public final class Pictures {
 
     /** Saves to a file by its name, such as {@code save("digits.png")}. */
     public Path save(String file) {
-        return save(Path.of(file));
+        return save(FileNames.path("save(file)", file));
     }
 
     private static Graphics2D pen(BufferedImage page) {

@@ -12,6 +12,7 @@ import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.SiteFiles;
 import grapevine.data.internal.tables.TableOptions;
+import grapevine.internal.names.FileNames;
 import grapevine.internal.stored.Added;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -217,9 +218,19 @@ public record Csv(
         this(file, label, seed, List.of(), List.of(), false);
     }
 
+    /** As {@link #Csv(Path, String, long)}, by the file's name: {@code new Csv("my.csv", "label", 1)}. */
+    public Csv(String file, String label, long seed) {
+        this(FileNames.path("Csv(file, label, seed)", file), label, seed);
+    }
+
     /** Split with seed 0. */
     public Csv(Path file, String label) {
         this(file, label, 0);
+    }
+
+    /** As {@link #Csv(Path, String)}, by the file's name: {@code new Csv("my.csv", "label")}. */
+    public Csv(String file, String label) {
+        this(FileNames.path("Csv(file, label)", file), label);
     }
 
     /** Reads these columns as words exactly as written, even if they look like numbers or missing values: grades, or NA for Namibia. */
@@ -366,6 +377,11 @@ public record Csv(
     /** Tests on this file, or on a folder with a file for each client, instead of on a random fifth. */
     public Csv test(Path file) {
         return Records.with(this, "test", TableSources.given("test(file)", file));
+    }
+
+    /** As {@link #test(Path)}, by the file's name: {@code test("test.csv")}. */
+    public Csv test(String file) {
+        return test(FileNames.path("test(file)", file));
     }
 
     /**

@@ -11,6 +11,7 @@ import grapevine.data.internal.formats.MaskPairs;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
+import grapevine.internal.names.FileNames;
 import grapevine.internal.stored.Added;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,9 +91,23 @@ public record ImageFolder(
         this(folder, null, DEFAULT_SIZE, false, 0, false);
     }
 
+    /** As {@link #ImageFolder(Path)}, by the folder's name: {@code new ImageFolder("pets")}. */
+    public ImageFolder(String folder) {
+        this(FileNames.path("ImageFolder(folder)", folder));
+    }
+
     /** Tests on this folder, which is laid out like the training folder. */
     public ImageFolder test(Path test) {
         return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+    }
+
+    /**
+     * As {@link #test(Path)}, by the folder's name: {@code test("new-pets")}.
+     *
+     * @param more further parts of the name, as in {@code Path.of}; they keep {@code test(null)} unambiguous
+     */
+    public ImageFolder test(String test, String... more) {
+        return test(FileNames.path("test(test)", test, more));
     }
 
     /** Resizes all images to a square of this side. */
@@ -132,9 +147,27 @@ public record ImageFolder(
         return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
     }
 
+    /**
+     * As {@link #masks(Path)}, by the folder's name: {@code masks("masks")}.
+     *
+     * @param more further parts of the name, as in {@code Path.of}; they keep {@code masks(null)} unambiguous
+     */
+    public ImageFolder masks(String masks, String... more) {
+        return masks(FileNames.path("masks(masks)", masks, more));
+    }
+
     /** Takes the masks of {@link #test(Path)} from this folder. */
     public ImageFolder testMasks(Path testMasks) {
         return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+    }
+
+    /**
+     * As {@link #testMasks(Path)}, by the folder's name: {@code testMasks("test-masks")}.
+     *
+     * @param more further parts of the name, as in {@code Path.of}; they keep {@code testMasks(null)} unambiguous
+     */
+    public ImageFolder testMasks(String testMasks, String... more) {
+        return testMasks(FileNames.path("testMasks(testMasks)", testMasks, more));
     }
 
     @Override

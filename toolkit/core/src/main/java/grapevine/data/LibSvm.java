@@ -5,6 +5,7 @@ import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.LibSvmFile;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.io.Memory;
+import grapevine.internal.names.FileNames;
 import grapevine.internal.stored.Added;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,9 +47,19 @@ public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\
         this(train, Optional.ofNullable(test), 0);
     }
 
+    /** As {@link #LibSvm(Path, Path)}, by the files' names: {@code new LibSvm("train.svm", "test.svm")}. */
+    public LibSvm(String train, String test) {
+        this(FileNames.path("LibSvm(train, test)", train), FileNames.path("LibSvm(train, test)", test));
+    }
+
     /** With a fifth of the rows for testing, drawn with seed 0. */
     public LibSvm(Path file) {
         this(file, Optional.empty(), 0);
+    }
+
+    /** As {@link #LibSvm(Path)}, by the file's name: {@code new LibSvm("train.svm")}. */
+    public LibSvm(String file) {
+        this(FileNames.path("LibSvm(file)", file));
     }
 
     /** a9a: does an adult earn over 50,000 dollars? 32,561 + 16,281 rows, 123 binary features. */

@@ -11,6 +11,7 @@ import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.labels.LabelRows;
 import grapevine.data.internal.labels.LabelSpace;
+import grapevine.internal.names.FileNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -58,6 +59,11 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
     /** With the usual names of arrays. */
     public Npz(Path file) {
         this(file, List.of(), Target.AUTO, 0);
+    }
+
+    /** As {@link #Npz(Path)}, by the file's name: {@code new Npz("own.npz")}. */
+    public Npz(String file) {
+        this(FileNames.path("Npz(file)", file));
     }
 
     /** Reads only these arrays: features and labels, then perhaps test features and test labels. */
@@ -127,6 +133,11 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
             throw new UncheckedIOException(
                     "Npz.write(data, file) needs a place that can be written, got " + file + ": " + e, e);
         }
+    }
+
+    /** As {@link #write(Dataset, Path)}, by the file's name: {@code write(data, "own.npz")}. */
+    public static Path write(Dataset data, String file) {
+        return write(data, FileNames.path("write(data, file)", file));
     }
 
     private static void writePart(NpzWriter npz, String part, Dataset data, Samples samples) throws IOException {

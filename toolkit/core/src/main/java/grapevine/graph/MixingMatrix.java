@@ -2,6 +2,7 @@ package grapevine.graph;
 
 import grapevine.graph.internal.GraphFile;
 import grapevine.graph.internal.NamedGraph;
+import grapevine.internal.names.FileNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -139,6 +140,11 @@ public record MixingMatrix(String name, Topology topology, double[][] weights)
         NamedGraph graph = GraphFile.read(file, false);
         double[][] weights = graph.weights();
         return of(Topology.fromFile("read", file, graph), weights);
+    }
+
+    /** As {@link #read(Path)}, by the file's name: {@code read("weights.txt")}. */
+    public static MixingMatrix read(String file) {
+        return read(FileNames.path("read(file)", file));
     }
 
     /**

@@ -2,6 +2,7 @@ package grapevine.graph;
 
 import grapevine.graph.internal.GraphFile;
 import grapevine.graph.internal.NamedGraph;
+import grapevine.internal.names.FileNames;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.stored.Added;
 import java.nio.file.Path;
@@ -288,6 +289,11 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
         return fromFile("read", file, false);
     }
 
+    /** As {@link #read(Path)}, by the file's name: {@code read("sites.edges")}. */
+    public static Topology read(String file) {
+        return read(FileNames.path("read(file)", file));
+    }
+
     /**
      * Like {@link #read}, for an edge list in which the first client of a line sends to the second.
      *
@@ -297,6 +303,11 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
         return fromFile("readDirected", file, true);
     }
 
+    /** As {@link #readDirected(Path)}, by the file's name: {@code readDirected("sites.edges")}. */
+    public static Topology readDirected(String file) {
+        return readDirected(FileNames.path("readDirected(file)", file));
+    }
+
     /**
      * What a file calls the clients 0, 1, ... of {@link #read}.
      *
@@ -304,6 +315,11 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
      */
     public static List<String> readNames(Path file) {
         return GraphFile.read(file, false).names();
+    }
+
+    /** As {@link #readNames(Path)}, by the file's name: {@code readNames("sites.edges")}. */
+    public static List<String> readNames(String file) {
+        return readNames(FileNames.path("readNames(file)", file));
     }
 
     private static Topology fromFile(String call, Path file, boolean directed) {

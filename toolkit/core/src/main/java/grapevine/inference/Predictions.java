@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.charts.Tables;
 import grapevine.inference.internal.OutputEncoding;
 import grapevine.inference.internal.OutputEncoding.Kind;
+import grapevine.internal.names.FileNames;
 import java.nio.file.Path;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
@@ -169,6 +170,11 @@ public final class Predictions {
     public Predictions csv(Path path) {
         Tables.save(table(), path);
         return this;
+    }
+
+    /** As {@link #csv(Path)}, by the file's name: {@code csv("predictions.csv")}. */
+    public Predictions csv(String path) {
+        return csv(FileNames.path("csv(path)", path));
     }
 
     private double[][] decoded() {

@@ -12,6 +12,7 @@ import grapevine.inference.internal.ModelFile;
 import grapevine.inference.internal.OutputEncoding;
 import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.TokenSampler;
+import grapevine.internal.names.FileNames;
 import grapevine.tasks.internal.LanguageModel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,6 +61,11 @@ public final class TrainedModel {
         return read(path, null);
     }
 
+    /** As {@link #load(Path)}, by the file's name: {@code load("model.safetensors")}. */
+    public static TrainedModel load(String path) {
+        return load(FileNames.path("load(path)", path));
+    }
+
     /**
      * Loads a model that was trained with {@code model(() -> block)}, since a file holds no code.
      *
@@ -68,6 +74,11 @@ public final class TrainedModel {
     public static TrainedModel load(Path path, Supplier<? extends Block> block) {
         require(block != null, "TrainedModel.load(path, block) needs a block, got null");
         return read(path, block);
+    }
+
+    /** As {@link #load(Path, Supplier)}, by the file's name: {@code load("model.safetensors", block)}. */
+    public static TrainedModel load(String path, Supplier<? extends Block> block) {
+        return load(FileNames.path("load(path, block)", path), block);
     }
 
     private static TrainedModel read(Path path, Supplier<? extends Block> block) {
@@ -90,6 +101,14 @@ public final class TrainedModel {
         List<String> images =
                 InputFiles.read(input, file, features -> Collections.addAll(outputs, predictor.outputs(features)));
         return new Predictions(predictor.description().output(), outputs, images);
+    }
+
+    /**
+     * As {@link #predict(Path)}, by the file's name: {@code predict("new.csv")}.
+     * The string is never taken for a text to predict.
+     */
+    public Predictions predict(String file) {
+        return predict(FileNames.path("predict(file)", file));
     }
 
     /**
@@ -218,6 +237,14 @@ public final class TrainedModel {
         return rows.toArray(float[][]::new);
     }
 
+    /**
+     * As {@link #encode(Path)}, by the file's name: {@code encode("new.csv")}.
+     * The string is never taken for a text to encode.
+     */
+    public float[][] encode(String file) {
+        return encode(FileNames.path("encode(file)", file));
+    }
+
     /** The names of the classes or labels, in the order of the probabilities; empty if the model predicts something else. */
     public List<String> classes() {
         return predictor.description().output().classes();
@@ -257,6 +284,11 @@ public final class TrainedModel {
         } catch (IOException e) {
             throw new UncheckedIOException("save(path) needs a place that can be written, got " + path + ": " + e, e);
         }
+    }
+
+    /** As {@link #save(Path)}, by the file's name: {@code save("model.safetensors")}. */
+    public Path save(String path) {
+        return save(FileNames.path("save(path)", path));
     }
 
     /** The architecture, its size, its inputs and its outputs. */

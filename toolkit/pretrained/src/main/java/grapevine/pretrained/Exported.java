@@ -8,6 +8,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Source;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.internal.code.Text;
+import grapevine.internal.names.FileNames;
 import grapevine.internal.sources.ImageSizes;
 import grapevine.internal.stored.Added;
 import grapevine.pretrained.internal.export.ExportedBlock;
@@ -68,6 +69,11 @@ public record Exported(Path file, String sha256, @Added("false") boolean legacy)
         var model = ExportedFiles.model(file, sha256);
         Stream.concat(model.modeNotice().stream(), model.activationNotice().stream())
                 .forEach(notice -> System.err.println(file.getFileName() + ": " + notice + "."));
+    }
+
+    /** As {@link #Exported(Path)}, by the file's name: {@code new Exported("cnn.pt2")}. */
+    public Exported(String file) {
+        this(FileNames.path("Exported(file)", file));
     }
 
     /**

@@ -1,2 +1,2 @@
-/** The order in which named clients are numbered. Not part of the API. */
+/** Names of files, and the order in which named clients are numbered. Not part of the API. */
 package grapevine.internal.names;
