@@ -249,11 +249,13 @@ class Commands(LabCase):
             for (int k = 0; k < 2; k++) { a.run(10); b.run(20); System.out.println("inside"); }
             System.out.println("after");
             for (int k = 0; k < 2; k++) { var c = a.experiment().run(2); c.run(2).run(2); }
+            var both = Experiment.compare(a.experiment(), a.experiment().seed(1));
+            for (int k = 0; k < 3; k++) both.run(3);
             a.run(1);
             { a.run(1); System.exit(0); }
         """
         said = self.call("sh", "-c", '"$0" exec - 2>&1', ROOT / "lab", typed=script)
-        expected = "1/1 inside inside 21/21 41/41 after 2/2 6/6 2/2 6/6 22/22 23/23"
+        expected = "1/1 inside inside 21/21 41/41 after 2/2 6/6 2/2 6/6 9/9 22/22 23/23"
         self.assertEqual(expected.split(), re.findall(r"(?<=round )\S+|inside|after", said), said)
 
     def test_job_does_a_run_of_a_sweep_and_exec_shows_each_failed_check_once(self):

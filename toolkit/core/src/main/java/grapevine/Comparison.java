@@ -37,7 +37,7 @@ public final class Comparison implements AutoCloseable, Drawable {
     private static final AtomicReference<Comparison> FAILED = new AtomicReference<>();
 
     private final Map<String, Run> runs;
-    private Live lastShown; // null before the first call that shows progress
+    private Live lastShown = Live.open("", 0); // at first it shows nothing, and only tells where this was made
 
     private Comparison(Map<String, Run> runs) {
         this.runs = runs;

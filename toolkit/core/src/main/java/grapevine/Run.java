@@ -102,7 +102,7 @@ public final class Run implements AutoCloseable, Drawable {
     private final FailedTraining failedTraining;
     private final MessageInspection messages;
     private final Stopping stopping;
-    private Live lastShown; // null before the first call that shows progress
+    private Live lastShown = Live.open("", 0); // at first it shows nothing, and only tells where this was made
     private boolean begunInFormat3;
     private boolean warned; // of the failed training that still lasts
     private Map<String, String> code; // the hashes of own records, as they were in the last rounds

@@ -73,11 +73,10 @@ public final class Live {
      * Takes over the line of the call that this one continues, if that was in the same cell. Speed and time then cover
      * both. Call it before the first update.
      *
-     * @param earlier null if there was no such call
+     * @param earlier that of the last call; before the first, one that was opened with the run and never shown
      * @return this
      */
     public Live continuing(Live earlier) {
-        if (earlier == null) return this;
         screen = screen.continuing(earlier.screen);
         if (screen == earlier.screen) {
             earlierRounds = shownRounds = earlier.shownRounds;

@@ -73,7 +73,7 @@ final class ScriptProgress {
     private final class Line implements Screen {
         private final String statement;
         private final Terminal terminal = Terminal.here();
-        private boolean continues;
+        private boolean continues, ended;
 
         Line(String statement) {
             this.statement = statement;
@@ -82,9 +82,13 @@ final class ScriptProgress {
 
         @Override
         public Screen continuing(Screen earlier) {
-            Line line = earlier instanceof Line same && same.statement.equals(statement) ? same : this;
-            line.continues = true;
-            return line;
+            if (!(earlier instanceof Line same && same.statement.equals(statement))) {
+                continues = true;
+                return this;
+            }
+            if (!same.ended) return this; // the first call on a run that this statement has made
+            same.continues = true;
+            return same;
         }
 
         @Override
@@ -102,6 +106,7 @@ final class ScriptProgress {
         public void end(String line, Supplier<Chart> chart) {
             if (continues) hold(this, line);
             else terminal.end(line, chart);
+            ended = true;
         }
     }
 

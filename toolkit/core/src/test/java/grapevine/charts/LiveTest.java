@@ -203,7 +203,7 @@ class LiveTest {
 
     @Test
     void aLineThatIsTakenOverTimesAllItsCallsButNotThePausesBetweenThem() {
-        Live live = null;
+        Live live = live(0, 0);
         for (int from = 0; from < 30; from += 10) {
             live = live(from, from + 10).continuing(live);
             now += 2_000 * MILLISECOND;
