@@ -35,20 +35,25 @@ class EditedCells(LabCase):
         for (code, lines), cell in zip(steps, ran.cells):
             text = "".join(output.text for output in cell.outputs if output.get("name") == "stdout")
             self.assertEqual(lines or [], [line for line in text.splitlines() if "value " in line or "`" in line], code)
+        return ran
 
     def test_saved_sweeps_and_runs_follow_the_edits_of_what_an_algorithm_uses(self):
-        self.assert_printed(
+        ran = self.assert_printed(
             (settings(1, 1) + ALGORITHM + SWEEP + SAVED, ["computed 1, value 2.0"]),
             (ALGORITHM.replace("{", "{ // why\n") + "results.done();" + SAVED, ["computed 0, value 2.0"]),
             (settings(1, 3) + SAVED, ["computed 1, value 6.0"]),
             (settings(5, 3) + SAVED, ["computed 1, value 30.0"]),
             ('experiment.run(1).save(Path.of("a.run")); double scale = "five";', None),
-            ('System.out.println("value " + Run.resume(Path.of("a.run")).run(2).models()[0][0]);', ["value 45.0"]),
+            ('var back = Run.resume("a.run"); System.out.println("value " + back.run(2).models()[0][0]);', ["value 45.0"]),
             (ALGORITHM.replace(".add(", ".sub("), []),
+            ("back.rounds()", ["`back` was computed with the earlier `Drift`"]),
             ("results.done(); results.done();", ["`results` was computed with the earlier `Drift`"]),
             (SAVED, ["`sweep` was computed with the earlier `Drift`", "computed 0, value 30.0"]),
             (SWEEP + SAVED, ["computed 1, value -30.0"]),
+            ("for (int i = 0; i < 4; i++) { if (i == 2) clearOutput(); back.run(1); }", []),
         )
+        lines = [output.data["text/plain"] for output in ran.cells[-1].outputs]
+        self.assertEqual(["round 7/7"], [line[:9] for line in lines if line.startswith("round")])
 
     @long
     def test_a_job_and_a_new_kernel_agree_with_the_edited_script(self):

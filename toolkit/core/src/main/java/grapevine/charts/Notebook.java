@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.dflib.jjava.jupyter.Extension;
@@ -139,7 +140,7 @@ public final class Notebook implements Extension {
 
             @Override
             public int cell() {
-                return cells.getAsInt();
+                return cells.getAsInt() + (kernel instanceof LongSupplier clears ? (int) clears.getAsLong() : 0);
             }
         };
     }

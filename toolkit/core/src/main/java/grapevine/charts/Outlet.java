@@ -12,6 +12,6 @@ interface Outlet {
     /** Replaces an output. */
     void update(String id, Bundle bundle);
 
-    /** The number of the cell that runs, or {@link #UNKNOWN}. */
+    /** A number for the cell that runs, which also changes when its outputs are cleared; or {@link #UNKNOWN}. */
     int cell();
 }

@@ -5,7 +5,7 @@ import grapevine.kernel.internal.jshell.Housekeeper;
 import grapevine.kernel.internal.jshell.SnippetTable;
 import grapevine.kernel.internal.jshell.Stopwatch;
 import grapevine.kernel.internal.values.Linker;
-import grapevine.kernel.internal.values.StaleValues;
+import grapevine.kernel.internal.values.ProvenanceTracker;
 import grapevine.kernel.internal.values.Variables;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -29,7 +29,7 @@ final class CellControl extends DirectExecutionControl implements ExecutionContr
 
     /** Is told which statement is about to run. */
     interface Observer {
-        StaleValues.Statement begin(String wrapper);
+        ProvenanceTracker.Statement begin(String wrapper);
     }
 
     private final UserThread thread;
@@ -130,7 +130,7 @@ final class CellControl extends DirectExecutionControl implements ExecutionContr
         value = null;
         housekeeper.begins();
         Method code = code(className, methodName);
-        StaleValues.Statement statement = observer.begin(className);
+        ProvenanceTracker.Statement statement = observer.begin(className);
         try {
             value = stopwatch.time(() -> thread.call(() -> run(code)));
         } catch (InvocationTargetException e) {

@@ -5,6 +5,7 @@ import grapevine.kernel.internal.jshell.Imports;
 import grapevine.kernel.internal.jshell.SnippetTable;
 import grapevine.kernel.internal.values.Definition;
 import grapevine.kernel.internal.values.Linker;
+import grapevine.kernel.internal.values.ProvenanceTracker;
 import grapevine.kernel.internal.values.StaleValues;
 import grapevine.kernel.internal.values.Variable;
 import grapevine.kernel.internal.values.Variables;
@@ -39,7 +40,9 @@ final class Declarations {
     private final Linker linker;
     private final SnippetTable table;
     private final VariableTypes types;
+    private final ProvenanceTracker tracker;
     private final StaleValues stale;
+    private final Map<Definition, Snippet> versions = new HashMap<>(); // of classes
     private final Map<Snippet, String> wrappers = new HashMap<>(); // of methods and classes
     private final Set<Snippet> usable = new HashSet<>(); // classes whose code could run
     private final Set<String> restarted = new TreeSet<>(); // classes whose static fields began anew unasked
@@ -60,7 +63,8 @@ final class Declarations {
         linker = control.linker();
         table = new SnippetTable(shell, imports);
         types = new VariableTypes(shell, table, linker, source -> compile(source, null));
-        stale = new StaleValues(linker, resultClasses);
+        tracker = new ProvenanceTracker(linker, resultClasses);
+        stale = new StaleValues(linker, tracker);
     }
 
     /** Sets where the notes on stale and lost values go. */
@@ -70,22 +74,23 @@ final class Declarations {
 
     /** Compiles and runs a piece, and returns what happened to its own snippets. {@link #settle} must follow. */
     List<SnippetEvent> eval(Piece piece) {
+        tracker.noteInitialisedClasses();
         Runnable undo = table.savepoint();
         List<SnippetEvent> events = attempt(piece);
         boolean upgraded = false;
-        if (!events.isEmpty() && events.stream().allMatch(Declarations::isRejected)) { // so nothing has run
+        for (boolean onlyAssigned : List.of(true, false)) {
+            if (events.isEmpty() || !events.stream().allMatch(Declarations::isRejected)) break; // something has run
             undo.run();
-            upgraded = types.upgradeFor(events.get(0).snippet());
-            if (upgraded) events = attempt(piece);
+            if (!types.upgradeFor(events.get(0).snippet(), onlyAssigned)) continue;
+            upgraded = true;
+            events = attempt(piece);
         }
         boolean threw = events.stream().anyMatch(event -> event.exception() != null);
         boolean undone = events.stream().anyMatch(Declarations::isRejected)
                 || (threw && (upgraded || events.stream().anyMatch(this::wouldHideValue)));
         if (undone) undo.run();
-        else if (events.stream().anyMatch(this::needsNewStaticFields)) {
-            table.renew(events.get(0).snippet());
-            events = attempt(piece);
-        }
+        else if (!upgraded && !events.isEmpty() && events.get(0).snippet() instanceof TypeDeclSnippet)
+            events = List.of(chooseClass(piece, events.get(0)));
         if (undone || upgraded) detachAll();
         for (SnippetEvent event : events)
             if (event.snippet() instanceof VarSnippet variable
@@ -119,7 +124,11 @@ final class Declarations {
     }
 
     private List<SnippetEvent> attempt(Piece piece) {
-        List<SnippetEvent> events = compile(piece.source(), wrapper -> stale.begin(wrapper, piece.source(), notes));
+        List<SnippetEvent> events = compile(piece.source(), wrapper -> {
+            ProvenanceTracker.Statement statement = tracker.begin(wrapper, piece.source());
+            stale.notes(statement).forEach(notes);
+            return statement;
+        });
         for (SnippetEvent event : events) origins.remember(event.snippet(), piece, event.status());
         return events;
     }
@@ -147,11 +156,22 @@ final class Declarations {
                         .isPresent();
     }
 
-    /** Whoever runs the declaration of a class again expects its constants to follow the variables that they use. */
-    private boolean needsNewStaticFields(SnippetEvent event) {
-        return event.snippet() instanceof TypeDeclSnippet type
-                && event.status().isDefined()
-                && stale.hasStaleStaticFields(wrapper(type));
+    /**
+     * A type whose edit is undone gets its earlier class back, and with it its objects. It gets a new class if its static
+     * fields are stale, since whoever runs a declaration again expects them to follow what they use.
+     */
+    private SnippetEvent chooseClass(Piece piece, SnippetEvent declared) {
+        SnippetEvent event = declared;
+        if (!event.status().isDefined()) return event;
+        Snippet same = versions.get(Definition.ofType(((TypeDeclSnippet) event.snippet()).name(), piece.source()));
+        if (same != null && !wrapper(same).equals(wrapper(event.snippet()))) {
+            table.rewind(event.snippet(), same);
+            event = attempt(piece).get(0);
+        }
+        while (event.status().isDefined()
+                && tracker.hasStaleStaticFields(wrapper(event.snippet()))
+                && table.renew(event.snippet())) event = attempt(piece).get(0);
+        return event;
     }
 
     private void detachAll() {
@@ -164,10 +184,12 @@ final class Declarations {
         origins.compiledAgain(snippet);
         if (snippet instanceof MethodSnippet method) {
             if (linker.hasOverloads(wrapper)) table.followOverloads(method);
-            stale.declared(wrapper, Definition.ofMethod(method.name(), method.parameterTypes(), method.source()));
+            tracker.declared(wrapper, Definition.ofMethod(method.name(), method.parameterTypes(), method.source()));
             return;
         }
-        stale.declared(wrapper, Definition.ofType(snippet.name(), snippet.source()));
+        Definition definition = Definition.ofType(snippet.name(), snippet.source());
+        tracker.declared(wrapper, definition);
+        versions.put(definition, snippet);
         if (earlier == null) restarted.remove(snippet.name());
         else if (usable.remove(snippet) && linker.hasStaticState(earlier)) restarted.add(snippet.name());
         if (shell.status(snippet) == Status.VALID) usable.add(snippet);

@@ -21,6 +21,7 @@ import jdk.jshell.Snippet.SubKind;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.SourceCodeAnalysis;
 import jdk.jshell.UnresolvedReferenceException;
+import jdk.jshell.VarSnippet;
 
 /** Runs cells, one at a time; each can use what earlier ones declared. */
 final class Evaluator {
@@ -207,8 +208,19 @@ final class Evaluator {
         Object value = control.takeValue();
         Optional<Failure> failure = accept(piece, events, declared);
         declarations.settle(piece);
+        if (failure.isEmpty() && thread.interrupted() && !thread.timedOut() && isInitialised(events))
+            return Optional.of(errors.interrupted(
+                    ((VarSnippet) events.get(0).snippet()).name()
+                            + " holds what was computed so far; other variables keep their values",
+                    null));
         boolean shown = failure.isEmpty() && isResult(value) && !thread.interrupted();
         return shown && isExpression(events.get(0).snippet()) ? onThread(() -> show.accept(value)) : failure;
+    }
+
+    /** A library may answer an interrupt by returning early, and its result is then assigned. */
+    private static boolean isInitialised(List<SnippetEvent> events) {
+        return events.size() == 1
+                && events.get(0).snippet().subKind() == SubKind.VAR_DECLARATION_WITH_INITIALIZER_SUBKIND;
     }
 
     /** Gives the snippets of a piece their names, and returns the first failure among them. */

@@ -48,7 +48,7 @@ public final class Exec {
         GrapevineKernel kernel = new GrapevineKernel();
         kernel.start(Settings.of(System.getenv()));
         Evaluator evaluator = kernel.evaluator();
-        evaluator.notes(err::println);
+        evaluator.notes(note -> System.err.println(note));
         List<Failure> failures = kernel.startFailures();
         failures.forEach(f -> err.println(f.plain()));
         Matcher exit = EXIT.matcher(code);

@@ -13,10 +13,12 @@ import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import org.dflib.jjava.jupyter.channels.JupyterConnection;
 import org.dflib.jjava.jupyter.channels.ShellReplyEnvironment;
 import org.dflib.jjava.jupyter.kernel.BaseKernel;
@@ -44,10 +46,11 @@ import org.slf4j.LoggerFactory;
  * the data an id, and replace it later with {@code getIO().display.updateDisplay(id, data)}. Since the kernel is an
  * {@link IntSupplier}, they can also ask which cell is running. As an {@link Executor} it runs their tasks when
  * that cell ends, and as a {@link Function} it tells them the cell and line of a stack frame. As a {@link Consumer} it
- * takes the types whose values are shown even if a statement in the middle of a cell throws them away.
+ * takes the types whose values are shown even if a statement in the middle of a cell throws them away. As a
+ * {@link LongSupplier} it counts how often outputs were cleared.
  */
 public final class GrapevineKernel extends BaseKernel
-        implements IntSupplier, Executor, Function<StackTraceElement, String>, Consumer<Class<?>> {
+        implements IntSupplier, LongSupplier, Executor, Function<StackTraceElement, String>, Consumer<Class<?>> {
     private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
     /** The oldest version of Java that runs notebooks. */
@@ -60,6 +63,7 @@ public final class GrapevineKernel extends BaseKernel
     private final CompletableFuture<List<Failure>> started = new CompletableFuture<>();
     private final Queue<Runnable> afterCell = new ConcurrentLinkedQueue<>();
     private final Queue<Class<?>> alwaysShown = new ConcurrentLinkedQueue<>();
+    private final AtomicLong clears = new AtomicLong();
     private Cells cells;
     private Assistant assistant;
     private boolean replacesStreams = true;
@@ -90,6 +94,12 @@ public final class GrapevineKernel extends BaseKernel
     @Override
     public int getAsInt() {
         return cells == null ? 0 : cells.shown();
+    }
+
+    /** How often {@link #clearOutput} was called; what was shown before can no longer be updated. */
+    @Override
+    public long getAsLong() {
+        return clears.get();
     }
 
     /** Runs a task once, when the running cell or script ends; what it shows belongs to that cell. */
@@ -198,6 +208,7 @@ public final class GrapevineKernel extends BaseKernel
      * @param wait whether to wait for the next output, which avoids flicker
      */
     public void clearOutput(boolean wait) {
+        clears.incrementAndGet();
         io.clear(wait);
     }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
@@ -132,16 +133,24 @@ final class VariableTypes {
      * Gives the latest classes to the variables that a rejected snippet names. It can then assign new objects to them, and
      * if it reads an old one where a new one is needed, the error says so.
      *
+     * @param onlyAssigned whether to leave out the variables that no equals sign follows
      * @return whether there were such variables
      */
-    boolean upgradeFor(Snippet rejected) {
-        List<Variable> outdated = outdatedIn(rejected);
+    boolean upgradeFor(Snippet rejected, boolean onlyAssigned) {
+        List<Variable> outdated = outdatedIn(rejected).stream()
+                .filter(variable -> !onlyAssigned || assigns(rejected, variable))
+                .toList();
         for (Variable variable : outdated) {
             String why = whyOutdated(variable);
             declare(variable, WrapperNames.latest(variable.type(), classes()))
                     .ifPresent(snippet -> variable.refuse(field(snippet), why));
         }
         return !outdated.isEmpty();
+    }
+
+    private static boolean assigns(Snippet snippet, Variable variable) {
+        String assignment = "(?<![.\\p{javaJavaIdentifierPart}])" + Pattern.quote(variable.name()) + "\\s*=(?!=)";
+        return Pattern.compile(assignment).matcher(snippet.source()).find();
     }
 
     /** Why a snippet may not compile: a sentence for each variable in it that holds objects of an earlier class. */

@@ -13,6 +13,7 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.RecordComponentVisitor;
 import org.objectweb.asm.Type;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,9 @@ final class Weaver extends ClassVisitor {
                     .toMethodDescriptorString(),
             false);
 
+    /** The methods by which libraries describe a record, which they may do after an interrupt. */
+    private final Set<String> describing = new HashSet<>();
+
     private Weaver(ClassVisitor next) {
         super(Opcodes.ASM9, next);
     }
@@ -58,6 +62,12 @@ final class Weaver extends ClassVisitor {
     }
 
     @Override
+    public RecordComponentVisitor visitRecordComponent(String name, String type, String signature) {
+        describing.add(name + "()" + type);
+        return super.visitRecordComponent(name, type, signature);
+    }
+
+    @Override
     public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] exceptions) {
         MethodVisitor method = super.visitMethod(access, name, type, signature, exceptions);
         return new MethodVisitor(Opcodes.ASM9, method) {
@@ -67,7 +77,7 @@ final class Weaver extends ClassVisitor {
             @Override
             public void visitCode() {
                 super.visitCode();
-                if (!name.startsWith("<")) ask();
+                if (!name.startsWith("<") && !describing.contains(name + type)) ask();
             }
 
             @Override

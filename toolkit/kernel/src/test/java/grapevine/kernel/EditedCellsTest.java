@@ -73,10 +73,38 @@ class EditedCellsTest {
     void anOlderLambdaSharesVariablesAndMethodsWithLaterCells() {
         value("int n = 1; int step(int... all) { return 1; } Runnable add = () -> n += step(); add.run();");
         assertEquals(120, value("int n = 10; int step(int... all) { return 100; }", "n = 20; add.run(); n"));
-        value("var n = \"text\";");
+    }
+
+    @Test
+    void anOlderLambdaStaysWithTheLastValueOfATypeThatItCanRead() {
+        value("int n = 1; IntSupplier next = () -> ++n;");
         assertEquals(
-                "this code needs `n` to have the type int, got String; run the cell with this code again",
-                message("add.run()"));
+                List.of("`next` was computed with the earlier `n`"),
+                notebook.notes("double n = 0.5;", "next.getAsInt()"));
+        assertEquals(3.5, value("next.getAsInt() + n"));
+        assertEquals(16, value("int n = 7;", "next.getAsInt() + n"));
+    }
+
+    @Test
+    void anUndoneEditBringsBackTheClassOfExistingObjects() {
+        value("record Q(int a) {} var all = List.of(new Q(1)); int a(Q q) { return q.a(); }");
+        assertEquals(1, value("record Q(int a, int b) {}", "record Q(int a) {}", "a(all.get(0))"));
+        assertEquals(2, value("record Q(int a, long c) {}", "a(new Q(2, 3))"));
+    }
+
+    @Test
+    void anObjectOfTheEarlierClassCanBeReadToAssignOneOfTheNew() {
+        value("record Q(int a) {} Q p = new Q(1), q = new Q(2);", "record Q(int a) { void f() {} }");
+        assertEquals(2, value("p = new Q(q.a());", "p.a()"));
+    }
+
+    @Test
+    void aResultThatIsReturnedAfterAnInterruptIsAssignedAndNamed() {
+        value("record Q(int a) {} int n = 1;");
+        assertEquals(
+                "n holds what was computed so far; other variables keep their values",
+                message("int n = cutShort(new Q(2)).a();"));
+        assertEquals(2, value("n"));
     }
 
     @Test
@@ -148,9 +176,16 @@ class EditedCellsTest {
     @Test
     void staticFieldsAreComputedAgainOnlyIfTheirClassIsDeclaredAgain() {
         String type = "class C { static final int TWICE = counted(2 * n); }";
-        assertEquals(2, value("int n = 1;", type, "C.TWICE", type, "int n = 5;", "C.TWICE"));
+        value("int n = 5;", type, "int n = 1;", "C.TWICE", type, "int n = 5;");
+        assertEquals(
+                List.of("The static fields of `C` were computed with the earlier `n`"),
+                notebook.notes("C.TWICE", "C.TWICE"));
+        assertEquals(2, value("C.TWICE"));
         assertEquals(1, notebook.counted.get());
         assertEquals(10, value(type, "C.TWICE"));
+        assertEquals(12, value("n = 6;", type, "C.TWICE"));
+        String log = "class Log { static int calls = 1; static int n() { return n; } }";
+        assertEquals(2, value(log, "Log.calls++;", "int n = 7;", log, "Log.calls"));
     }
 
     @Test

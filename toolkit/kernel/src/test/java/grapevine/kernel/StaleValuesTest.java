@@ -65,6 +65,18 @@ class StaleValuesTest {
     }
 
     @Test
+    void aNewResultOfAStaleExperimentGetsItsOwnNote() {
+        assertNote("`experiment` was computed with the earlier `Edm`", ALGORITHM.replace("n +", "n *"), "experiment");
+        assertNote("`all` was computed with the earlier `Edm`", "List<Object> all = List.of(experiment.get());", "all");
+    }
+
+    @Test
+    void aCellThatDeclaresANameTwiceDoesNotRepeatItsNote() {
+        String cell = EXPERIMENT + RUN + EXPERIMENT.replace("clients", "4") + "run";
+        assertNote("`run` was computed with the earlier `experiment`", cell, cell);
+    }
+
+    @Test
     void aLambdaIsStaleIfItCannotCallTheEditedMethod() {
         assertQuiet("IntSupplier f = () -> shift();", "int shift() { return 1; }", "f.getAsInt()");
         assertNote("`f` was computed with the earlier `shift`", "double shift() { return 0.5; }", "f.getAsInt()");

@@ -42,6 +42,12 @@ public final class TestNotebook {
         return value;
     }
 
+    /** Presses the stop button, and returns as a run does. */
+    public static <T> T cutShort(T value) {
+        RUNNING.get().evaluator.interrupt();
+        return value;
+    }
+
     Optional<Failure> run(String cell) {
         RUNNING.set(this);
         shown = null;

@@ -71,9 +71,15 @@ public final class SnippetTable {
         dependents.computeIfAbsent(method.name(), name -> new HashSet<>()).add(Integer.valueOf(method.id()));
     }
 
-    /** Makes JShell compile the next version of a declaration into a new class, even if its code is the same. */
-    public void renew(Snippet declaration) {
+    /** Makes JShell compile the next version of a declaration into a new class, even if its code is the same; false if it cannot. */
+    public boolean renew(Snippet declaration) {
         if (!fields.isEmpty()) set(declaration, VERSION, (int) get(declaration, VERSION) + 1);
+        return !fields.isEmpty();
+    }
+
+    /** Makes JShell try the class of an earlier version for the next version of a declaration. */
+    public void rewind(Snippet declaration, Snippet earlier) {
+        if (!fields.isEmpty()) set(declaration, VERSION, get(earlier, VERSION));
     }
 
     /** Returns an action that restores the present declarations and imports. */

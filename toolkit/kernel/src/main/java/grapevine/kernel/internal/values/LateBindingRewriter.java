@@ -31,6 +31,26 @@ final class LateBindingRewriter extends LinkRewriter {
         }
     }
 
+    /** A static initialiser tells the linker when it runs. */
+    @Override
+    public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
+        MethodVisitor code = super.visitMethod(access, name, type, generic, thrown);
+        if (!name.equals("<clinit>")) return code;
+        return new MethodVisitor(Opcodes.ASM9, code) {
+            @Override
+            public void visitCode() {
+                super.visitCode();
+                visitLdcInsn(Type.getObjectType(className()));
+                visitMethodInsn(
+                        Opcodes.INVOKESTATIC,
+                        Type.getInternalName(Linker.class),
+                        "initialising",
+                        "(Ljava/lang/Class;)V",
+                        false);
+            }
+        };
+    }
+
     @Override
     public FieldVisitor visitField(int access, String name, String type, String generic, Object constant) {
         MemberReference.of(className(), name, type).ifPresent(variable -> {

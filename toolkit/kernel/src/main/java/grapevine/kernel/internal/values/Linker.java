@@ -11,11 +11,15 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -40,6 +44,7 @@ public final class Linker {
     private final Map<String, CompiledSnippet> snippets = new ConcurrentHashMap<>(); // by wrapper
     private final Map<String, MemberReference> methods = new ConcurrentHashMap<>(); // the latest, by signature
     private final Map<String, MutableCallSite> calls = new ConcurrentHashMap<>(); // by signature
+    private final Queue<String> initialised = new ConcurrentLinkedQueue<>();
     private final AtomicLong revision = new AtomicLong();
     private volatile Set<String> current = Set.of();
 
@@ -57,6 +62,16 @@ public final class Linker {
     /** Links the call of a method; called by the virtual machine. */
     public static CallSite method(Lookup caller, String name, MethodType type, String wrapper) {
         return of(caller).site(new MemberReference(wrapper, name, type.toMethodDescriptorString()));
+    }
+
+    /** Called by the static initialisers of the cells' classes. */
+    public static void initialising(Class<?> type) {
+        ((Owner) type.getClassLoader()).linker().initialised.add(WrapperNames.wrapperOf(type.getName()));
+    }
+
+    /** The wrappers of the classes that were initialised since the last call. */
+    List<String> takeInitialised() {
+        return Stream.generate(initialised::poll).takeWhile(Objects::nonNull).toList();
     }
 
     private static Linker of(Lookup caller) {
@@ -79,6 +94,9 @@ public final class Linker {
                 .collect(Collectors.groupingBy(
                         WrapperNames::wrapperOf, Collectors.mapping(classes::get, Collectors.toList())));
         byWrapper.forEach((wrapper, code) -> snippets.computeIfAbsent(wrapper, any -> new CompiledSnippet(code)));
+        for (String wrapper : byWrapper.keySet())
+            for (MemberReference used : snippet(wrapper).deferredUses)
+                if (!used.isMethod()) variables.capture(used.name());
     }
 
     /** Sets the wrappers of the present classes and methods. All code calls these, if their signatures fit. */

@@ -12,31 +12,10 @@ import java.util.Set;
  */
 record Provenance(Set<Definition> inputs, Set<String> code, Set<Edit> reported) {
 
-    /** The code of a declaration, then and now. */
+    /** The code or the type of a declaration, then and now. */
     record Edit(String name, String before, String after) {}
 
-    /** An empty one, to be filled. */
-    Provenance() {
-        this(new HashSet<>(), new HashSet<>(), new HashSet<>());
-    }
-
-    void addAll(Provenance other) {
-        inputs.addAll(other.inputs);
-        code.addAll(other.code);
-        reported.addAll(other.reported);
-    }
-
-    Provenance withoutCode() {
-        return new Provenance(inputs, Set.of(), reported);
-    }
-
-    /** A compact copy for the value of a variable, whose own earlier versions do not make it stale. */
-    Provenance forVariable(String name) {
-        return new Provenance(
-                Set.copyOf(inputs.stream()
-                        .filter(input -> !input.key().equals(name))
-                        .toList()),
-                Set.copyOf(code),
-                new HashSet<>(reported));
+    Provenance(Set<Definition> inputs, Set<String> code) {
+        this(Set.copyOf(inputs), Set.copyOf(code), new HashSet<>());
     }
 }

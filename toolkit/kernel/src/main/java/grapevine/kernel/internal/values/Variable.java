@@ -10,14 +10,20 @@ import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * A variable of the notebook. JShell makes a static field for each of its declarations, and one of them holds the value.
  * Code reads and writes that one, whichever it was compiled against. If their types are equal, the just-in-time compiler
  * makes this a plain access to the field.
+ *
+ * <p>If the variable gets a type that existing lambdas and classes cannot read, they stay with the earlier value.
  */
 public final class Variable {
     private final Map<String, Access> accesses = new HashMap<>(); // by type
+    private final Map<String, Field> earlier = new HashMap<>(); // by type
+    private final BooleanSupplier captured;
     private final String name;
     private Field holder;
     private String type;
@@ -28,7 +34,8 @@ public final class Variable {
     /** The call sites of all code that knows the variable by the type of this field. */
     private record Access(Field field, String type, MutableCallSite getter, MutableCallSite setter) {}
 
-    Variable(Field first) {
+    Variable(Field first, BooleanSupplier captured) {
+        this.captured = captured;
         name = first.getName();
         holder = first;
         type = typeOf(first);
@@ -70,6 +77,7 @@ public final class Variable {
 
     /** Takes the value of this field, and frees the earlier one. */
     public synchronized void adopt(Field field) {
+        if (whyEmpty == null && captured.getAsBoolean() && !canRead(holder, field)) earlier.put(type, holder);
         whyEmpty = null;
         moveTo(field);
     }
@@ -83,7 +91,9 @@ public final class Variable {
 
     /** Lets another field stand for the variable, with the value that this field has. */
     public synchronized void moveTo(Field field) {
-        if (!field.equals(holder)) free(holder);
+        Stream.of(holder, earlier.remove(typeOf(field)))
+                .filter(old -> old != null && !old.equals(field) && !earlier.containsValue(old))
+                .forEach(Variable::free);
         holder = field;
         type = typeOf(field);
         allow();
@@ -93,6 +103,7 @@ public final class Variable {
     public synchronized void refuse(Field field, String why) {
         refusedType = typeOf(field);
         whyRefused = why;
+        accesses.values().forEach(this::bind);
     }
 
     /** Ends a refusal. */
@@ -108,7 +119,12 @@ public final class Variable {
 
     /** The field with the value, if code that was compiled against the given one can use it as it is. */
     synchronized Optional<Field> holderFor(Field field) {
-        return isDirect(typeOf(field)) ? Optional.of(holder) : Optional.empty();
+        return Optional.ofNullable(direct(typeOf(field)));
+    }
+
+    /** Whether code that knows the variable by this type has stayed with an earlier value. */
+    synchronized boolean hasEarlierValue(String known) {
+        return earlier.containsKey(known);
     }
 
     /** Copies the value into a field of another type; returns why that is impossible, if it is. */
@@ -131,20 +147,31 @@ public final class Variable {
         return reads ? access.getter() : access.setter();
     }
 
-    private boolean isDirect(String known) {
-        return whyEmpty == null && known.equals(type);
+    /** The field that code uses which knows the variable by this type; null if its values have to be checked. */
+    private Field direct(String known) {
+        if (known.equals(type)) return whyEmpty == null ? holder : null;
+        return known.equals(refusedType) ? null : earlier.get(known);
+    }
+
+    /** Whether code for one field can read all values of the other; type arguments are not checked, so must be equal. */
+    private static boolean canRead(Field reader, Field other) {
+        if (other.getType().isPrimitive()) return fits(Array.get(Array.newInstance(other.getType(), 1), 0), reader);
+        String wanted = typeOf(reader);
+        int arguments = wanted.indexOf('<');
+        return reader.getType().isAssignableFrom(other.getType())
+                && (arguments < 0 || typeOf(other).endsWith(wanted.substring(arguments)));
     }
 
     private void bind(Access access) {
         try {
             MethodHandles.Lookup lookup = MethodHandles.lookup();
-            boolean direct = isDirect(access.type());
-            MethodHandle getter = direct
-                    ? accessor(access.getter().type())
+            Field direct = direct(access.type());
+            MethodHandle getter = direct != null
+                    ? accessor(direct, access.getter().type())
                     : lookup.bind(this, "read", MethodType.methodType(Object.class, Access.class))
                             .bindTo(access);
-            MethodHandle setter = direct
-                    ? accessor(access.setter().type())
+            MethodHandle setter = direct != null
+                    ? accessor(direct, access.setter().type())
                     : lookup.bind(this, "write", MethodType.methodType(void.class, Access.class, Object.class))
                             .bindTo(access);
             access.getter().setTarget(getter.asType(access.getter().type()));
@@ -155,8 +182,8 @@ public final class Variable {
         }
     }
 
-    private MethodHandle accessor(MethodType signature) throws ReflectiveOperationException {
-        Class<?> wrapper = holder.getDeclaringClass();
+    private MethodHandle accessor(Field field, MethodType signature) throws ReflectiveOperationException {
+        Class<?> wrapper = field.getDeclaringClass();
         return MethodHandles.privateLookupIn(wrapper, MethodHandles.lookup())
                 .findStatic(wrapper, LateBindingRewriter.FIELD + name, signature);
     }
@@ -182,7 +209,7 @@ public final class Variable {
         if (fits(value(), field)) return Optional.empty();
         String then = field.getType().getSimpleName(), now = holder.getType().getSimpleName();
         return Optional.of("this code needs `" + name + "` to have the type " + then + ", got "
-                + (then.equals(now) ? "another version of it" : now) + "; run the cell with this code again");
+                + (then.equals(now) ? "another version of it" : now) + "; declare it with that type again");
     }
 
     /** Whether Java assigns the value to the field, also by widening a number. */

@@ -4,13 +4,21 @@ import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** The variables of the notebook, by name. */
 public final class Variables {
     private final Map<String, Variable> byName = new ConcurrentSkipListMap<>();
+    private final Set<String> captured = ConcurrentHashMap.newKeySet();
 
     Variables() {}
+
+    /** Notes that a lambda or a class reads the variable of this name. */
+    void capture(String name) {
+        captured.add(name);
+    }
 
     /** Takes the value that the statement in this class has given its variable; that of an expression is freed. */
     public void ran(Class<?> wrapper) {
@@ -29,7 +37,7 @@ public final class Variables {
 
     /** The variable that an accessible field declares; a new one has no value. */
     public Variable of(Field field) {
-        return byName.computeIfAbsent(field.getName(), name -> new Variable(field));
+        return byName.computeIfAbsent(field.getName(), name -> new Variable(field, () -> captured.contains(name)));
     }
 
     public Optional<Variable> named(String name) {

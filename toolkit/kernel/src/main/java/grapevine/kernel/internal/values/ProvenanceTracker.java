@@ -1,0 +1,239 @@
+package grapevine.kernel.internal.values;
+
+import grapevine.kernel.internal.values.Provenance.Edit;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Records which versions of the notebook's declarations each value was computed from. What a statement uses is read from
+ * its bytecode, so a local variable is never mistaken for the notebook's.
+ */
+public final class ProvenanceTracker {
+    private final Linker linker;
+    private final TrackedResults results;
+    private final Map<String, Definition> latest = new HashMap<>(); // by key
+    private final Map<String, Map<String, Definition>> compiled = new HashMap<>(); // by wrapper and key
+    private final Map<String, Provenance> ofVariables = new HashMap<>();
+    private final Map<String, Provenance> ofNewestResults = new HashMap<>(); // by variable
+    private final Map<String, StaticFields> ofClasses = new HashMap<>(); // by wrapper
+
+    /** What a static initialiser used, with hashes of the variables' values. */
+    private record StaticFields(Provenance provenance, Map<String, Integer> values) {}
+
+    /** Tracks objects of the classes with these names as results. */
+    public ProvenanceTracker(Linker linker, Set<String> resultClasses) {
+        this.linker = linker;
+        results = new TrackedResults(resultClasses);
+    }
+
+    /** Takes note of a method or a class. If it has kept its wrapper, its code is the same, whatever its source says. */
+    public void declared(String wrapper, Definition definition) {
+        Map<String, Definition> known = compiled.computeIfAbsent(wrapper, any -> new HashMap<>());
+        latest.put(definition.key(), known.computeIfAbsent(definition.key(), any -> definition));
+    }
+
+    /** Whether something that the static fields of a class were computed from has since been edited or assigned to. */
+    public boolean hasStaleStaticFields(String wrapper) {
+        StaticFields then = ofClasses.get(wrapper);
+        if (then == null) return false;
+        StaticFields now = staticFields(wrapper);
+        return !then.values().equals(now.values())
+                || !then.provenance().inputs().equals(now.provenance().inputs());
+    }
+
+    /** Takes note of the classes that Java has initialised meanwhile, which it does at their first use. */
+    public void noteInitialisedClasses() {
+        for (String wrapper : linker.takeInitialised()) ofClasses.putIfAbsent(wrapper, staticFields(wrapper));
+    }
+
+    /** A statement that is about to run; it is to be told when it has ended. */
+    public Statement begin(String wrapper, String source) {
+        return new Statement(wrapper, source);
+    }
+
+    Definition latest(Definition version) {
+        return latest.get(version.key());
+    }
+
+    Collection<Definition> definitions(String wrapper) {
+        return compiled.getOrDefault(wrapper, Map.of()).values();
+    }
+
+    List<Provenance> ofResultsIn(Variable variable) {
+        return results.known(variable);
+    }
+
+    /** That of a variable's value, unless this is a result. */
+    Optional<Provenance> of(Variable variable) {
+        return Optional.ofNullable(ofVariables.get(variable.name()));
+    }
+
+    Optional<Provenance> ofStaticFields(String wrapper) {
+        return Optional.ofNullable(ofClasses.get(wrapper)).map(StaticFields::provenance);
+    }
+
+    private StaticFields staticFields(String wrapper) {
+        Usage usage = new Usage(null);
+        linker.snippet(wrapper).initialiserUses(linker::snippet).forEach(usage::use);
+        return new StaticFields(
+                new Provenance(usage.inputs, Set.of()),
+                usage.read.stream().map(Variable::name).collect(Collectors.toMap(name -> name, this::hash)));
+    }
+
+    /** Stands for a variable's value, which must be free to go. */
+    private int hash(String name) {
+        Object value = linker.variables().value(name);
+        return Definition.isPlain(value) ? value.hashCode() : System.identityHashCode(value);
+    }
+
+    /** A statement that runs. */
+    public final class Statement {
+
+        /** The edits that its own notes have named. What it computes needs no note on them. */
+        final Set<Edit> reported = new HashSet<>();
+
+        private final String wrapper;
+        private final String source;
+        private final Usage direct;
+        private final Usage whole;
+        private final Map<String, Integer> before = new HashMap<>();
+
+        private Statement(String wrapper, String source) {
+            this.wrapper = wrapper;
+            this.source = source;
+            direct = new Usage(null).run(wrapper);
+            whole = new Usage(null).run(wrapper).withDeferred();
+            for (String name : whole.assigned) before.put(name, hash(name));
+        }
+
+        /** The variables that it reads, itself or in the methods that it calls. */
+        Set<Variable> variables() {
+            Set<Variable> used = new LinkedHashSet<>(direct.read);
+            for (MemberReference member : linker.snippet(wrapper).deferredUses)
+                if (!member.isMethod()) linker.variables().named(member.name()).ifPresent(used::add);
+            return used;
+        }
+
+        /** The wrappers of the lambdas and classes that it may run. */
+        Set<String> code() {
+            return whole.code;
+        }
+
+        /** Notes where the values come from that it has left in variables, also if it did not complete. */
+        public void end(boolean completed) {
+            noteInitialisedClasses();
+            Set<Variable> touched = new LinkedHashSet<>(whole.read);
+            for (String name : whole.assigned) linker.variables().named(name).ifPresent(touched::add);
+            touched.forEach(this::trackResults);
+            before.forEach((name, hash) -> {
+                if (hash != hash(name)) assigned(name);
+            });
+            if (!completed) return;
+            for (MemberReference declared : linker.snippet(wrapper).signatures.keySet()) {
+                String name = declared.name();
+                assigned(name);
+                latest.put(
+                        name,
+                        Definition.ofVariable(name, source, linker.variables().value(name)));
+            }
+        }
+
+        /** A result that is added to a list does not come from those that were in it. */
+        private void trackResults(Variable variable) {
+            List<Object> made = results.unknown(variable);
+            if (made.isEmpty()) return;
+            Usage usage = new Usage(variable).run(wrapper);
+            if (results.isResult(variable.value())) usage.add(new Provenance(whole.inputs, whole.code));
+            ObjectSearch.classesOfCellsIn(made).forEach(usage::mention);
+            usage.withDeferred();
+            results.add(made, store(ofNewestResults, variable.name(), usage.inputs, usage.code));
+        }
+
+        /** A result carries its own provenance, and a number holds no code. */
+        private void assigned(String name) {
+            Object value = linker.variables().value(name);
+            if (results.isResult(value)) ofVariables.remove(name);
+            else if (Definition.isPlain(value)) store(ofVariables, name, whole.inputs, Set.of());
+            else store(ofVariables, name, direct.inputs, direct.code);
+        }
+
+        /** A variable's own earlier versions do not make it stale, and computing it again alike repeats no note. */
+        private Provenance store(Map<String, Provenance> all, String name, Set<Definition> inputs, Set<String> code) {
+            Provenance now = new Provenance(
+                    inputs.stream().filter(input -> !input.key().equals(name)).collect(Collectors.toSet()), code);
+            Provenance earlier = all.put(name, now);
+            if (earlier != null && earlier.inputs().equals(now.inputs()))
+                now.reported().addAll(earlier.reported());
+            now.reported().addAll(reported);
+            return now;
+        }
+    }
+
+    /** Collects what code uses, also through the methods that it calls. */
+    private final class Usage {
+        final Set<Definition> inputs = new HashSet<>();
+        final Set<String> code = new LinkedHashSet<>();
+        final Set<Variable> read = new LinkedHashSet<>();
+        final Set<String> assigned = new LinkedHashSet<>();
+        private final Set<String> visited = new HashSet<>();
+        private final Variable ignored;
+
+        Usage(Variable ignored) {
+            this.ignored = ignored;
+        }
+
+        /** Adds what the lambdas and classes use that the code can reach. */
+        Usage withDeferred() {
+            Set<String> done = new HashSet<>();
+            while (done.size() < code.size())
+                for (String wrapper : List.copyOf(code))
+                    if (done.add(wrapper)) {
+                        assigned.addAll(linker.snippet(wrapper).assigned);
+                        linker.snippet(wrapper).deferredUses.forEach(this::use);
+                        ofStaticFields(wrapper).ifPresent(this::add);
+                    }
+            return this;
+        }
+
+        Usage run(String wrapper) {
+            if (!mention(wrapper)) return this;
+            assigned.addAll(linker.snippet(wrapper).assigned);
+            linker.snippet(wrapper).uses.forEach(this::use);
+            return this;
+        }
+
+        boolean mention(String wrapper) {
+            if (!visited.add(wrapper)) return false;
+            CompiledSnippet snippet = linker.snippet(wrapper);
+            inputs.addAll(definitions(wrapper));
+            if (!snippet.deferredUses.isEmpty() || snippet.hasStaticFields) code.add(wrapper);
+            snippet.types.forEach(this::mention);
+            return true;
+        }
+
+        void add(Provenance value) {
+            inputs.addAll(value.inputs());
+            code.addAll(value.code());
+        }
+
+        void use(MemberReference member) {
+            if (member.isMethod()) run(linker.target(member).wrapper());
+            else linker.variables().named(member.name()).ifPresent(this::use);
+        }
+
+        private void use(Variable variable) {
+            if (Objects.equals(variable, ignored) || !read.add(variable)) return;
+            if (latest.containsKey(variable.name())) inputs.add(latest.get(variable.name()));
+            of(variable).ifPresent(this::add);
+            ofResultsIn(variable).forEach(this::add);
+        }
+    }
+}
