@@ -337,6 +337,25 @@ class Commands(LabCase):
         self.assertEqual(3, said.count("new Lazy(0.1)) after 3 rounds"), said)
         self.assertEqual(2, said.count("The code of Lazy, or a variable that it reads, has changed"), said)
 
+    def test_exec_knows_the_records_of_a_cell_in_the_files_of_a_release(self):
+        stored = ROOT / "toolkit/core/src/test/resources/stored"
+        shutil.copytree(stored / "7711a0ec/cell", self.folder, dirs_exist_ok=True)
+        script = (stored / "scripts/cell.jsh").read_text("utf-8") + """
+            for (String name : typed.keySet())
+                for (Run run : List.of(Run.resume(Path.of(name + ".run")).run(6), Run.from(Path.of(name + ".svg"))))
+                    System.out.println("models of " + name + ": " + Arrays.deepToString(run.models()));
+            System.out.println("computed " + both.saveTo(Path.of("sweep.json")).run(2).computed());
+            System.out.println("computed " + both.reuse(Path.of("published.csv")).run(2).computed());
+        """
+        said = self.lab("exec", "-", typed=script * 2)  # running the cell again changes nothing
+        self.assertNotIn("has changed", said)
+        self.assertEqual(["0"] * 4, re.findall(r"^computed (\d+)", said, re.MULTILINE), said)
+        noted, found = json.loads((self.folder / "noted.json").read_text("utf-8")), re.findall(r"models of (\S+): (.*)", said)
+        self.assertEqual(8, len(found), said)
+        for name, models in found:
+            for client, (expected,) in enumerate(noted[name]):
+                self.assertAlmostEqual(expected, json.loads(models)[client][0], places=9, msg=name)
+
     def test_install_gives_jupyter_a_kernel_that_keeps_its_settings(self):
         installed = self.choose_settings("first")
         self.lab("install")

@@ -1,5 +1,6 @@
 package grapevine;
 
+import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.noted;
@@ -14,62 +15,86 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Models that releases saved predict what they did there. */
 class StoredModelsTest {
-    private static final Path PLAIN = file("data", "plain.csv"), VISITS = file(THIRD_RELEASE, "inputs/visits.csv");
+    private static final Path PLAIN = file("data", "plain.csv");
+    private static final String VISITS = "inputs/visits.csv";
 
-    private static Path saved(String name) {
-        return file(THIRD_RELEASE, name + ".safetensors");
+    private static Path saved(String release, String name) {
+        return file(release, name + ".safetensors");
     }
 
-    private static void assertPredicts(String name, Path input) throws IOException {
-        assertNoted(name, TrainedModel.load(saved(name)).predict(input));
+    private static void assertPredicts(String release, String name, Path input) throws IOException {
+        assertNoted(release, name, TrainedModel.load(saved(release, name)).predict(input));
     }
 
-    private static void assertNoted(String name, Predictions predictions) throws IOException {
-        double[][] expected = noted(THIRD_RELEASE, name + ".safetensors", double[][].class);
+    private static void assertNoted(String release, String name, Predictions predictions) throws IOException {
+        double[][] expected = noted(release, name + ".safetensors", double[][].class);
         double[][] actual = predictions.numbers();
         assertEquals(expected.length, actual.length, name);
         for (int row = 0; row < expected.length; row++)
             assertArrayEquals(expected[row], actual[row], 1e-5 * Math.max(1, Math.abs(expected[row][0])), name);
     }
 
-    @Test
-    void aClassifierEncodesWordsDatesAndGapsAsItDid() throws IOException {
-        assertPredicts("plain", PLAIN);
-        assertPredicts("classifier", VISITS);
-        TrainedModel model = TrainedModel.load(saved("classifier"));
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void aClassifierEncodesWordsDatesAndGapsAsItDid(String release) throws IOException {
+        assertPredicts(release, "plain", PLAIN);
+        assertPredicts(release, "classifier", file(release, VISITS));
+        TrainedModel model = TrainedModel.load(saved(release, "classifier"));
         assertEquals(List.of("green", "ripe"), model.classes());
         assertEquals(List.of("site", "day", "dose", "soil", "yield"), model.columns());
     }
 
-    @Test
-    void aRegressionAnswersInTheUnitOfItsData() throws IOException {
-        assertPredicts("regression", VISITS);
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void aRegressionAnswersInTheUnitOfItsData(String release) throws IOException {
+        assertPredicts(release, "regression", file(release, VISITS));
     }
 
-    @Test
-    void aModelOfStandardisedLibSvmDataScalesItsInputs() throws IOException {
-        assertPredicts("libsvm", file("data", "test.svm"));
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void aModelOfStandardisedLibSvmDataScalesItsInputs(String release) throws IOException {
+        assertPredicts(release, "libsvm", file("data", "test.svm"));
     }
 
-    @Test
-    void aModelOfImagesResizesThemAsItDid() throws IOException {
-        assertPredicts("images", file(THIRD_RELEASE, "inputs/photos"));
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void aModelOfImagesResizesThemAsItDid(String release) throws IOException {
+        assertPredicts(release, "images", file(release, "inputs/photos"));
     }
 
-    @Test
-    void batchNormalisationKeepsItsStatistics() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void batchNormalisationKeepsItsStatistics(String release) throws IOException {
         NormalisedMlp block = new NormalisedMlp(3, 4, 3).norm(NormalisedMlp.Norm.BATCH);
-        assertNoted("batch-norm", TrainedModel.load(saved("batch-norm"), block).predict(PLAIN));
+        assertNoted(
+                release,
+                "batch-norm",
+                TrainedModel.load(saved(release, "batch-norm"), block).predict(PLAIN));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void aUNetGivesTheSameMasks(String release) throws IOException {
+        assertNoted(
+                release,
+                "u-net",
+                TrainedModel.load(saved(release, "u-net"))
+                        .predict(new Polyps(8, 2, 16, 1).load().test()));
     }
 
     @Test
-    void aUNetGivesTheSameMasks() throws IOException {
-        assertNoted(
-                "u-net",
-                TrainedModel.load(saved("u-net"))
-                        .predict(new Polyps(8, 2, 16, 1).load().test()));
+    void modelsKeepTheEditsAndWindowsOfTheirTables() throws IOException {
+        assertPredicts(FOURTH_RELEASE, "edited", file(FOURTH_RELEASE, VISITS));
+        assertPredicts(FOURTH_RELEASE, "windows", file(FOURTH_RELEASE, VISITS));
+    }
+
+    @Test
+    void aPrivatelyTrainedModelPredictsWhatItDid() throws IOException {
+        assertPredicts(FOURTH_RELEASE, "private", PLAIN);
     }
 }

@@ -1,6 +1,7 @@
 package grapevine;
 
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
+import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
@@ -16,6 +17,8 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pictures of other releases and other machines are repeated. */
 class StoredPicturesTest {
@@ -57,8 +60,9 @@ class StoredPicturesTest {
                 1e-4);
     }
 
-    @Test
-    void picturesWithTrainingOptionsAndStartingWeightsAreRepeated() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void picturesWithTrainingOptionsAndStartingWeightsAreRepeated(String release) throws IOException {
         Map<String, String> runs = Map.of(
                 "run.png",
                 "training-options",
@@ -69,19 +73,16 @@ class StoredPicturesTest {
                 "start-from.svg",
                 "start-from");
         for (String picture : runs.keySet())
-            try (Run run = Run.from(file(THIRD_RELEASE, picture))) {
-                assertNear(
-                        later(THIRD_RELEASE, runs.get(picture)), run.history().last());
+            try (Run run = Run.from(file(release, picture))) {
+                assertNear(later(release, runs.get(picture)), run.history().last());
             }
-        try (Comparison both = Comparison.from(file(THIRD_RELEASE, "comparison.svg"))) {
+        try (Comparison both = Comparison.from(file(release, "comparison.svg"))) {
             for (String name : List.of("training-options", "batch-norm"))
-                assertNear(
-                        later(THIRD_RELEASE, name),
-                        both.runs().get(name).history().last());
+                assertNear(later(release, name), both.runs().get(name).history().last());
         }
         assertArrayEquals(
-                noted(THIRD_RELEASE, "sweep", double[].class),
-                Results.from(file(THIRD_RELEASE, "sweep.svg")).values("skewed", "sgd", "loss"),
+                noted(release, "sweep", double[].class),
+                Results.from(file(release, "sweep.svg")).values("skewed", "sgd", "loss"),
                 1e-4);
     }
 }

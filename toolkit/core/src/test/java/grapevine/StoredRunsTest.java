@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.fixtures.Refusals.refusal;
 import static grapevine.fixtures.StoredFiles.FORMAT_3;
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
+import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
@@ -38,16 +39,18 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs that releases saved open whole, and continue as they did there. */
 class StoredRunsTest {
-    private static final List<String> RELEASES = List.of(FORMAT_3, FORMAT_4, THIRD_RELEASE);
+    private static final List<String> RELEASES = List.of(FORMAT_3, FORMAT_4, THIRD_RELEASE, FOURTH_RELEASE);
     private static final Csv PLAIN = new Csv(file("data", "plain.csv"), "label");
     private static final List<String> SAMPLED = List.of(
             "predictiveAccuracy", "predictiveLoss", "predictiveEntropy", "mutualInformation", "calibrationError");
@@ -60,7 +63,7 @@ class StoredRunsTest {
     @TempDir
     private Path folder;
 
-    /** The experiments that a file cannot hold, typed again; null for all others. */
+    /** The experiments that {@code Run.resume(path)} cannot make from a file, typed again; null for all others. */
     private static Experiment typed(String name) {
 
         return switch (name) {
@@ -69,6 +72,15 @@ class StoredRunsTest {
             case "own-task" ->
                 Experiment.complete(2).task(Quadratic.of(new double[][] {{1}, {2}}, new double[][] {{3}, {-1}}));
             case "own-schedule" -> RING.schedule(StoredFiles.halvedAfter(8));
+            case "csv-edited" ->
+                RING.data(new Csv(file(FOURTH_RELEASE, "inputs/visits.csv"), "label")
+                        .fillMissing(true)
+                        .dayFirst(true)
+                        .replace("soil", "loam", "clay")
+                        .missingIn("dose", "-9")
+                        .rescale("yield", 0.1)
+                        .dropUnlabelled(true)
+                        .holdOutGroups("site"));
             default -> null;
         };
     }
@@ -79,6 +91,8 @@ class StoredRunsTest {
         for (String release : RELEASES)
             for (StoredFiles.Expected expected : StoredFiles.expected(release))
                 runs.add(Arguments.of(expected.name(), release, expected));
+        Set<String> withModels = StoredFiles.noted(FOURTH_RELEASE).keySet(); // StoredOptionsTest always resumes these
+        if (!TestSize.LONG) runs.removeIf(run -> withModels.contains(run.get()[0] + ".run"));
         return TestSize.oneForEach(runs.stream());
     }
 
@@ -226,11 +240,12 @@ class StoredRunsTest {
         }
     }
 
-    @Test
-    void aRunThatStartedFromWeightsIsResumedByTheLineThatMadeIt() throws IOException {
-        Experiment typed = RING.model("mlp(3)").startFrom(file(THIRD_RELEASE, "plain.safetensors"));
-        try (Run run = typed.resume(file(THIRD_RELEASE, "start-from.run"))) {
-            assertNear(later(THIRD_RELEASE, "start-from"), run.run(6).history().last());
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void aRunThatStartedFromWeightsIsResumedByTheLineThatMadeIt(String release) throws IOException {
+        Experiment typed = RING.model("mlp(3)").startFrom(file(release, "plain.safetensors"));
+        try (Run run = typed.resume(file(release, "start-from.run"))) {
+            assertNear(later(release, "start-from"), run.run(6).history().last());
         }
     }
 }

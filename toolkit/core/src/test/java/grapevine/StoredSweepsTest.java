@@ -1,6 +1,7 @@
 package grapevine;
 
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
+import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
@@ -12,6 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.GradientTracking;
 import grapevine.algorithms.LocalOnly;
+import grapevine.channel.Choco;
+import grapevine.channel.Quantized;
 import grapevine.charts.Scorecard;
 import grapevine.consensus.GeometricMedian;
 import grapevine.core.Measurement;
@@ -32,6 +35,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Saved and published sweeps, job files, judgements and scorecards that releases wrote. */
 class StoredSweepsTest {
@@ -131,11 +136,16 @@ class StoredSweepsTest {
     void answersOfJobsAreFound() throws IOException {
         assertAnswered(FORMAT_4, "sweep.jobs", tuned(RING.data(new Showers(40, 20, 1))));
         assertAnswered(FORMAT_4, "own-data.jobs", once(RING.data(new Csv(file("data", "plain.csv"), "label").load())));
-        assertAnswered(THIRD_RELEASE, "sweep.jobs", tuned(WITH_OPTIONS.data(new Showers(40, 20, 1))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void answersOfJobsWithTrainingOptionsOrSitesAreFound(String release) throws IOException {
+        assertAnswered(release, "sweep.jobs", tuned(WITH_OPTIONS.data(new Showers(40, 20, 1))));
         assertAnswered(
-                THIRD_RELEASE,
+                release,
                 "own-data.jobs",
-                once(RING.data(new Csv(file(THIRD_RELEASE, "inputs/visits.csv"), "label")
+                once(RING.data(new Csv(file(release, "inputs/visits.csv"), "label")
                         .fillMissing(true)
                         .dayFirst(true)
                         .clients("site")
@@ -152,20 +162,23 @@ class StoredSweepsTest {
     List<DynamicTest> aJobGetsTheAnswerThatItsReleaseGave() {
         List<DynamicTest> tests = new ArrayList<>();
         boolean linux = Files.exists(Path.of("/proc/self/cwd")); // the absolute paths in jobs begin so
-        Map.of(FORMAT_4, "csv.jobs", THIRD_RELEASE, "start-from.jobs").forEach((release, withPaths) -> {
-            for (String name : List.of("sweep.jobs", "own-code.jobs", "own-data.jobs", withPaths))
-                if (linux || !name.equals(withPaths))
-                    tests.add(DynamicTest.dynamicTest(release + " " + name, () -> checkJob(release, name)));
-        });
+        Map.of(FORMAT_4, "csv.jobs", THIRD_RELEASE, "start-from.jobs", FOURTH_RELEASE, "start-from.jobs")
+                .forEach((release, withPaths) -> {
+                    for (String name : List.of("sweep.jobs", "own-code.jobs", "own-data.jobs", withPaths))
+                        if (linux || !name.equals(withPaths))
+                            tests.add(DynamicTest.dynamicTest(release + " " + name, () -> checkJobs(release, name, 1)));
+                });
         return tests;
     }
 
-    private void checkJob(String release, String name) throws IOException {
+    private void checkJobs(String release, String name, int count) throws IOException {
         Path jobs = copy(release, name);
-        new JobFile(jobs).run(0);
-        try (Stream<Path> answers = Files.list(Path.of(jobs + ".answers"))) {
-            Path answer = answers.findFirst().orElseThrow();
-            assertNear(last(file(release, name + ".answers").resolve(answer.getFileName())), last(answer));
+        for (int n = 0; n < count; n++) new JobFile(jobs).run(n);
+        try (Stream<Path> files = Files.list(Path.of(jobs + ".answers"))) {
+            List<Path> answers = files.toList();
+            assertEquals(count, answers.size());
+            for (Path answer : answers)
+                assertNear(last(file(release, name + ".answers").resolve(answer.getFileName())), last(answer));
         }
     }
 
@@ -175,7 +188,7 @@ class StoredSweepsTest {
 
     @Test
     void aScorecardKeepsItsTexts() {
-        for (String release : List.of(FORMAT_4, THIRD_RELEASE))
+        for (String release : List.of(FORMAT_4, THIRD_RELEASE, FOURTH_RELEASE))
             assertEquals(
                     List.of(
                             List.of("4.1", "4.2"),
@@ -190,57 +203,122 @@ class StoredSweepsTest {
         return card.saved().columns().stream().map(column -> column.asList()).toList();
     }
 
-    private static void assertRead(Results results) throws IOException {
+    private static void assertRead(String release, Results results) throws IOException {
         assertEquals(results.size(), results.done());
         assertEquals(0, results.computed());
-        assertArrayEquals(noted(THIRD_RELEASE, "sweep", double[].class), results.values("skewed", "sgd", "loss"));
+        assertArrayEquals(noted(release, "sweep", double[].class), results.values("skewed", "sgd", "loss"));
     }
 
-    @Test
-    void sweepsWithTrainingOptionsStartingWeightsOrABudgetAreNotComputedAgain() throws IOException {
-        Path saved = copy(THIRD_RELEASE, "sweep.json");
-        assertRead(tuned(WITH_OPTIONS).saveTo(saved).run(2));
-        once(RING.model("mlp(3)").startFrom(file(THIRD_RELEASE, "plain.safetensors")))
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void sweepsWithTrainingOptionsStartingWeightsOrABudgetAreNotComputedAgain(String release) throws IOException {
+        Path saved = copy(release, "sweep.json");
+        assertRead(release, tuned(WITH_OPTIONS).saveTo(saved).run(2));
+        once(RING.model("mlp(3)").startFrom(file(release, "plain.safetensors")))
                 .saveTo(saved)
                 .run(2);
         tuned(RING).untilBytes("skewed", 1000).saveTo(saved).run(20);
-        assertEquals(-1, Files.mismatch(saved, file(THIRD_RELEASE, "sweep.json")));
+        assertEquals(-1, Files.mismatch(saved, file(release, "sweep.json")));
     }
 
-    @Test
-    void publishedSweepsAreReused() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void publishedSweepsAreReused(String release) throws IOException {
         for (String name : List.of("published.csv", "curves.csv"))
-            assertRead(tuned(WITH_OPTIONS).reuse(file(THIRD_RELEASE, name)).run(2));
+            assertRead(release, tuned(WITH_OPTIONS).reuse(file(release, name)).run(2));
     }
 
-    @Test
-    void theResultsOfAPaperAreRead() throws IOException {
-        Reproduction paper = new Reproduction(copy(THIRD_RELEASE, "paper"), Scale.NOTEBOOK);
-        assertRead(paper.run("table-1", tuned(WITH_OPTIONS), 2));
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void theResultsOfAPaperAreRead(String release) throws IOException {
+        Reproduction paper = new Reproduction(copy(release, "paper"), Scale.NOTEBOOK);
+        assertRead(release, paper.run("table-1", tuned(WITH_OPTIONS), 2));
         assertArrayEquals(
                 new double[][] {{0.1, -2e-9}, {Double.NaN}, {}}, paper.numbers("pixels", () -> new double[0][]));
-        assertEquals(noted(THIRD_RELEASE, "paper/scorecard.csv", List.class), texts(paper.card()));
+        assertEquals(noted(release, "paper/scorecard.csv", List.class), texts(paper.card()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void aJudgementKeepsItsScoresAndItsClaimFindsTheSavedRuns(String release) throws IOException {
+        Path saved = copy(release, "claim.json");
+        Judgement again = claim(RING, WITH_OPTIONS).rates(0.1, 1).saveTo(saved).run();
+        assertEquals(-1, Files.mismatch(saved, file(release, "claim.json")));
+        for (Judgement judgement : List.of(again, Judgement.from(file(release, "judgement.json")))) {
+            assertArrayEquals(noted(release, "judgement.json", double[][].class), scores(judgement));
+            assertEquals(noted(release, "verdict", Verdict.class), judgement.verdict());
+        }
+    }
+
+    private static Claim claim(Experiment plain, Experiment momentum) {
+        return Claim.that("Momentum helps")
+                .system(Contender.of("momentum", momentum, 2))
+                .rival(Contender.of("tracking", plain.algorithm(new GradientTracking()), 2))
+                .control(Contender.of("plain", plain, 2))
+                .floor(Contender.of("alone", plain.algorithm(new LocalOnly(0.1)), 2))
+                .lowest("loss")
+                .seeds(1, 2);
+    }
+
+    private static double[][] scores(Judgement judgement) {
+        return Stream.of(Judgement.Role.values()).map(judgement::values).toArray(double[][]::new);
     }
 
     @Test
-    void aJudgementKeepsItsScoresAndItsClaimFindsTheSavedRuns() throws IOException {
-        Path saved = copy(THIRD_RELEASE, "claim.json");
-        Judgement again = Claim.that("Momentum helps")
-                .system(Contender.of("momentum", WITH_OPTIONS, 2))
-                .rival(Contender.of("tracking", RING.algorithm(new GradientTracking()), 2))
-                .control(Contender.of("plain", RING, 2))
-                .floor(Contender.of("alone", RING.algorithm(new LocalOnly(0.1)), 2))
-                .lowest("loss")
+    void aClaimReusesItsPublishedRuns() throws IOException {
+        Judgement reused = claim(RING, WITH_OPTIONS)
                 .rates(0.1, 1)
-                .seeds(1, 2)
-                .saveTo(saved)
+                .reuse(file(FOURTH_RELEASE, "claim.csv"))
+                .on((ready, answered) -> assertEquals(0, ready.get().size(), "runs to compute"))
                 .run();
-        assertEquals(-1, Files.mismatch(saved, file(THIRD_RELEASE, "claim.json")));
-        for (Judgement judgement : List.of(again, Judgement.from(file(THIRD_RELEASE, "judgement.json")))) {
-            assertArrayEquals(
-                    noted(THIRD_RELEASE, "judgement.json", double[][].class),
-                    Stream.of(Judgement.Role.values()).map(judgement::values).toArray(double[][]::new));
-            assertEquals(noted(THIRD_RELEASE, "verdict", Verdict.class), judgement.verdict());
+        assertArrayEquals(noted(FOURTH_RELEASE, "judgement.json", double[][].class), scores(reused));
+    }
+
+    @Test
+    void aClaimFindsTheAnswersOfItsJobs() throws IOException {
+        Showers data = new Showers(40, 20, 1);
+        copy(FOURTH_RELEASE, "claim.jobs.answers");
+        Judgement answered = claim(RING.data(data), WITH_OPTIONS.data(data))
+                .untuned()
+                .on(Cluster.file(copy(FOURTH_RELEASE, "claim.jobs")))
+                .run();
+        assertArrayEquals(noted(FOURTH_RELEASE, "claim.jobs", double[][].class), scores(answered));
+    }
+
+    @Test
+    void jobsOfClaimsAndJobsWithFaultsGetTheAnswersThatTheirReleaseGave() throws IOException {
+        checkJobs(FOURTH_RELEASE, "claim.jobs", 4);
+        checkJobs(FOURTH_RELEASE, "faults.jobs", 6);
+    }
+
+    @Test
+    void aSweepWithFaultsIsReusedAndItsPictureIsRepeated() throws IOException {
+        Sweep sweep = Sweep.of(RING.data(new Showers(40, 20, 1)))
+                .setting("delay", e -> e.channel(c -> c.delay(1)))
+                .setting("choco", e -> e.channel(c -> c.compress(new Choco(new Quantized(4), 0.3))))
+                .setting("crash", e -> e.availability(a -> a.crash(1, 1)))
+                .algorithm("sgd", e -> e.gossipSgd())
+                .algorithm("kl", e -> e.klAdam(0.05))
+                .seeds(1);
+        double[] expected = noted(FOURTH_RELEASE, "faults", double[].class);
+        for (Sweep stored : List.of(
+                sweep.saveTo(copy(FOURTH_RELEASE, "faults.json")), sweep.reuse(file(FOURTH_RELEASE, "faults.csv")))) {
+            Results results = stored.run(4);
+            assertEquals(0, results.computed());
+            assertArrayEquals(expected, losses(results));
         }
+        copy(FOURTH_RELEASE, "faults.jobs.answers");
+        assertArrayEquals(
+                expected,
+                losses(sweep.on(Cluster.file(copy(FOURTH_RELEASE, "faults.jobs")))
+                        .run(4)));
+        assertArrayEquals(expected, losses(Results.from(file(FOURTH_RELEASE, "faults.svg"))), 1e-4);
+    }
+
+    private static double[] losses(Results results) {
+        return Stream.of("delay", "choco", "crash")
+                .flatMapToDouble(
+                        setting -> Stream.of("sgd", "kl").mapToDouble(name -> results.mean(setting, name, "loss")))
+                .toArray();
     }
 }

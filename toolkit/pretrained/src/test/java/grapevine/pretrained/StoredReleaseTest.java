@@ -9,6 +9,7 @@ import grapevine.Run;
 import grapevine.core.Measurement;
 import grapevine.data.Csv;
 import grapevine.data.Digits;
+import grapevine.data.Polyps;
 import grapevine.inference.Predictions;
 import grapevine.inference.TrainedModel;
 import java.io.IOException;
@@ -22,11 +23,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a release stored of pretrained models; toolkit/core/src/test/resources/stored has the script. */
 class StoredReleaseTest {
-    private static final Path FOLDER = Path.of("src/test/resources/stored/07a7cf10"), INPUTS = FOLDER.resolve("inputs");
-    private static final JsonObject NOTED = TinyModels.json(FOLDER.resolve("noted.json"));
+    private static final String THIRD_RELEASE = "07a7cf10", FOURTH_RELEASE = "7711a0ec";
+    private static final Path INPUTS = file(THIRD_RELEASE, "inputs");
 
     @RegisterExtension
     final OwnCaches caches = new OwnCaches();
@@ -43,8 +46,8 @@ class StoredReleaseTest {
         }
     }
 
-    private static List<Expected> expected() throws IOException {
-        return Files.readAllLines(FOLDER.resolve("expected.jsonl")).stream()
+    private static List<Expected> expected(String release) throws IOException {
+        return Files.readAllLines(file(release, "expected.jsonl")).stream()
                 .map(line -> new Gson().fromJson(line, Expected.class))
                 .toList();
     }
@@ -59,60 +62,105 @@ class StoredReleaseTest {
 
     @TestFactory
     Stream<DynamicTest> aRunIsWholeAndContinuesAsItDid() throws IOException {
-        return DynamicTest.stream(expected().stream(), Expected::name, expected -> {
-            try (Run run = Run.resume(FOLDER.resolve(expected.name() + ".run"))) {
+        return Stream.concat(runs(THIRD_RELEASE), runs(FOURTH_RELEASE));
+    }
+
+    private static Stream<DynamicTest> runs(String release) throws IOException {
+        return DynamicTest.stream(expected(release).stream(), run -> release + " " + run.name(), expected -> {
+            try (Run run = Run.resume(file(release, expected.name() + ".run"))) {
                 assertEquals(expected.models(), Arrays.deepHashCode(run.models()));
                 expected.assertReachedBy(run.run(6));
             }
         });
     }
 
-    @Test
-    void aPictureIsRepeated() throws IOException {
-        try (Run run = Run.from(FOLDER.resolve("text-features.svg"))) {
-            expected().get(0).assertReachedBy(run);
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void aPictureIsRepeated(String release) throws IOException {
+        try (Run run = Run.from(file(release, "text-features.svg"))) {
+            expected(release).get(0).assertReachedBy(run);
         }
     }
 
-    @Test
-    void cachedFeaturesAreFoundAndNotComputedAgain() throws IOException {
-        PathUtils.copyDirectory(FOLDER.resolve("features"), caches.features());
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void cachedFeaturesAreFoundAndNotComputedAgain(String release) throws IOException {
+        PathUtils.copyDirectory(file(release, "features"), caches.features());
         Path table = Files.copy(INPUTS.resolve("questions.csv"), caches.folder().resolve("questions.csv"));
         questions(table).load();
-        try (Stream<Path> files = Files.list(caches.features())) { // computing would add a lock
-            for (Path file : files.toList())
-                assertEquals(-1, Files.mismatch(file, FOLDER.resolve("features").resolve(file.getFileName())));
-        }
+        assertCacheIsThatOf(release);
     }
 
-    @Test
-    void trainedModelsPredictWhatTheyDid() {
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void trainedModelsPredictWhatTheyDid(String release) {
         double[][] encoded = questions(INPUTS.resolve("questions.csv")).encode("my card", "top up");
-        assertNoted("text-features", TrainedModel.load(saved("text-features")).predict(encoded));
         assertNoted(
+                release,
+                "text-features",
+                TrainedModel.load(saved(release, "text-features")).predict(encoded));
+        assertNoted(
+                release,
                 "res-net",
-                TrainedModel.load(saved("res-net"), new PretrainedResNet(model("resnet")).frozenStages(3))
+                TrainedModel.load(saved(release, "res-net"), new PretrainedResNet(model("resnet")).frozenStages(3))
                         .predict(INPUTS.resolve("photos")));
         assertNoted(
+                release,
                 "exported",
-                TrainedModel.load(saved("exported"), new Exported(INPUTS.resolve("cnn.pt2")))
+                TrainedModel.load(saved(release, "exported"), new Exported(INPUTS.resolve("cnn.pt2")))
                         .predict(new Digits(16, 4, 0).load().test()));
     }
 
-    @Test
-    void adaptersGenerateWhatTheyDid() {
+    @ParameterizedTest
+    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    void adaptersGenerateWhatTheyDid(String release) {
         Lora lora = new Lora(model("tied")).rank(2).alpha(3).context(8).layers(2);
         assertEquals(
-                NOTED.get("lora.safetensors").getAsString(),
-                TrainedModel.load(saved("lora"), lora).generate("the ", 8));
+                noted(release).get("lora.safetensors").getAsString(),
+                TrainedModel.load(saved(release, "lora"), lora).generate("the ", 8));
     }
 
-    private static Path saved(String name) {
-        return FOLDER.resolve(name + ".safetensors");
+    @Test
+    void aSegmenterFindsItsCachedMapsAndGivesTheSameMasks() throws IOException {
+        PathUtils.copyDirectory(file(FOURTH_RELEASE, "features"), caches.features());
+        Run.resume(file(FOURTH_RELEASE, "segmenter.run")).run(1).close();
+        assertCacheIsThatOf(FOURTH_RELEASE);
+        PretrainedSegmenter segmenter =
+                new PretrainedSegmenter(model("resnet")).size(32).channels(4);
+        assertNoted(
+                FOURTH_RELEASE,
+                "segmenter",
+                TrainedModel.load(saved(FOURTH_RELEASE, "segmenter"), segmenter)
+                        .predict(new Polyps(4, 1, 16, 0).load().test()));
     }
 
-    private static void assertNoted(String name, Predictions predictions) {
-        double[][] expected = new Gson().fromJson(NOTED.get(name + ".safetensors"), double[][].class);
+    /** Computing would add a lock, or a file of another name. */
+    private void assertCacheIsThatOf(String release) throws IOException {
+        try (Stream<Path> files = Files.walk(caches.features())) {
+            for (Path cached : files.filter(Files::isRegularFile).toList())
+                assertEquals(
+                        -1,
+                        Files.mismatch(
+                                cached,
+                                file(release, "features")
+                                        .resolve(caches.features().relativize(cached))));
+        }
+    }
+
+    private static Path file(String release, String name) {
+        return Path.of("src/test/resources/stored", release, name);
+    }
+
+    private static JsonObject noted(String release) {
+        return TinyModels.json(file(release, "noted.json"));
+    }
+
+    private static Path saved(String release, String name) {
+        return file(release, name + ".safetensors");
+    }
+
+    private static void assertNoted(String release, String name, Predictions predictions) {
+        double[][] expected = new Gson().fromJson(noted(release).get(name + ".safetensors"), double[][].class);
         assertEquals(expected.length, predictions.size(), name);
         for (int row = 0; row < expected.length; row++)
             assertArrayEquals(expected[row], predictions.numbers()[row], 1e-4, name);

@@ -8,24 +8,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A ledger and a key that a release wrote; toolkit/core/src/test/resources/stored has the script. */
 class StoredLedgerTest {
-    private static final Path FOLDER = Path.of("src/test/resources/stored/07a7cf10"),
-            LEDGER = FOLDER.resolve("ledger.jsonl");
+    private static Path stored(String release, String name) {
+        return Path.of("src/test/resources/stored", release, name);
+    }
 
     private record Noted(String publicKey, String head, List<String> questions, List<List<Double>> scores) {}
 
-    private static Noted noted() throws IOException {
-        return new Gson().fromJson(Files.readString(FOLDER.resolve("noted.json")), Noted.class);
+    private static Noted noted(String release) throws IOException {
+        return new Gson().fromJson(Files.readString(stored(release, "noted.json")), Noted.class);
     }
 
-    @Test
-    void aLedgerIsVerifiedAndKeepsItsEntries() throws IOException {
-        Noted noted = noted();
-        ScoreLedger ledger = ScoreLedger.open(LEDGER, noted.publicKey(), noted.head());
+    @ParameterizedTest
+    @ValueSource(strings = {"07a7cf10", "7711a0ec"})
+    void aLedgerIsVerifiedAndKeepsItsEntries(String release) throws IOException {
+        Noted noted = noted(release);
+        ScoreLedger ledger = ScoreLedger.open(stored(release, "ledger.jsonl"), noted.publicKey(), noted.head());
         assertEquals(
                 noted.questions(),
                 ledger.entries().stream().map(ScoreLedger.Entry::question).toList());
@@ -36,19 +39,21 @@ class StoredLedgerTest {
                         .toList());
     }
 
-    @Test
-    void aServiceGoesOnWithTheLedgerAndItsKey(@TempDir Path folder) throws IOException {
-        Path file = Files.copy(LEDGER, folder.resolve("ledger.jsonl"));
+    @ParameterizedTest
+    @ValueSource(strings = {"07a7cf10", "7711a0ec"})
+    void aServiceGoesOnWithTheLedgerAndItsKey(String release, @TempDir Path folder) throws IOException {
+        Path file = Files.copy(stored(release, "ledger.jsonl"), folder.resolve("ledger.jsonl"));
         RagService service = DecentralizedRag.of(
                         Map.of("atlas", List.of("Its river is the Aa."), "rumours", List.of("It has no river.")))
                 .sample(2)
-                .keyFile(Files.copy(FOLDER.resolve("test-key.pem"), folder.resolve("key.pem")))
+                .keyFile(Files.copy(stored(release, "test-key.pem"), folder.resolve("key.pem")))
                 .resume(file, 0);
         service.learn("What is its river?", "Aa");
         service.ledger().save(file);
         assertEquals(
                 4,
-                ScoreLedger.open(file, noted().publicKey(), noted().head())
+                ScoreLedger.open(
+                                file, noted(release).publicKey(), noted(release).head())
                         .entries()
                         .size());
     }

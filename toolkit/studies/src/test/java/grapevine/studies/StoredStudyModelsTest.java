@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
 import grapevine.core.History;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -154,6 +157,25 @@ class StoredStudyModelsTest {
                 model.sample(1, 0).features(),
                 1e-5f);
         assertEquals("2 x 67 weights that generate noise in 3 dimensions, by all experts", model.toString());
+    }
+
+    @Test
+    void modelsOfAReleaseComputeWhatTheyDidThere() throws IOException {
+        Path release = STORED.resolveSibling("7711a0ec");
+        Gson gson = new Gson();
+        JsonObject noted = gson.fromJson(Files.readString(release.resolve("noted.json")), JsonObject.class);
+        Observation seen = new CartPole().reset(new Random(0));
+        for (String name : List.of("trees.safetensors", "random-trees.safetensors", "network.safetensors")) {
+            GbrlPolicy policy = GbrlPolicy.load(release.resolve(name));
+            double[] computed = {policy.probabilities(seen)[0], policy.value(seen)};
+            assertArrayEquals(gson.fromJson(noted.get(name), double[].class), computed, 1e-5, name);
+        }
+        assertArrayEquals(
+                gson.fromJson(noted.get("diffusion.safetensors"), float[].class),
+                DiffusionExperts.load(release.resolve("diffusion.safetensors"))
+                        .sample(2, 0)
+                        .features(),
+                1e-5f);
     }
 
     @Test

@@ -1,0 +1,93 @@
+package grapevine;
+
+import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
+import static grapevine.fixtures.StoredFiles.assertNear;
+import static grapevine.fixtures.StoredFiles.file;
+import static grapevine.fixtures.StoredFiles.later;
+import static grapevine.fixtures.StoredFiles.noted;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import grapevine.core.Subject;
+import grapevine.fixtures.TestSize;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stored runs and pictures with faults, compression, sampling, privacy or forks give each client the model of their release. */
+class StoredOptionsTest {
+    static List<String> groups() {
+        return List.of(
+                "delay",
+                "push-sum",
+                "top-k",
+                "quantized",
+                "choco",
+                "ties",
+                "quantized-parts",
+                "crash",
+                "server",
+                "langevin",
+                "private");
+    }
+
+    static List<String> pictures() {
+        return TestSize.LONG ? groups() : List.of("delay", "choco", "ties", "crash", "langevin");
+    }
+
+    private static List<String> names(String group) throws IOException {
+        return List.of(noted(FOURTH_RELEASE, group + ".svg", String[].class));
+    }
+
+    @ParameterizedTest
+    @MethodSource("groups")
+    void runsGoOnAsInTheirRelease(String group) throws IOException {
+        assertAll(names(group).stream().map(name -> () -> {
+            try (Run resumed = Run.resume(file(FOURTH_RELEASE, name + ".run"))) {
+                assertNoted(name, "resumed", resumed.run(6));
+            }
+        }));
+    }
+
+    @ParameterizedTest
+    @MethodSource("pictures")
+    void aPictureIsRepeatedAsInItsRelease(String group) throws IOException {
+        try (Comparison repeated = Comparison.from(file(FOURTH_RELEASE, group + ".svg"))) {
+            assertEquals(names(group), List.copyOf(repeated.runs().keySet()));
+            assertAll(names(group).stream()
+                    .map(name ->
+                            () -> assertNoted(name, "repeated", repeated.runs().get(name))));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fork", "fork-delay", "fork-choco", "fork-private"})
+    void aForkedRunAndItsPictureKeepTheirChanges(String name) throws IOException {
+        List<Subject.Change> changes = List.of(noted(FOURTH_RELEASE, name + ".changes", Subject.Change[].class));
+        try (Run resumed = Run.resume(file(FOURTH_RELEASE, name + ".run"));
+                Run repeated = Run.from(file(FOURTH_RELEASE, name + ".svg"))) {
+            assertNoted(name, "resumed", resumed.run(6));
+            assertNoted(name, "repeated", repeated);
+            assertEquals(changes, resumed.history().subject().changes());
+            assertEquals(changes, repeated.history().subject().changes());
+        }
+    }
+
+    private static void assertNoted(String name, String how, Run run) {
+        assertAll(
+                name + ", " + how,
+                () -> assertNear(noted(FOURTH_RELEASE, name + ".run", double[][].class), run.models(), "models"),
+                () -> assertNear(later(FOURTH_RELEASE, name), run.history().last()),
+                () -> {
+                    if (name.startsWith("langevin")) assertDraws(name, run.draws());
+                });
+    }
+
+    private static void assertDraws(String name, double[][][] draws) throws IOException {
+        double[][][] expected = noted(FOURTH_RELEASE, name + ".draws", double[][][].class);
+        assertEquals(expected.length, draws.length, "draws");
+        for (int k = 0; k < draws.length; k++) assertNear(expected[k], draws[k], "draws " + k);
+    }
+}
