@@ -168,6 +168,8 @@ final class SettingsJson {
     private Class<? extends Record> typed(JsonObject json, Class<?> expected, String what, Record alike) {
         String name = json.get(NAME).getAsString();
         if (alike != null && !json.has(HASH)) return alike.getClass();
+        boolean internal = expected.isRecord() && expected.getName().matches("grapevine\\..*\\binternal\\..*");
+        if (internal && Text.name(expected).equals(name)) return expected.asSubclass(Record.class); // stored as typed
         if (!json.has(HASH)) throw foreign(name, what);
         return own.find(name, json.get(HASH).getAsString(), expected, alike == null ? null : alike.getClass())
                 .orElseThrow(() -> new IllegalArgumentException(

@@ -63,7 +63,7 @@ class StoredRunsTest {
     @TempDir
     private Path folder;
 
-    /** The experiments that {@code Run.resume(path)} cannot make from a file, typed again; null for all others. */
+    /** The experiments that a file cannot hold, typed again; null for all others. */
     private static Experiment typed(String name) {
 
         return switch (name) {
@@ -72,15 +72,6 @@ class StoredRunsTest {
             case "own-task" ->
                 Experiment.complete(2).task(Quadratic.of(new double[][] {{1}, {2}}, new double[][] {{3}, {-1}}));
             case "own-schedule" -> RING.schedule(StoredFiles.halvedAfter(8));
-            case "csv-edited" ->
-                RING.data(new Csv(file(FOURTH_RELEASE, "inputs/visits.csv"), "label")
-                        .fillMissing(true)
-                        .dayFirst(true)
-                        .replace("soil", "loam", "clay")
-                        .missingIn("dose", "-9")
-                        .rescale("yield", 0.1)
-                        .dropUnlabelled(true)
-                        .holdOutGroups("site"));
             default -> null;
         };
     }
