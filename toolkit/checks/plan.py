@@ -109,7 +109,7 @@ class Plan:
         found = (path.relative_to(folder) for pattern in patterns for path in folder.glob(pattern))
         paths = sorted(found, key=lambda path: (path.parts[0] == "course", path))  # the lessons are short
         options = " ".join([*FIRST_COMPILER, os.environ.get("JDK_JAVA_OPTIONS", "")])
-        environment = {} if self.long else {"JDK_JAVA_OPTIONS": options}
+        environment = {"LAB_STRICT": "yes"} | ({} if self.long else {"JDK_JAVA_OPTIONS": options})
         return [
             Job("notebooks", path.as_posix(), [self.root / "lab", "run", "--solved", folder / path], None, environment)
             for path in paths

@@ -24,7 +24,7 @@ from effort import LONG, quick_java
 
 ROOT = pathlib.Path(__file__).resolve().parents[5]
 FEW = ("cut-off", "no-cells", "untidy")
-SECRETS = ("NDArray G =", "Topology graph =", "Each client steps along", "Gossip(0.07)", "CosineDecay")
+SECRETS = ("NDArray G =", "Topology graph =", "Each client steps along", "Gossip(0.07)", "CosineDecay", "1/977")
 
 
 def nbgrader(folder, *arguments, status=0, outdated=False):
@@ -95,6 +95,9 @@ def change_a_test(folder, student):
 def release(homework, folder):
     """Copies the course, and returns the class of students for its released notebook."""
     shutil.copytree(homework, folder, dirs_exist_ok=True)
+    path = folder / "source" / "gossip" / "gossip.ipynb"
+    begin = "// BEGIN HIDDEN TESTS"
+    path.write_text(path.read_text("utf-8").replace(begin, begin + r"\ndouble getsAWarning = 1/977;"), "utf-8")
     nbgrader(folder, "generate_assignment", "gossip")
     source, released = (nbformat.read(folder / step / "gossip" / "gossip.ipynb", 4) for step in ("source", "release"))
     assert all(secret in str(source) and secret not in str(released) for secret in SECRETS)

@@ -183,6 +183,14 @@ class Commands(LabCase):
         self.assertRegex(said, r"failed .* a.ipynb .*\n +cannot be read as a notebook.*\nok .* b.ipynb  out/b.html\n\Z")
         self.assertIn("paperstatic", (self.folder / "b.ipynb").read_text("utf-8"))
 
+    def test_run_in_the_tests_fails_at_a_warning_which_a_shown_chart_does_not_get(self):
+        self.environment["LAB_STRICT"] = "yes"
+        chart = 'var chart = Experiment.ring(3).topologyChart();\nchart.title("shown");\n'
+        self.notebook("a.ipynb", chart + 'if (true) chart.title("lost");')
+        said = self.lab("run", "--output=out", "a.ipynb", status=1)
+        self.assertIn("Warning in cell 1, line 3", said)
+        self.assertEqual(1, said.count("Warning in"))
+
     def test_run_sets_no_time_limit_at_the_scale_paper_unless_one_is_given(self):
         with mock.patch.object(sys, "path", [str(ROOT / "toolkit/kernel/src/wheel"), *sys.path]):
             from grapevine_kernel import cli, runner

@@ -16,7 +16,9 @@ from unittest import mock
 
 import nbformat
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_output
+from nbgrader.preprocessors import Execute
 from nbgrader.utils import compute_checksum, determine_grade
+from nbgrader.validator import Validator
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "wheel"))
 
@@ -233,6 +235,31 @@ class GradeFolderTest(unittest.TestCase):
         self.assertIn("line 1. Not yet: 2 is expected, and yours is 1.", returned["q0"])
         self.assertEqual(1, returned["q13"].count("Not yet"))
         self.assertIn("debug", returned["q18"])
+
+    @without_the_solutions_run
+    def test_the_toolkits_values_get_warnings_which_cost_nothing_and_quote_no_hidden_test(self):
+        copies = ["e.localSteps(5);", "adam.priorVariance(1);", "c.drop(0.1);", "sweep.seeds(1, 2);", 'chart.title("a");', "X.add(1);"]
+        effects = ["e.run(1);", "run.run(1);", "run.save(file);", "chart.save(file);", "X.addi(1);", 'check.about("a");']
+        values = "Experiment e, KlAdam adam, Channel c, Sweep sweep, Chart chart, NDArray X, Run run, Path file, Check check"
+        method = "\n".join([f"void use({values}) throws Exception {{", *copies, *effects, "}"])
+        secrets = "double secret = 1/3;\ndouble waits(double[] secret) { return sum(secret); }"
+        hidden = graded("hidden", f"// BEGIN HIDDEN TESTS\n{secrets}\n// END HIDDEN TESTS")
+        answer = labelled("answer", "int n = 1;", solution=True)
+        self.write("a.ipynb", labelled("answer", "int n = 10^2;"))
+        (grade,) = grade_folder(self.folder, self.write("assignment.ipynb", answer, graded("open", method), hidden))
+        self.assertEqual({"open": 2, "hidden": 2}, grade.tests)
+        returned = {grade_id(cell): cell.outputs for cell in nbformat.read(self.folder / "graded/a.ipynb", 4).cells}
+        self.assertEqual(copies, [output.data["text/plain"].split("\n")[1].strip() for output in returned["open"]])
+        self.assertIn("not a power", str(returned["answer"]))
+        self.assertNotIn("secret", str(returned["hidden"]))
+
+    if LONG:
+
+        def test_a_warning_does_not_fail_nbgraders_own_validation(self):
+            test = labelled("q", "double share = 1/3;", grade=True, points=2, solution=False, locked=True)
+            validator = Validator(preprocessors=[Execute], ignore_checksums=True)
+            validator.config.Execute.kernel_name = "grapevine"
+            self.assertEqual({}, validator.validate(str(self.write("a.ipynb", test))))
 
     @without_the_solutions_run
     def test_submissions_see_the_teachers_files_and_their_own_and_change_neither(self):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shutil
 import sys
@@ -21,6 +22,8 @@ from traitlets.config import Config
 from .ports import reserve_ports
 
 COLORS = re.compile(r"\x1b\[[0-9;]*m")
+# The kernel's warnings about code and its notes on stale or lost values, which no shipped notebook may have.
+REMARK = re.compile(r"Warning in .*, line \d+\n| computed with the earlier `|` is gone, since ")
 # nbconvert's own template shows the code of a collapsed cell in full.
 PAGE = """{% extends 'index.html.j2' %}
 {% block input %}
@@ -140,6 +143,9 @@ class _Execute(preprocessors.ExecutePreprocessor):
         cell, resources = super().preprocess_cell(cell, resources, index)
         if self.solved and any("Not yet" in str(output) for output in cell.get("outputs", [])):
             raise ValueError("a check is not satisfied by the notebook's own solution")
+        printed = "".join(output.get("text", "") for output in cell.get("outputs", []))
+        if os.environ.get("LAB_STRICT") == "yes" and REMARK.search(printed):
+            raise ValueError(printed)
         return cell, resources
 
 

@@ -32,6 +32,8 @@ ENVIRONMENT = {
     "GRAPEVINE_GRADING": "1",
     "GRAPEVINE_RESERVED": "java.lang grapevine grapevine.teaching",
 }
+# Marks the kernel's warnings about code. While it grades, it displays them instead of printing them.
+WARNING = "application/vnd.grapevine.warning+json"
 
 
 def run_solution(assignment: Path, execute: ExecuteSubmission, workspace: Workspace, files: Files) -> SolutionReport:
@@ -164,12 +166,16 @@ class ExecuteSubmission(Execute):
 
 
 class HideTests(NbGraderPreprocessor):
-    """Removes hidden tests, which may hold a solution, and the tracebacks that quote them. What they print stays."""
+    """Removes hidden tests, which may hold a solution, and the tracebacks and warnings that quote them.
+
+    What they print stays.
+    """
 
     def preprocess_cell(self, cell: NotebookNode, resources: Resources, index: int) -> tuple[NotebookNode, Resources]:
         visible = without_hidden_tests(cell) if is_test(cell) else cell.source
         if visible != cell.source:
             cell.source = f"{visible}\n// Hidden tests ran here.".lstrip()
+            cell.outputs = [output for output in cell.outputs if WARNING not in output.get("data", {})]
             for output in cell.outputs:
                 if output.output_type == "error":
                     output.evalue = output.evalue.partition("\n")[0]

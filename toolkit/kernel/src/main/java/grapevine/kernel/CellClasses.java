@@ -10,12 +10,13 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import jdk.jshell.execution.LoaderDelegate;
 import jdk.jshell.spi.ExecutionControl.ClassBytecodes;
 import jdk.jshell.spi.ExecutionControl.ClassInstallException;
@@ -122,7 +123,7 @@ final class CellClasses implements LoaderDelegate {
         /**
          * Finds classes of cells as well, in a form that another process can run. Their names are in {@code
          * META-INF/cell-classes.txt}, the present ones first, and then by age. They are linked to the present variables and methods, and so may
-         * change whenever {@code META-INF/cell-revision.txt} does.
+         * change whenever {@code META-INF/cell-revision.txt} does. Below {@code META-INF/compiled}, they are unchanged.
          */
         @Override
         public InputStream getResourceAsStream(String name) {
@@ -131,15 +132,18 @@ final class CellClasses implements LoaderDelegate {
                         case "META-INF/cell-classes.txt" -> list().getBytes(StandardCharsets.UTF_8);
                         case "META-INF/cell-revision.txt" ->
                             Long.toString(linker.revision()).getBytes(StandardCharsets.UTF_8);
-                        default -> compiled.containsKey(name) ? linker.standalone(compiled.get(name)) : null;
+                        default ->
+                            compiled.containsKey(name)
+                                    ? linker.standalone(compiled.get(name))
+                                    : compiled.get(name.replaceFirst("^META-INF/compiled/", ""));
                     };
             return code == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(code);
         }
 
         /** The newest version of a class is not the present one if the declaration that caused it has failed. */
         private String list() {
-            return names.stream()
-                    .sorted(Comparator.comparing(name -> !linker.isCurrent(name)))
+            Map<Boolean, List<String>> present = names.stream().collect(Collectors.partitioningBy(linker::isCurrent));
+            return Stream.concat(present.get(true).stream(), present.get(false).stream())
                     .collect(Collectors.joining("\n"));
         }
     }

@@ -38,6 +38,11 @@ public final class Display {
         return last.get() == value;
     }
 
+    /** The types whose values a cell shows even if a statement in its middle throws them away. */
+    static List<Class<?>> shownWhenDiscarded() {
+        return kernel instanceof GrapevineKernel own ? own.shownWhenDiscarded() : List.of();
+    }
+
     /** Renders a value in the formats that its class prefers. */
     public static DisplayData render(Object value) {
         return value instanceof DisplayData data ? data : kernel.getRenderer().render(value);

@@ -1,9 +1,11 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.advice.PythonAdvice;
 import grapevine.kernel.internal.jshell.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.Diag;
 import jdk.jshell.JShell;
@@ -24,12 +26,14 @@ final class Errors {
     /** Describes why code does not compile. */
     Failure compile(Piece piece, List<Diag> problems) {
         List<String> lines = new ArrayList<>();
+        Suggestions.ForPiece advice = suggestions.of(piece);
         for (Diag problem : problems) {
             if (!problem.isError()) continue;
             if (lines.isEmpty()) lines.add(Failure.bold("Compile error") + " in " + piece.at(position(problem)));
             lines.addAll(underlined(piece, problem));
             lines.add(Failure.bold(message(problem)));
-            addOnce(lines, suggestions.of(piece, problem));
+            addOnce(lines, advice.of(problem));
+            if (advice.explainsAll(problem)) break;
         }
         String first = problems.stream()
                 .filter(Diag::isError)
@@ -38,6 +42,17 @@ final class Errors {
                 .orElse("this cannot be compiled");
         if (lines.isEmpty()) lines.add(Failure.bold("Compile error") + " in " + piece.at(0) + ": " + first);
         return new Failure("CompileError", first, lines);
+    }
+
+    /** Refuses Python such as {@code not done}, with which JShell would replace the variable by one of a missing type. */
+    Optional<Failure> mistakenDeclaration(Piece piece) {
+        if (!PythonAdvice.readsAsDeclaration(piece.source())) return Optional.empty();
+        String message = "not a statement";
+        List<String> lines = new ArrayList<>(List.of(Failure.bold("Compile error") + " in " + piece.at(0)));
+        lines.addAll(underlined(piece, 0, piece.end() - piece.start()));
+        lines.add(Failure.bold(message));
+        suggestions.of(piece).javaForm(0).ifPresent(lines::add);
+        return Optional.of(new Failure("CompileError", message, lines));
     }
 
     /** Describes an exception that the code threw. */
@@ -58,13 +73,15 @@ final class Errors {
         List<String> lines = new ArrayList<>(suggestions.ofUnresolved(snippet));
         String message = lines.get(0);
         lines.set(0, Failure.bold("Unresolved") + ": " + Failure.bold(message));
-        origins.piece(snippet).ifPresent(piece -> shell.diagnostics(snippet)
-                .filter(Diag::isError)
-                .forEach(d -> {
-                    lines.addAll(underlined(piece, d));
-                    lines.add(message(d));
-                    addOnce(lines, suggestions.of(piece, d));
-                }));
+        origins.piece(snippet).ifPresent(piece -> {
+            Suggestions.ForPiece advice = suggestions.of(piece);
+            shell.diagnostics(snippet).filter(Diag::isError).forEach(d -> {
+                lines.addAll(underlined(piece, d));
+                lines.add(message(d));
+                addOnce(lines, advice.of(d));
+            });
+            advice.ofMissingNames().forEach(line -> addOnce(lines, List.of(line)));
+        });
         return new Failure("Unresolved", message, lines);
     }
 
@@ -73,8 +90,13 @@ final class Errors {
     }
 
     private static List<String> underlined(Piece piece, Diag problem) {
-        Piece.Place place = piece.at(position(problem));
-        int length = (int) Math.max(1, problem.getEndPosition() - problem.getStartPosition());
+        return underlined(
+                piece, position(problem), (int) Math.max(1, problem.getEndPosition() - problem.getStartPosition()));
+    }
+
+    /** The line in which a part of a piece begins, and carets below that part. */
+    static List<String> underlined(Piece piece, int start, int length) {
+        Piece.Place place = piece.at(start);
         int room = Math.max(1, place.text().length() - place.column());
         String indent = place.text()
                 .substring(0, Math.min(place.column(), place.text().length()))

@@ -1,5 +1,6 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.advice.TrialCompiler;
 import grapevine.kernel.internal.docs.ListedNames;
 import grapevine.kernel.internal.docs.Types;
 import grapevine.kernel.internal.jshell.ClassFiles;
@@ -36,6 +37,7 @@ final class Evaluator {
     private final Pieces pieces;
     private final Origins origins;
     private final Errors errors;
+    private final Warnings warnings;
     private final Types types;
     private final Magics magics;
     private final Namesakes namesakes;
@@ -63,7 +65,10 @@ final class Evaluator {
         magics = new Magics(this, libraries);
         types = new Types(shell, classes.loader(), libraries::added);
         origins = new Origins(shell.sourceCodeAnalysis());
-        errors = new Errors(origins, new Suggestions(shell.sourceCodeAnalysis(), types, new Dependencies(shell)));
+        TrialCompiler trials = new TrialCompiler(shell, classes.loader(), settings.compilerOptions());
+        warnings = new Warnings(trials, classes.loader());
+        errors = new Errors(
+                origins, new Suggestions(shell.sourceCodeAnalysis(), types, new Dependencies(shell), trials));
         declarations = new Declarations(
                 shell, control, imports, classFiles, origins, ListedNames.read(classes.loader(), RESULTS));
     }
@@ -141,6 +146,7 @@ final class Evaluator {
         while (next.isPresent()) {
             Piece piece = next.get();
             next = pieces.next(label, code, piece.end());
+            warnings.show(piece, next.isEmpty(), show);
             Consumer<Object> last = next.isEmpty() ? show : discarding(piece, show);
             Optional<Failure> failure = piece.isMagic() ? magics.run(piece, last) : run(piece, declared, last);
             if (failure.isEmpty() && thread.interrupted()) failure = Optional.of(errors.interrupted(why(null), null));
@@ -202,6 +208,8 @@ final class Evaluator {
     }
 
     private Optional<Failure> run(Piece piece, List<Snippet> declared, Consumer<Object> show) {
+        Optional<Failure> python = errors.mistakenDeclaration(piece);
+        if (python.isPresent()) return python;
         Display.begin();
         classFiles.tidy();
         List<SnippetEvent> events = declarations.eval(piece);

@@ -120,6 +120,10 @@ public final class GrapevineKernel extends BaseKernel
         alwaysShown.add(type);
     }
 
+    List<Class<?>> shownWhenDiscarded() {
+        return List.copyOf(alwaysShown);
+    }
+
     boolean showsDiscarded(Object value) {
         return alwaysShown.stream().anyMatch(type -> type.isInstance(value));
     }

@@ -1,5 +1,7 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.advice.PythonAdvice;
+import grapevine.kernel.internal.advice.TrialCompiler;
 import grapevine.kernel.internal.docs.Spelling;
 import grapevine.kernel.internal.docs.Types;
 import grapevine.kernel.internal.jshell.Dependencies;
@@ -7,17 +9,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.util.ElementFilter;
 import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.Diag;
 import jdk.jshell.SourceCodeAnalysis;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Suggests what the user meant by a name that does not exist. */
+/** Suggests what the user meant by a name that does not exist, or by a line of Python. */
 final class Suggestions {
+    private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
     private static final Pattern SYMBOL = Pattern.compile("symbol:\\s+(\\w+) ([\\w$]+)");
     private static final Pattern MEMBER_OF_SOMETHING = Pattern.compile("location: +\\w+ +\\S");
@@ -28,22 +37,72 @@ final class Suggestions {
     private final SourceCodeAnalysis analysis;
     private final Types types;
     private final Dependencies dependencies;
+    private final TrialCompiler compiler;
 
-    Suggestions(SourceCodeAnalysis analysis, Types types, Dependencies dependencies) {
+    Suggestions(SourceCodeAnalysis analysis, Types types, Dependencies dependencies, TrialCompiler compiler) {
         this.analysis = analysis;
         this.types = types;
         this.dependencies = dependencies;
+        this.compiler = compiler;
     }
 
-    /** The lines to show after the message: a missing import, the nearest name, or what to run first. */
-    List<String> of(Piece piece, Diag problem) {
+    ForPiece of(Piece piece) {
+        return new ForPiece(piece);
+    }
+
+    /** The suggestions for the errors of one piece. */
+    final class ForPiece {
+        private final Piece piece;
+        private PythonAdvice python;
+
+        private ForPiece(Piece piece) {
+            this.piece = piece;
+        }
+
+        /** The lines to show after an error's message. */
+        List<String> of(Diag problem) {
+            return lines(piece, problem, javaForm(problem.getPosition()));
+        }
+
+        /** Whether the errors after this one only follow from it. */
+        boolean explainsAll(Diag problem) {
+            return javaForm(problem.getPosition()).isPresent() && python.isForeign();
+        }
+
+        /** The Java for names such as {@code True}, for which a declaration would otherwise wait. */
+        List<String> ofMissingNames() {
+            if (Warnings.GRADED) return List.of(); // these lines are printed, and might quote a hidden test
+            return ask(PythonAdvice::all, List.of());
+        }
+
+        /** The Java for Python at this offset. */
+        Optional<String> javaForm(long offset) {
+            return ask(advice -> advice.at((int) offset), Optional.empty());
+        }
+
+        /** If the search for advice fails, the compiler's error is still shown. */
+        private <T> T ask(Function<PythonAdvice, T> question, T otherwise) {
+            try {
+                if (python == null) python = new PythonAdvice(compiler, piece.source());
+                return question.apply(python);
+            } catch (RuntimeException | StackOverflowError e) {
+                LOG.warn("{} could not be checked for Python habits", piece.at(0), e);
+                return otherwise;
+            }
+        }
+    }
+
+    /** The Java form, a missing import, the nearest name, or what to run first. */
+    private List<String> lines(Piece piece, Diag problem, Optional<String> javaForm) {
         String message = problem.getMessage(Locale.ENGLISH);
         if (message.startsWith(RECORD) && message.contains("stronger access"))
             return List.of("records of cells are public: write public before the constructor");
-        if (message.startsWith("'.' expected") && piece.source().startsWith("import"))
+        if (javaForm.isEmpty()
+                && message.startsWith("'.' expected")
+                && piece.source().startsWith("import"))
             return List.of("Java imports types, for example: import java.util.List;");
         Matcher symbol = SYMBOL.matcher(message);
-        if (!symbol.find()) return List.of();
+        if (!symbol.find()) return javaForm.stream().toList();
         String name = symbol.group(2);
         Optional<List<String>> keyword =
                 KeywordArguments.explain(analysis, piece.source(), (int) problem.getStartPosition(), name);
@@ -51,13 +110,36 @@ final class Suggestions {
         boolean ofCells = !MEMBER_OF_SOMETHING.matcher(message).find();
         Optional<DeclarationSnippet> waiting = ofCells ? dependencies.waiting(name) : Optional.empty();
         if (waiting.isPresent()) return ofUnresolved(waiting.get());
-        List<String> imports = symbol.group(1).equals("method") ? List.of() : imports(name);
+        if (javaForm.isPresent())
+            return Stream.concat(javaForm.stream(), misspeltTarget(piece, problem, name).stream())
+                    .toList();
+        boolean method = symbol.group(1).equals("method");
+        Optional<Element> called = method && ofCells && isCapital(name) ? compiler.type(name) : Optional.empty();
+        if (called.isPresent()) return List.of(construction(called.get()));
+        List<String> imports = method && !ofCells ? List.of() : imports(name);
         if (!imports.isEmpty()) return imports;
-        if (ofCells && name.matches("print(ln)?")) return List.of("did you mean System.out.println?");
         Set<String> names = names(piece, problem, symbol.group(1), name);
         return Spelling.nearest(name, names, 3)
                 .map(nearest -> List.of("did you mean " + nearest + "?"))
                 .orElse(ofCells ? List.of(name + " is not there yet: run the cell that makes it first") : List.of());
+    }
+
+    /** For a type that is called like a method, with arguments that no constructor takes. */
+    private static String construction(Element type) {
+        boolean constructible = !type.getModifiers().contains(Modifier.ABSTRACT)
+                && ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
+                        .anyMatch(constructor -> constructor.getModifiers().contains(Modifier.PUBLIC));
+        return constructible
+                ? "a constructor needs new: new " + type.getSimpleName() + "(...)"
+                : type.getSimpleName() + " is a type without a public constructor; Tab after a dot lists its methods";
+    }
+
+    /** An assignment may lack {@code var} or misspell a variable; {@code run2} is no misspelling of {@code run}. */
+    private Optional<String> misspeltTarget(Piece piece, Diag problem, String name) {
+        if (!name.matches("\\D{4,}") || !piece.source().matches("(?s)" + Pattern.quote(name) + "\\s*=[^=].*"))
+            return Optional.empty();
+        return Spelling.nearest(name, names(piece, problem, "variable", name), 1)
+                .map(nearest -> "or did you mean " + nearest + "?");
     }
 
     /** A line that says what a declaration lacks, the same for those that it waits for, and the imports that may help. */

@@ -68,7 +68,8 @@ class SuggestionsTest {
 
     @Test
     void anAssignmentOrComparisonIsNoKeywordArgument() {
-        for (String code : List.of("for (zzz = 0; ; ) {}", "String.valueOf(zzz == 1)", "zzz = 1", "if (zzz = true) {}"))
+        for (String code :
+                List.of("for (zzz = 0; ; ) {}", "String.valueOf(zzz == 1)", "zzz += 1", "if (zzz = true) {}"))
             assertTrue(failure(code).endsWith("zzz is not there yet: run the cell that makes it first"), code);
     }
 
@@ -161,13 +162,6 @@ class SuggestionsTest {
         assertTrue(failure("x == null").endsWith("did you mean X?"), failure("x == null"));
         assertTrue(failure("math.abs(1)").endsWith("did you mean Math?"), failure("math.abs(1)"));
         assertTrue(failure("string s = text;").contains("did you mean String?"), failure("string s = text;"));
-    }
-
-    @Test
-    void whoComesFromPythonIsToldHowJavaPrintsAndImports() {
-        assertTrue(failure("print(text)").endsWith("did you mean System.out.println?"), failure("print(text)"));
-        String imports = failure("import numpy as np");
-        assertTrue(imports.contains("\nJava imports types, for example: import java.util.List;\n"), imports);
     }
 
     @Test
