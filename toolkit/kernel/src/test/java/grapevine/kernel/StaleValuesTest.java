@@ -68,6 +68,8 @@ class StaleValuesTest {
     void aNewResultOfAStaleExperimentGetsItsOwnNote() {
         assertNote("`experiment` was computed with the earlier `Edm`", ALGORITHM.replace("n +", "n *"), "experiment");
         assertNote("`all` was computed with the earlier `Edm`", "List<Object> all = List.of(experiment.get());", "all");
+        assertNote(
+                "`all` was computed with the earlier `Edm`", "List<Object> all = List.of(experiment.get(), 1);", "all");
     }
 
     @Test

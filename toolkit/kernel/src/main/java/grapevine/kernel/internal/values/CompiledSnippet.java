@@ -37,7 +37,7 @@ final class CompiledSnippet {
     /** Whether a class in it has a static field whose value is computed, such as the constant of an enum. */
     boolean hasStaticFields;
 
-    /** Whether one of them is neither such a constant nor a final number. */
+    /** Whether one of them is not such a constant. */
     boolean hasStaticState;
 
     /** For each name of a method, all that such methods use or call within the notebook, also methods of classes. */
@@ -85,9 +85,7 @@ final class CompiledSnippet {
             declare(access, name, type, generic);
             if (isOwnStatic(access) && constant == null && !WrapperNames.isWrapper(className)) {
                 hasStaticFields = true;
-                boolean fixed =
-                        (access & Opcodes.ACC_ENUM) != 0 || ((access & Opcodes.ACC_FINAL) != 0 && type.length() == 1);
-                hasStaticState |= !fixed;
+                hasStaticState |= (access & Opcodes.ACC_ENUM) == 0;
             }
             return null;
         }

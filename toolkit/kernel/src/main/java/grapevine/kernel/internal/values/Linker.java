@@ -149,7 +149,7 @@ public final class Linker {
         return snippet(WrapperNames.wrapperOf(className)).hasStaticFields;
     }
 
-    /** Whether the classes of a wrapper have static fields whose content can change. */
+    /** Whether the classes of a wrapper have such fields besides the constants of enums. */
     public boolean hasStaticState(String wrapper) {
         return snippet(wrapper).hasStaticState;
     }

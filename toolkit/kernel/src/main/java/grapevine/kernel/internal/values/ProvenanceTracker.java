@@ -23,6 +23,7 @@ public final class ProvenanceTracker {
     private final Map<String, Map<String, Definition>> compiled = new HashMap<>(); // by wrapper and key
     private final Map<String, Provenance> ofVariables = new HashMap<>();
     private final Map<String, Provenance> ofNewestResults = new HashMap<>(); // by variable
+    private final Map<String, String> statements = new HashMap<>(); // the source that last filled each variable
     private final Map<String, StaticFields> ofClasses = new HashMap<>(); // by wrapper
 
     /** What a static initialiser used, with hashes of the variables' values. */
@@ -165,14 +166,16 @@ public final class ProvenanceTracker {
             else store(ofVariables, name, direct.inputs, direct.code);
         }
 
-        /** A variable's own earlier versions do not make it stale, and computing it again alike repeats no note. */
+        /** A variable's own earlier versions do not make it stale, and an unchanged statement repeats no note. */
         private Provenance store(Map<String, Provenance> all, String name, Set<Definition> inputs, Set<String> code) {
             Provenance now = new Provenance(
                     inputs.stream().filter(input -> !input.key().equals(name)).collect(Collectors.toSet()), code);
             Provenance earlier = all.put(name, now);
-            if (earlier != null && earlier.inputs().equals(now.inputs()))
-                now.reported().addAll(earlier.reported());
+            if (earlier != null
+                    && source.equals(statements.get(name))
+                    && earlier.inputs().equals(now.inputs())) now.reported().addAll(earlier.reported());
             now.reported().addAll(reported);
+            statements.put(name, source);
             return now;
         }
     }
