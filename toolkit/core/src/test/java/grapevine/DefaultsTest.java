@@ -183,6 +183,7 @@ class DefaultsTest {
 
     /** The prior counts as little as the default one does beside MNIST's 60,000 examples. */
     @Test
+    @Tag("long")
     void klAdamTrainsLeNetUnderLabelSkewWithAWeakPrior() {
         Experiment experiment =
                 skewed(new KlAdam().priorVariance(30)).data(DIGITS).model("leNet");
@@ -191,6 +192,7 @@ class DefaultsTest {
     }
 
     @Test
+    @Tag("long")
     void fedSpeedTrainsLeNetWithManyLocalStepsAndSaysThatItFailsWithOne() {
         Experiment one = Experiment.federated(4, 4)
                 .dirichlet(0.1)
