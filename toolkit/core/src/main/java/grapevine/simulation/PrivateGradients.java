@@ -50,10 +50,11 @@ final class PrivateGradients {
         for (int r = 0; r < clients.length; r++) {
             int client = clients[r], examples = plan.task().samples(client);
             int call = taken.merge(client, 1, Integer::sum);
-            if (peer != null) secret = peer.nextPrivateGradient().orElse(null);
+            double rate = (double) expected(client) / examples;
+            if (peer != null) secret = peer.nextPrivateGradient(rate).orElse(null);
             RandomGenerator random = random("Poisson batches", client, round, call);
             seeds[r] = random.nextLong();
-            samples[r] = poisson(examples, (double) expected(client) / examples, random);
+            samples[r] = poisson(examples, rate, random);
         }
         return batches.of(clients, samples, seeds);
     }

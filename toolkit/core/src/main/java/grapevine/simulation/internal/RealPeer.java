@@ -25,9 +25,10 @@ public interface RealPeer {
     /**
      * Called once for each private gradient, before it is taken.
      *
+     * @param samplingRate the probability with which each example is drawn
      * @return the source of its batch and its noise; empty if they follow from the seed
      */
-    default Optional<RandomGenerator> nextPrivateGradient() {
+    default Optional<RandomGenerator> nextPrivateGradient(double samplingRate) {
         return Optional.empty();
     }
 

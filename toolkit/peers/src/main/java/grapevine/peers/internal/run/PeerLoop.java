@@ -243,7 +243,7 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
     }
 
     @Override
-    public Optional<RandomGenerator> nextPrivateGradient() {
+    public Optional<RandomGenerator> nextPrivateGradient(double samplingRate) {
         gradients++;
         return Optional.of(secret);
     }
