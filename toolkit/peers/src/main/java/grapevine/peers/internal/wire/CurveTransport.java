@@ -1,189 +1,216 @@
 package grapevine.peers.internal.wire;
 
 import grapevine.peers.internal.wire.Tally.Count;
-import java.util.HashMap;
-import java.util.HexFormat;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import org.zeromq.SocketType;
-import org.zeromq.ZContext;
-import org.zeromq.ZFrame;
-import org.zeromq.ZMQ;
-import org.zeromq.ZMQException;
-import org.zeromq.ZMsg;
-import zmq.Msg;
-import zmq.ZError;
-import zmq.io.Metadata;
-import zmq.util.Errno;
 
 /**
- * Encrypted and authenticated links to a peer's neighbours, by ZeroMQ's CURVE. The peer listens on one port and connects
- * to each neighbour. The key with which a connection was made tells who sent a message, not anything in the message.
+ * Encrypted and authenticated links to a peer's neighbours, by ZeroMQ's CURVE. A connection carries both directions, so a
+ * link works if either side can dial the other. The key with which a connection was made tells who sent a message, not
+ * anything in the message.
  */
 public final class CurveTransport implements AutoCloseable {
-    private static final String AUTHENTICATION = "inproc://zeromq.zap.01"; // where ZeroMQ asks whether to accept a key
-    private static final int KEY_FRAME = 6; // of such a question
-    private static final int QUEUED = 64, LINGER = 5000, POLL = 50; // messages; milliseconds
-    private static final long INCOMING = 256L << 20; // bytes that may wait for the listener, from each neighbour
-    private static final int ENCRYPTION = 33, SHORT_FRAME = 255; // bytes
+    private static final long LEAST_SILENCE = 2000, MOST_SILENCE = 10_000, LINGER = 5000; // milliseconds
 
-    private final ZContext context = new ZContext();
+    /** Finds the addresses of a host, which may take long. */
+    interface Resolver {
+        InetAddress[] resolve(String host) throws UnknownHostException;
+    }
+
+    private final ExecutorService network = Executors.newSingleThreadExecutor(CurveTransport::daemon);
+    private final ExecutorService delivery = Executors.newSingleThreadExecutor(CurveTransport::daemon);
+    private final ExecutorService lookups = Executors.newCachedThreadPool(CurveTransport::daemon);
+    private final Map<Integer, Link> links = new ConcurrentHashMap<>();
+    private final Sockets sockets = new Sockets();
     private final KeyPair keys;
-    private final Tally tally;
     private final long limit;
-    private final ZMQ.Socket gate, in;
-    private final Map<Integer, ZMQ.Socket> out = new HashMap<>();
-    private Thread listener;
-    private volatile boolean open = true;
-    private volatile RuntimeException failure;
+    private final Tally tally;
+    private final Resolver resolver;
+    private final Listener listener; // null if it does not listen
+    private volatile boolean open = true, running = true;
+    private volatile Throwable failure;
 
     /**
      * Begins to listen, but accepts nobody before {@link #connect}.
      *
+     * @param host null: it does not listen, and has only the connections that it makes
      * @param port 0: any free one
-     * @param limit the bytes of the largest message; a connection that sends more than twice as many is closed unread
+     * @param limit the bytes of the largest message; a larger one that arrives is counted and skipped
      */
     public CurveTransport(KeyPair keys, String host, int port, long limit, Tally tally) {
+        this(keys, host, port, limit, tally, InetAddress::getAllByName);
+    }
+
+    CurveTransport(KeyPair keys, String host, int port, long limit, Tally tally, Resolver resolver) {
         this.keys = keys;
-        this.tally = tally;
         this.limit = limit;
-        gate = context.createSocket(SocketType.REP);
-        gate.bind(AUTHENTICATION); // first, since without it every key is accepted
-        in = context.createSocket(SocketType.PULL);
-        in.setCurveServer(true);
-        in.setCurveSecretKey(keys.secretBytes());
-        in.setZapDomain("grapevine");
-        in.setMaxMsgSize(2 * limit);
-        // With CURVE, JeroMQ spoils the message that finds this queue full, so it has to hold a burst.
-        in.setRcvHWM((int) Math.max(QUEUED, INCOMING / (2 * limit)));
-        in.setIPv6(host.startsWith("["));
+        this.tally = tally;
+        this.resolver = resolver;
         try {
-            in.bind("tcp://" + host + ":" + (port == 0 ? "*" : port));
-        } catch (ZMQException | IllegalArgumentException refused) {
-            context.close();
-            throw new IllegalArgumentException(
-                    "a peer needs an address of this machine with a free port to listen on, got " + host + ":" + port
-                            + "; perhaps this peer is running already",
-                    refused);
+            listener = host == null
+                    ? null
+                    : CompletableFuture.supplyAsync(() -> new Listener(sockets, keys, host, port, tally), network)
+                            .join();
+        } catch (CompletionException failed) {
+            close();
+            throw failed.getCause() instanceof IllegalArgumentException refused ? refused : failed;
         }
     }
 
-    /** The port on which it listens. */
+    private static Thread daemon(Runnable task) {
+        Thread thread = new Thread(task, "grapevine-peer");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** The port on which it listens, or 0 if it does not. */
     public int port() {
-        String endpoint = in.getLastEndpoint();
-        return Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1));
+        return listener == null ? 0 : listener.port();
+    }
+
+    /** Connects with a timeout of 30 seconds. */
+    public void connect(Map<Integer, Contact> neighbours, BiConsumer<Integer, byte[]> receiver) {
+        connect(neighbours, Duration.ofSeconds(30), receiver);
     }
 
     /**
-     * Connects to the neighbours, now and whenever a link breaks, and accepts their keys alone.
+     * Connects to the neighbours, now and whenever a link breaks, and accepts their keys alone. It is called once.
      *
-     * @param receiver gets the sender and the bytes of each message, on a thread of its own
+     * @param timeout a connection is replaced after a third of this in silence, but after 2 to 10 seconds
+     * @param receiver gets the sender and the bytes of each message, on a thread of its own that holds no lock
      */
-    public synchronized void connect(Map<Integer, Contact> neighbours, BiConsumer<Integer, byte[]> receiver) {
-        Map<String, Integer> byKey = new HashMap<>();
+    public void connect(Map<Integer, Contact> neighbours, Duration timeout, BiConsumer<Integer, byte[]> receiver) {
+        if (!links.isEmpty()) throw new IllegalStateException("Bug: the peer has connected already");
+        long silence = Math.max(LEAST_SILENCE, Math.min(MOST_SILENCE, timeout.toMillis() / 3));
+        LinkProblem undialled = listener == null ? LinkProblem.NOBODY_LISTENS : LinkProblem.NOT_DIALLED;
+        List<Dialler> diallers = new ArrayList<>();
         neighbours.forEach((client, contact) -> {
-            byKey.put(contact.publicKey(), client);
-            out.put(client, connected(contact));
+            Inbox inbox =
+                    new Inbox(limit, tally, task -> execute(delivery, task), bytes -> receiver.accept(client, bytes));
+            Link link = new Link(silence, limit, inbox, contact.address() == null ? undialled : LinkProblem.NOT_YET);
+            links.put(client, link);
+            if (listener != null) listener.allow(contact.publicKey(), link);
+            if (contact.address() != null)
+                diallers.add(new Dialler(sockets, keys, contact, link, silence, () -> lookUp(contact.host())));
         });
-        listener = new Thread(() -> listen(byKey, receiver), "grapevine-peer");
-        listener.setDaemon(true);
-        listener.start();
+        execute(network, () -> serve(diallers, silence));
     }
 
-    private ZMQ.Socket connected(Contact contact) {
-        ZMQ.Socket socket = context.createSocket(SocketType.PUSH);
-        socket.setCurveServerKey(HexFormat.of().parseHex(contact.publicKey()));
-        socket.setCurvePublicKey(HexFormat.of().parseHex(keys.publicKey()));
-        socket.setCurveSecretKey(keys.secretBytes());
-        socket.setImmediate(false); // JeroMQ's word for: queue nothing while there is no connection
-        socket.setSndHWM(QUEUED);
-        socket.setMaxMsgSize(SHORT_FRAME * 4L); // only the handshake comes back
-        socket.setReconnectIVLMax(1000);
-        socket.setIPv6(contact.address().startsWith("["));
-        try {
-            socket.connect("tcp://" + contact.address());
-        } catch (ZMQException | IllegalArgumentException unknown) {
-            throw new IllegalArgumentException(
-                    "a peer needs neighbours whose hosts it can find, got " + contact.address(), unknown);
-        }
-        return socket;
-    }
-
-    private void listen(Map<String, Integer> byKey, BiConsumer<Integer, byte[]> receiver) {
-        try (ZMQ.Poller poller = context.createPoller(2)) {
-            int asked = poller.register(gate, ZMQ.Poller.POLLIN), arrived = poller.register(in, ZMQ.Poller.POLLIN);
-            while (open) {
-                poller.poll(POLL);
-                if (poller.pollin(asked)) admit(byKey);
-                if (poller.pollin(arrived)) receive(byKey, receiver);
+    /** What the task throws stops the transport, and is thrown at its next use. */
+    private void execute(Executor thread, Runnable task) {
+        thread.execute(() -> {
+            try {
+                if (running) task.run();
+            } catch (RuntimeException | Error broken) {
+                failure = broken;
+                running = false;
             }
-        } catch (RuntimeException broken) {
-            failure = broken;
+        });
+    }
+
+    private CompletableFuture<List<InetAddress>> lookUp(String host) {
+        CompletableFuture<List<InetAddress>> found = new CompletableFuture<>();
+        execute(lookups, () -> {
+            try {
+                found.complete(List.of(resolver.resolve(host)));
+            } catch (UnknownHostException unknown) {
+                found.complete(List.of());
+            }
+            sockets.wake();
+        });
+        return found;
+    }
+
+    private void serve(List<Dialler> diallers, long silence) {
+        while (running) {
+            if (listener != null) listener.advance(Dialler.longestAttempt(silence));
+            diallers.forEach(Dialler::receive);
+            links.values().forEach(Link::advance);
+            if (open) diallers.forEach(Dialler::advance);
+            else if (endLinks()) return;
+            sockets.await();
         }
     }
 
-    /** Answers a question of the ZeroMQ Authentication Protocol; the key becomes the user of the connection. */
-    private void admit(Map<String, Integer> byKey) {
-        ZFrame[] question = ZMsg.recvMsg(gate).toArray(ZFrame[]::new);
-        String key = question.length > KEY_FRAME ? HexFormat.of().formatHex(question[KEY_FRAME].getData()) : "";
-        boolean known = byKey.containsKey(key);
-        if (!known) tally.add(Count.STRANGERS, 1);
-        ZMsg answer = new ZMsg();
-        answer.add(question[0]);
-        answer.add(question[1]);
-        for (String frame : new String[] {known ? "200" : "400", "", known ? key : "", ""}) answer.add(frame);
-        answer.send(gate);
+    private boolean endLinks() {
+        boolean all = true;
+        for (Link link : links.values()) all &= link.end();
+        return all;
     }
 
-    private void receive(Map<String, Integer> byKey, BiConsumer<Integer, byte[]> receiver) {
-        Msg message = in.recvMsg(ZMQ.DONTWAIT);
-        if (message == null) return;
-        Metadata connection = message.getMetadata(); // null if the message found the queue full
-        Integer sender = connection == null ? null : byKey.get(connection.get(Metadata.USER_ID));
-        if (sender == null || message.size() > limit) tally.add(Count.OVERSIZED, 1);
-        else receiver.accept(sender, message.data());
-    }
-
-    /** Sends without waiting, and counts the bytes with their encryption; false if there is no link or it is full. */
-    public synchronized boolean send(int neighbour, byte[] message) {
+    /** The link to a neighbour; null before {@link #connect} and after {@link #close}. */
+    private Link link(int neighbour) {
         if (failure != null)
             throw new IllegalStateException("Bug: the peer has stopped listening: " + failure, failure);
+        return open ? links.get(neighbour) : null;
+    }
+
+    /**
+     * Sends without waiting, and counts the bytes with their framing and encryption.
+     *
+     * @param message is not copied, so it must not change afterwards
+     * @return false if there is no link or its queue is full
+     */
+    public boolean send(int neighbour, byte[] message) {
+        Link link = link(neighbour);
         if (message.length > limit)
             throw new IllegalArgumentException("real peers need messages that stay near the size of the first rounds,"
                     + " at most " + limit + " bytes, got " + message.length);
-        if (!open || !out.containsKey(neighbour) || !offer(out.get(neighbour), message)) return false;
-        int encrypted = message.length + ENCRYPTION;
-        tally.add(Count.BYTES, encrypted + (encrypted > SHORT_FRAME ? 9L : 2L));
+        if (link == null || !link.offer(message)) return false;
+        tally.add(Count.BYTES, Frame.bytesOnWire(message.length));
+        sockets.wake();
         return true;
     }
 
-    /** JeroMQ takes an interrupt away from the thread, and leaves an error number that fails all its later calls. */
-    private static boolean offer(ZMQ.Socket socket, byte[] message) {
-        try {
-            return socket.send(message, ZMQ.DONTWAIT);
-        } catch (ZMQException failed) {
-            if (failed.getErrorCode() != ZError.EINTR) throw failed;
-            new Errno().set(0);
-            Thread.currentThread().interrupt();
-            throw new CancellationException();
-        }
+    /**
+     * The number of the connection to a neighbour, which is never used again, or 0 while there is none. The messages that
+     * {@link #send} accepts under one number arrive whole and in order at one process, or the number soon changes.
+     */
+    public long connection(int neighbour) {
+        Link link = link(neighbour);
+        return link == null ? 0 : link.number();
     }
 
-    /** Waits a few seconds at most for messages that are still on their way out. */
+    /** Why there is no link to a neighbour, as a clause such as "its name does not resolve"; empty if there is one. */
+    public Optional<String> problem(int neighbour) {
+        Link link = link(neighbour);
+        return link == null ? Optional.of((open ? LinkProblem.NOT_YET : LinkProblem.CLOSED).clause) : link.problem();
+    }
+
+    /** Waits a few seconds at most, unless interrupted, until the accepted messages have arrived. Then frees the port. */
     @Override
-    public void close() {
-        boolean interrupted = Thread.interrupted();
+    public synchronized void close() {
+        if (!open) return;
         open = false;
+        sockets.wake();
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(sockets::close, network);
+        finish(network, LINGER);
+        running = false;
+        sockets.wake();
+        closed.join();
+        lookups.shutdown();
+        finish(delivery, LEAST_SILENCE);
+    }
+
+    private static void finish(ExecutorService thread, long milliseconds) {
+        thread.shutdown();
         try {
-            if (listener != null) listener.join();
-        } catch (InterruptedException again) {
-            interrupted = true;
+            thread.awaitTermination(milliseconds, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         }
-        synchronized (this) {
-            context.setLinger(interrupted ? 0 : LINGER);
-            context.close();
-        }
-        if (interrupted) Thread.currentThread().interrupt();
     }
 }
