@@ -184,6 +184,8 @@ record FromData(
 
     @Override
     public double[] samples(int clients, RandomStreams streams) {
+        if (partition instanceof OwnShare own && own.planned())
+            return own.sizes().stream().mapToDouble(size -> size).toArray();
         return split(clients, streams).stream()
                 .mapToDouble(share -> share.length)
                 .toArray();
@@ -192,6 +194,7 @@ record FromData(
     @Override
     public Task task(int clients, boolean pooled, RandomStreams streams, String engine, Attackers attackers) {
         ModelTask task = modelTask(clients, pooled, streams, engine, attackers);
+        if (partition instanceof OwnShare own && own.planned()) task.declareSamples(own.sizes());
         if (localStatistics) task.keepStatisticsLocal();
         if (localStatistics && !task.statistics().local()) {
             task.close();

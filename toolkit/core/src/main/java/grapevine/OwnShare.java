@@ -3,6 +3,7 @@ package grapevine;
 import grapevine.data.Dataset;
 import grapevine.data.Partition;
 import grapevine.data.Samples;
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.List;
@@ -12,9 +13,15 @@ import java.util.stream.IntStream;
 /**
  * The partition inside a real peer. Its client has all examples but the last. The others have as many copies of that one as
  * they have examples, so that their sizes are right; nobody learns from them.
+ *
+ * @param planned whether the client, too, goes by its number in {@code sizes}, since its real one is private
  */
 @Persistent("the folder of peers on this machine, while they run")
-record OwnShare(int client, List<Integer> sizes) implements Partition {
+record OwnShare(int client, List<Integer> sizes, @Added("false") boolean planned) implements Partition {
+
+    OwnShare(int client, List<Integer> sizes) {
+        this(client, sizes, false);
+    }
 
     /** The data of a peer with these examples, at least one. */
     static Dataset data(Dataset like, Samples train, int[] own, Samples test) {

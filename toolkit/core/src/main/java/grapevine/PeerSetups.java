@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import grapevine.core.GradientPrivacy;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.Task;
@@ -11,20 +12,28 @@ import grapevine.data.Csv;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Iid;
+import grapevine.data.Poisoning;
 import grapevine.data.Source;
 import grapevine.data.TableSource;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.inference.TrainedModel;
+import grapevine.inference.internal.InputEncoding;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.ModelFile;
+import grapevine.inference.internal.OutputEncoding;
 import grapevine.inference.internal.Predictor;
+import grapevine.inference.internal.RareWords;
+import grapevine.inference.internal.SampleContents;
 import grapevine.inference.internal.SiteExamples;
+import grapevine.inference.internal.SiteExamples.Privacy;
+import grapevine.inference.internal.SpentPrivacy;
 import grapevine.inference.internal.WarmStart;
 import grapevine.internal.code.Text;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.simulation.Plan;
 import grapevine.tasks.internal.ModelTask;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -108,9 +117,18 @@ final class PeerSetups implements PeerSetup.Factory {
                                         + " let each site give a file of test rows with --test")));
     }
 
-    /** @param known the start model of a plan; null elsewhere */
+    /**
+     * Settings with what is known about their model and their data.
+     *
+     * @param known the start model of a plan; null elsewhere
+     */
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-    private record Prepared(Setup setup, float[] start, Predictor known) implements PeerSetup {
+    private record Prepared(Setup setup, float[] start, Predictor known, String examples, List<String> notCovered)
+            implements PeerSetup {
+
+        Prepared(Setup setup, float[] start, Predictor known) {
+            this(setup, start, known, "", List.of());
+        }
 
         @Override
         public String call() {
@@ -146,12 +164,22 @@ final class PeerSetups implements PeerSetup.Factory {
 
         @Override
         public Optional<TrainedModel> model(Task task, float[] row, OptionalInt client) {
+            return model(task, row, client, null);
+        }
+
+        @Override
+        public Optional<TrainedModel> model(
+                Task task, float[] row, OptionalInt client, double epsilon, double delta, List<String> notCovered) {
+            return model(task, row, client, new SpentPrivacy(Double.toString(epsilon), delta, notCovered));
+        }
+
+        private Optional<TrainedModel> model(Task task, float[] row, OptionalInt client, SpentPrivacy privacy) {
             if (!(setup.learning() instanceof FromData from)) return Optional.empty();
             ModelDescription description = known != null
                     ? known.description()
                     : from.description(setup.seed()).get();
             return Optional.of(new TrainedModel(Predictor.of(
-                    description,
+                    Records.with(description, "privacy", privacy),
                     known != null ? known.block() : from.blocks(description),
                     ((ModelTask) task).whole(row, client),
                     setup.runsOn())));
@@ -210,8 +238,7 @@ final class PeerSetups implements PeerSetup.Factory {
                                 + " pretrained weights; use Peers.onThisMachine(experiment), or a model such as mlp(64)");
                 FromData.Model model =
                         from.model() instanceof FromData.Own ? from.model() : new FromData.Named(from.modelName());
-                boolean anywhere = isPublic(from.data())
-                        && files(from.partition()).findAny().isEmpty();
+                boolean anywhere = isPublic(from);
                 if (anywhere) sizes = sizes(from.shares(setup.topology().clients(), false, setup.streams()));
                 else requireNoHoldOut(from);
                 FromData learning = anywhere
@@ -230,28 +257,92 @@ final class PeerSetups implements PeerSetup.Factory {
                     SettingsJson.GSON.toJson(json), Experiment.of(sent).toString(), code, own, sizes);
         }
 
-        /** Whether every machine can load these data from their name. */
-        private static boolean isPublic(Source data) {
-            return files(data).findAny().isEmpty()
+        @Override
+        public List<String> carried() {
+            if (!(setup.learning() instanceof FromData from)) return List.of();
+            if (known != null) return hasSample(from) ? SampleContents.of(known.description()) : List.of();
+            if (isPublic(from)) return List.of();
+            List<String> lines = new ArrayList<>(
+                    SampleContents.of(from.description(setup.seed()).get()));
+            if (from.startFrom() != null)
+                lines.add(
+                        "start weights: those of startFrom, with whatever they reveal of the data that they were trained on");
+            return lines;
+        }
+
+        /** Whether a plan was made from a sample, for which its settings name the digits. */
+        private boolean hasSample(FromData from) {
+            if (!from.data().equals(new Digits())) return from.data() instanceof Given;
+            ModelDescription model = known.description();
+            return model.input().kind() != InputEncoding.Kind.IMAGE
+                    || !model.input().scales().isEmpty()
+                    || !model.output().classes().stream().allMatch(name -> name.matches("\\d"))
+                    || model.output().kind() == OutputEncoding.Kind.TARGETS;
+        }
+
+        @Override
+        public List<String> rareWords() {
+            if (known != null || !(setup.learning() instanceof FromData from) || isPublic(from)) return List.of();
+            return RareWords.warnings(
+                    from.description(setup.seed()).get(),
+                    from.source().forSeed(setup.seed()).load());
+        }
+
+        /** Whether every machine can load and split these data from their name. */
+        private static boolean isPublic(FromData from) {
+            Source data = from.data();
+            return files(List.of(data, from.partition())).findAny().isEmpty()
                     && OwnCode.records(data).findAny().isEmpty()
                     && !SettingsJson.hasUnnamed(SettingsJson.element(data));
         }
 
         @Override
-        public PeerSetup atSite(int client, List<Integer> sizes, Path table, Path test, Source source) {
+        public PeerSetup atSite(
+                int client, List<Integer> sizes, Path table, Path test, Source source, boolean splitByPosition) {
             require(known != null, "data(...) needs a plan that learns from data, got one with a task; leave it out");
             FromData from = (FromData) setup.learning();
             requireNoHoldOut(from);
-            Dataset read = table != null
-                    ? SiteExamples.ofTable(known.description(), table, test, setup.seed())
-                    : SiteExamples.of(known.description(), source.load());
-            int size = read.train().size(), planned = sizes.get(client);
-            if (size > 2 * planned || planned > 2 * size)
-                System.err.println("The plan expects about " + planned + " training examples here, and there are "
-                        + size + ". Check the data; weights by size use the plan's number at the other sites.");
+            boolean promised = setup.training().trainWith().stream().anyMatch(GradientPrivacy.class::isInstance);
+            Privacy privacy = !promised ? Privacy.NONE : splitByPosition ? Privacy.REPORTED : Privacy.ENFORCED;
+            int planned = sizes.get(client);
+            require(!promised || planned >= 1, PLAN + "a number of examples >= 1 for each site, got " + planned);
+            SiteExamples site = table != null
+                    ? SiteExamples.ofTable(known.description(), table, test, setup.seed(), privacy)
+                    : SiteExamples.of(known.description(), source, privacy);
+            Dataset read = site.data();
+            if (!splitByPosition) warnOfSize(read.train().size(), planned, promised);
+            if (!splitByPosition && test != null && site.testsOnTrainingExamples())
+                System.err.println(
+                        "The training file " + table.getFileName() + " and the test file " + test.getFileName()
+                                + " share most of their rows, so the scores will look too good. Give other test rows, or none to have a fifth held out.");
+            List<String> uncovered = new ArrayList<>(site.notCovered());
+            if (promised && poisons(client))
+                uncovered.add(
+                        "Epsilon does not cover which examples the plan's attack poisons at this site; leave out attack(clients, attack).");
             int[] all = IntStream.range(0, read.train().size()).toArray();
             Dataset own = OwnShare.data(read, read.train(), all, read.test());
-            return new Prepared(withOwn(setup, from, own, new OwnShare(client, sizes)), start, known);
+            Setup local = withOwn(setup, from, own, new OwnShare(client, sizes, promised));
+            return new Prepared(local, start, known, site.summary(), List.copyOf(uncovered));
+        }
+
+        private boolean poisons(int client) {
+            return setup.attack() != null
+                    && setup.attack().attack() instanceof Poisoning
+                    && setup.attack()
+                            .among(setup.topology().clients(), setup.streams())
+                            .get(client);
+        }
+
+        private static void warnOfSize(int size, int planned, boolean privacy) {
+            if (size <= 2L * planned && planned <= 2L * size) return;
+            String effect = size > planned
+                    ? "this site's steps are larger than planned."
+                    : "this site's gradients are weaker against the noise.";
+            System.err.println("The plan expects about " + planned + " training examples here, and there are " + size
+                    + ". Check the data; "
+                    + (privacy
+                            ? "private gradients use the plan's number, so epsilon holds, but " + effect
+                            : "weights by size use the plan's number at the other sites."));
         }
     }
 }

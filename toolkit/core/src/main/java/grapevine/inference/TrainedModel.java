@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.function.Supplier;
 import tech.tablesaw.api.Table;
 
@@ -255,6 +256,17 @@ public final class TrainedModel {
         return input.table() == null ? List.of() : input.table().columnNames();
     }
 
+    /**
+     * The epsilon that a real site had spent on its own examples when it made this model; infinite without noise. Other
+     * sites have their own. {@link #toString} gives its delta, and what it does not cover.
+     *
+     * @return empty without privacy, and for a simulation, whose noise follows from its seed
+     */
+    public OptionalDouble epsilon() {
+        var privacy = predictor.description().privacy();
+        return privacy == null ? OptionalDouble.empty() : OptionalDouble.of(privacy.value());
+    }
+
     /** A copy of the weights, in row-major order and named as in PyTorch, such as {@code 1.weight}. */
     public Map<String, float[]> weights() {
         Map<String, float[]> copy = new LinkedHashMap<>();
@@ -291,16 +303,17 @@ public final class TrainedModel {
         return save(FileNames.path("save(path)", path));
     }
 
-    /** The architecture, its size, its inputs and its outputs. */
+    /** The architecture, its size, its inputs, its outputs and any {@link #epsilon}. */
     @Override
     public String toString() {
         var description = predictor.description();
         return String.format(
                 Locale.ROOT,
-                "%s with %,d parameters, from %s to %s",
+                "%s with %,d parameters, from %s to %s%s",
                 description.name(),
                 predictor.size(),
                 input,
-                description.output());
+                description.output(),
+                description.privacy() == null ? "" : "; " + description.privacy());
     }
 }

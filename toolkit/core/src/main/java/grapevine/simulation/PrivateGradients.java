@@ -48,9 +48,10 @@ final class PrivateGradients {
         int[][] samples = new int[clients.length][];
         long[] seeds = new long[clients.length];
         for (int r = 0; r < clients.length; r++) {
-            int client = clients[r], examples = plan.task().samples(client);
+            int client = clients[r], declared = plan.task().samples(client);
+            int examples = plan.task() instanceof ClippedGradients task ? task.realSamples(client) : declared;
             int call = taken.merge(client, 1, Integer::sum);
-            double rate = (double) expected(client) / examples;
+            double rate = (double) expected(client) / declared;
             if (peer != null) secret = peer.nextPrivateGradient(rate).orElse(null);
             RandomGenerator random = random("Poisson batches", client, round, call);
             seeds[r] = random.nextLong();

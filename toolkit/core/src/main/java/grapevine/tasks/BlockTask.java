@@ -66,6 +66,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients
     private final Network network;
     private final NDManager base;
     private final float[] fresh;
+    private List<Integer> declaredSamples; // null: the real numbers
     private StatisticsEstimator statistics;
     private NDArray testExamples;
     private NDArray testTargets;
@@ -261,6 +262,16 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients
 
     @Override
     public int samples(int client) {
+        return declaredSamples == null ? realSamples(client) : declaredSamples.get(client);
+    }
+
+    @Override
+    public final void declareSamples(List<Integer> sizes) {
+        declaredSamples = List.copyOf(sizes);
+    }
+
+    @Override
+    public final int realSamples(int client) {
         return shares.get(client).length;
     }
 

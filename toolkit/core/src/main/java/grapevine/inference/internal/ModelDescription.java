@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  * @param base identifies the frozen language model that the weights adapt; null for other models
  * @param imageSize the side to which the model itself resizes images; null if it does not
  * @param encoder the checksum of the frozen encoder whose features the weights decode; null for other models
+ * @param privacy what a real site spent on the model; null for other models
  */
 @Persistent("model files")
 public record ModelDescription(
@@ -29,7 +30,8 @@ public record ModelDescription(
         OutputEncoding output,
         String base,
         @Added Integer imageSize,
-        @Added String encoder) {
+        @Added String encoder,
+        @Added SpentPrivacy privacy) {
     private static final int MAX_NAME = 1000; // characters
 
     /** Describes a model that has all its weights. */
@@ -41,6 +43,17 @@ public record ModelDescription(
     public ModelDescription(
             String architecture, InputEncoding input, OutputEncoding output, String base, Integer imageSize) {
         this(architecture, input, output, base, imageSize, null);
+    }
+
+    /** Describes a model that records no privacy. */
+    public ModelDescription(
+            String architecture,
+            InputEncoding input,
+            OutputEncoding output,
+            String base,
+            Integer imageSize,
+            String encoder) {
+        this(architecture, input, output, base, imageSize, encoder, null);
     }
 
     public ModelDescription {

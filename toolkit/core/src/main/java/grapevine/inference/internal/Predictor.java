@@ -50,7 +50,8 @@ public record Predictor(
                             + "; add size(" + size + ")");
         if (block != null)
             return checked(
-                    new ModelDescription(null, saved.input(), saved.output(), saved.base(), size, saved.encoder()),
+                    new ModelDescription(
+                            null, saved.input(), saved.output(), saved.base(), size, saved.encoder(), saved.privacy()),
                     block,
                     file.weights(),
                     Engines.standard());

@@ -5,47 +5,138 @@ import static grapevine.core.Records.require;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Dataset;
+import grapevine.data.ImageFolder;
+import grapevine.data.Npz;
 import grapevine.data.Samples;
+import grapevine.data.Source;
+import grapevine.data.internal.formats.FolderLayout;
+import grapevine.data.internal.formats.NpzFile;
 import grapevine.data.internal.sampling.HoldOut;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.NewRows;
-import grapevine.internal.notes.UserNotes;
+import grapevine.data.internal.tables.RowDependence;
+import java.nio.FloatBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** A site's labelled examples in the encoding of a model, so that the same weights mean the same at all sites. */
-public final class SiteExamples {
+/**
+ * A site's labelled examples in the encoding of a model, so that the same weights mean the same at all sites.
+ *
+ * @param summary how many there are to train on and to test
+ * @param notCovered a sentence for each way in which one example of the site's files can change others; empty without privacy
+ */
+public record SiteExamples(Dataset data, String summary, List<String> notCovered) {
     private static final int LEAST_ROWS = 5;
 
-    private SiteExamples() {}
+    /** Whether one example may change what becomes of the others. */
+    public enum Privacy {
+        /** It may, and the test examples are drawn by position. */
+        NONE,
+        /** The examples are those of {@link #NONE}, as in release 0.4.0, and what epsilon does not cover is reported. */
+        REPORTED,
+        /** It may not. What cannot be prevented is reported. */
+        ENFORCED
+    }
 
     /**
      * The rows of a table.
      *
      * @param test a file of test rows; null: a fifth of the rows are held out
      */
-    public static Dataset ofTable(ModelDescription model, Path file, Path test, long seed) {
+    public static SiteExamples ofTable(ModelDescription model, Path file, Path test, long seed, Privacy privacy) {
         InputEncoding input = model.input();
         require(
                 input.table() != null && input.table().windows() == null,
                 "data(file) needs a plan for the rows of a table, got one for " + input
                         + "; in a cell, data(source) takes other examples");
-        Samples train = rows(model, file), tested;
-        if (test != null) tested = rows(model, test);
-        else {
-            require(
-                    train.size() >= LEAST_ROWS,
-                    file.getFileName() + " needs at least " + LEAST_ROWS + " rows, got " + train.size());
-            List<int[]> parts =
-                    HoldOut.positions(train.features(), train.width(), train.size(), train.size() / 5, seed);
-            tested = train.at(parts.get(0));
-            train = train.at(parts.get(1));
-        }
-        UserNotes.print(
-                file.getFileName() + ": " + train.size() + " rows to train on, and " + tested.size() + " to test");
         String name = String.valueOf(file.getFileName());
+        NewRows rows = rows(model, file, privacy != Privacy.NONE);
+        List<String> notCovered = new ArrayList<>();
+        for (RowDependence dependence : rows.dependences) notCovered.add(notCovered(name, dependence, privacy));
+        Samples all = samples(model, rows);
+        Parts parts;
+        if (test != null) parts = new Parts(all, samples(model, rows(model, test, false)), false);
+        else {
+            require(all.size() >= LEAST_ROWS, name + " needs at least " + LEAST_ROWS + " rows, got " + all.size());
+            parts = privacy == Privacy.ENFORCED ? Parts.byContent(name, all, seed) : Parts.byPosition(all, seed);
+            if (privacy == Privacy.REPORTED) notCovered.add(splitByPosition("row"));
+        }
+        return new SiteExamples(dataset(model, name, parts.train, parts.test), parts.summary(name, "row"), notCovered);
+    }
+
+    private static String notCovered(String name, RowDependence dependence, Privacy privacy) {
+        require(
+                privacy != Privacy.ENFORCED || !dependence.unusual(),
+                name + " needs rows that are read independently of each other, since the plan promises privacy, got a"
+                        + " file in which one row can decide " + dependence.what() + "; " + dependence.remedy());
+        return SampleContents.printable("Epsilon does not cover " + dependence.what()
+                + ", which one row of the site's file can decide for others; " + dependence.remedy() + ".");
+    }
+
+    private static String splitByPosition(String unit) {
+        return "Epsilon does not cover the choice of the test " + unit
+                + "s, which were drawn by position as in Grapevine" + " 0.4.0, so that adding or removing one " + unit
+                + " moves many others; start a new study to have it covered.";
+    }
+
+    /** The examples for training and for testing, which are the {@code same} if none was held out. */
+    private record Parts(Samples train, Samples test, boolean same) {
+
+        static Parts byPosition(Samples all, long seed) {
+            List<int[]> parts = HoldOut.positions(all.features(), all.width(), all.size(), all.size() / 5, seed);
+            return new Parts(all.at(parts.get(1)), all.at(parts.get(0)), false);
+        }
+
+        /** An empty side stays empty, since filling it would let the other examples decide about one. */
+        static Parts byContent(String name, Samples all, long seed) {
+            List<int[]> parts = HoldOut.byContent(all.features(), all.width(), i -> label(all, i), seed);
+            require(
+                    parts.get(1).length > 0,
+                    name + " needs an example to train on, got " + all.size()
+                            + " that were all drawn for testing; add more, or give the test examples separately");
+            if (parts.get(0).length == 0) return new Parts(all, all, true);
+            return new Parts(all.at(parts.get(1)), all.at(parts.get(0)), false);
+        }
+
+        String summary(String name, String unit) {
+            return name + ": " + train.size() + " " + unit + (train.size() == 1 ? "" : "s") + " to train on, and "
+                    + (same ? "the same to test, since none was held out" : test.size() + " to test");
+        }
+    }
+
+    private static double label(Samples samples, int position) {
+        return samples.targetWidth() > 0 ? samples.targets()[position] : samples.labels()[position];
+    }
+
+    /**
+     * Whether the training and the test examples are mostly the same. In a table with few distinct rows, different people
+     * have equal rows, so only examples that occur once on their side count, unless both sides are equal.
+     */
+    public boolean testsOnTrainingExamples() {
+        Map<List<Object>, Long> train = counts(data.train()), test = counts(data.test());
+        long shared = test.keySet().stream()
+                .filter(example -> test.get(example) == 1 && train.getOrDefault(example, 0L) == 1)
+                .count();
+        return train.equals(test)
+                || 2 * shared > Math.min(data.train().size(), data.test().size());
+    }
+
+    private static Map<List<Object>, Long> counts(Samples samples) {
+        int width = samples.width();
+        return IntStream.range(0, samples.size())
+                .mapToObj(i -> List.<Object>of(HoldOut.hash(samples.features(), width, i, 0), label(samples, i)))
+                .collect(Collectors.groupingBy(example -> example, Collectors.counting()));
+    }
+
+    private static Dataset dataset(ModelDescription model, String name, Samples train, Samples tested) {
+        InputEncoding input = model.input();
         if (!classes(model).isEmpty()) return new Dataset(name, input.shape(), classes(model), train, tested);
         Metadata scaled =
                 Records.with(Metadata.NONE, "targetScale", model.output().targetScale());
@@ -58,9 +149,12 @@ public final class SiteExamples {
                 : model.output().classes();
     }
 
-    private static Samples rows(ModelDescription model, Path file) {
+    private static NewRows rows(ModelDescription model, Path file, boolean dependences) {
         require(Files.isRegularFile(file), "data(file) needs a file, got " + file);
-        NewRows rows = NewRows.labelled(model.input().table(), file, classes(model));
+        return NewRows.labelled(model.input().table(), file, classes(model), dependences);
+    }
+
+    private static Samples samples(ModelDescription model, NewRows rows) {
         float[] features = model.input().scale(rows.features);
         model.input().warnIfFar(features);
         if (!classes(model).isEmpty())
@@ -74,7 +168,44 @@ public final class SiteExamples {
     }
 
     /** Examples that need no encoding, such as images, with their classes numbered as in the model. */
-    public static Dataset of(ModelDescription model, Dataset data) {
+    public static SiteExamples of(ModelDescription model, Source source, Privacy privacy) {
+        Dataset data = renumbered(model, source.load());
+        Parts parts = new Parts(data.train(), data.test(), false);
+        List<String> notCovered = new ArrayList<>();
+        if (privacy != Privacy.NONE && !(source instanceof ImageFolder || source instanceof Npz))
+            notCovered.add(
+                    "Epsilon covers one training example as the site's source gives it, but not how the source"
+                            + " reads its examples and holds some out; give an ImageFolder or an Npz to have that covered too.");
+        OptionalLong seed = privacy == Privacy.NONE ? OptionalLong.empty() : seedOfOwnSplit(source);
+        if (seed.isPresent() && privacy == Privacy.REPORTED) notCovered.add(splitByPosition("example"));
+        else if (seed.isPresent())
+            parts = Parts.byContent(data.name(), joined(data.train(), data.test()), seed.getAsLong());
+        return new SiteExamples(data.with(parts.train, parts.test), parts.summary(data.name(), "example"), notCovered);
+    }
+
+    /** Empty unless this is a folder or a NumPy file without test examples of its own. */
+    private static OptionalLong seedOfOwnSplit(Source source) {
+        if (source instanceof ImageFolder images
+                && FolderLayout.of(images.folder(), images.test(), images.clients(), true)
+                        .test()
+                        .isEmpty()) return OptionalLong.of(images.seed());
+        if (source instanceof Npz npz
+                && new NpzFile(npz.file(), toldByLoad -> {})
+                                .examples(npz.arrays(), false)
+                                .size()
+                        == 1) return OptionalLong.of(npz.seed());
+        return OptionalLong.empty();
+    }
+
+    private static Samples joined(Samples first, Samples second) {
+        FloatBuffer features = FloatBuffer.allocate(first.features().length + second.features().length);
+        return new Samples(
+                features.put(first.features()).put(second.features()).array(),
+                IntStream.concat(Arrays.stream(first.labels()), Arrays.stream(second.labels()))
+                        .toArray());
+    }
+
+    private static Dataset renumbered(ModelDescription model, Dataset data) {
         String needs = "data(source) needs ";
         InputEncoding input = model.input();
         require(input.table() == null, needs + "a plan for other data than tables; give the file to data(path)");

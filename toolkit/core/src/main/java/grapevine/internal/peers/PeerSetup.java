@@ -72,6 +72,16 @@ public interface PeerSetup {
     /** A row of X as a model, if the task learns from data. */
     Optional<TrainedModel> model(Task task, float[] row, OptionalInt client);
 
+    /** The same for a real site, whose model records its own epsilon, which may be infinite, and what that does not cover. */
+    Optional<TrainedModel> model(
+            Task task, float[] row, OptionalInt client, double epsilon, double delta, List<String> notCovered);
+
+    /** Lines that name the words, extremes and statistics of the sample that a plan holds; empty for tasks and public data. */
+    List<String> carried();
+
+    /** For the author of a plan: warnings about words and classes that few examples of the sample have. */
+    List<String> rareWords();
+
     /** For a process on this machine: the settings with their code and, where possible, only this client's examples. */
     byte[] packFor(int client);
 
@@ -79,12 +89,29 @@ public interface PeerSetup {
     Portable portable();
 
     /**
-     * The same settings for one client with data of its own.
+     * The same settings for one client with data of its own. Under privacy, each example is held out by its own content,
+     * and the task gives the plan's number of examples instead of the real one.
      *
      * @param sizes of all clients, as the plan says
      * @param table a file of labelled rows, read with the encoding of the start model; null if there is a source
      * @param test further rows to test on; null: a fifth of the table is held out
      * @param source examples that need no encoding; null if there is a table
      */
-    PeerSetup atSite(int client, List<Integer> sizes, Path table, Path test, Source source);
+    default PeerSetup atSite(int client, List<Integer> sizes, Path table, Path test, Source source) {
+        return atSite(client, sizes, table, test, source, false);
+    }
+
+    /**
+     * The same, or with the examples and the checksum of release 0.4.0, so that its checkpoints go on.
+     *
+     * @param splitByPosition with true, it takes every file that 0.4.0 took, and does not repeat the warnings about the
+     *     number of examples and the test file
+     */
+    PeerSetup atSite(int client, List<Integer> sizes, Path table, Path test, Source source, boolean splitByPosition);
+
+    /** After {@code atSite}, such as "north.csv: 803 rows to train on, and 197 to test"; empty before. */
+    String examples();
+
+    /** After {@code atSite}, sentences on what epsilon does not cover; empty usually, and without privacy. */
+    List<String> notCovered();
 }

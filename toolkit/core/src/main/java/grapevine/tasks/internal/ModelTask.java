@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Task;
 import grapevine.core.internal.SiteTests;
 import grapevine.data.Samples;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
@@ -15,6 +16,12 @@ public interface ModelTask extends Task, SiteTests.Provider {
 
     /** From now on, each client's batch normalisation uses the statistics of its own examples. */
     void keepStatisticsLocal();
+
+    /**
+     * From now on, {@link #samples} gives these public numbers, so that nothing follows from the real ones. Only private
+     * gradients can then draw batches.
+     */
+    void declareSamples(List<Integer> sizes);
 
     /**
      * All that a model predicts with: its trained weights, the frozen ones and its statistics.

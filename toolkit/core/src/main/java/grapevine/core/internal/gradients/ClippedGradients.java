@@ -14,4 +14,7 @@ public interface ClippedGradients {
      * @param batch may have no example for a row, whose sum is then zero
      */
     Optional<NDArray> clippedSums(NDArray X, Batch batch, double clip);
+
+    /** The number of examples that a client draws from. At a real site, the task's {@code samples} is the plan's number. */
+    int realSamples(int client);
 }

@@ -91,7 +91,39 @@ public record CellEdits(List<Replacement> replacements, List<GapMark> gaps, List
                 .toList();
     }
 
-    List<String> columns() {
+    /** The columns that are corrected. */
+    public List<String> columns() {
         return all().stream().map(Edit::column).distinct().toList();
+    }
+
+    /** The words and numbers in the corrections of one of the {@link #columns}. */
+    public List<String> texts(String column) {
+        return all().stream()
+                .filter(edit -> edit.column().equals(column))
+                .flatMap(CellEdits::textsOf)
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> textsOf(Edit edit) {
+        if (edit instanceof Replacement replacement) return Stream.of(replacement.from(), replacement.to());
+        if (edit instanceof Rescaling rescaling) return Stream.of(rescaling.factor() + " x + " + rescaling.offset());
+        return Stream.of(((GapMark) edit).mark());
+    }
+
+    /** The sites that have corrections of their own. */
+    public List<String> sites() {
+        return all().stream()
+                .flatMap(edit -> edit.clients().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether a correction of this column names this cell, in any spelling. */
+    boolean mentions(String column, String cell) {
+        return all().stream()
+                .filter(edit -> Cells.nameKey(edit.column()).equals(Cells.nameKey(column)))
+                .flatMap(CellEdits::textsOf)
+                .anyMatch(text -> WordColumn.key(text).equals(WordColumn.key(cell)));
     }
 }

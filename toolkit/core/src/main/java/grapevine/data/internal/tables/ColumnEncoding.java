@@ -114,7 +114,7 @@ public record ColumnEncoding(
     }
 
     /** The number of its features. */
-    int width() {
+    public int width() {
         return type == Type.WORDS ? words.size() : 1;
     }
 

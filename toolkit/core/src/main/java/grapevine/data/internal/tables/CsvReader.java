@@ -58,6 +58,7 @@ final class CsvReader {
         }
         String joined = chosen ? null : first.rows.joined();
         if (joined != null) {
+            table.dependences.add(RowDependence.QUOTES);
             String warning = "warning: quotes join " + joined + ", which look like rows";
             try {
                 if (mayBeText.getAsBoolean()) return withoutQuotes();
@@ -75,6 +76,7 @@ final class CsvReader {
                 List.of("read quotes as text, since they do not enclose cells; quotes(true) overrules"));
         TextTable table = new CsvReader(file, dialect.with(dialect.skipLines(), false), selection, budget, guesses::add)
                 .inAnyEncoding();
+        table.guessedQuotesAsText = true;
         guesses.forEach(notes);
         return table;
     }
@@ -128,6 +130,7 @@ final class CsvReader {
         }
         table.finish(layout.separator());
         List<String> titles = sniffer.titles(layout);
+        if (!titles.isEmpty() && named.isEmpty()) table.dependences.add(RowDependence.SKIPPED_ROWS);
         if (!titles.isEmpty())
             notes.accept("skipped " + Cells.count(titles.size(), "line") + " above the table, from \""
                     + Cells.shown(titles.get(0)) + "\"; skipLines(lines) overrules");

@@ -82,14 +82,16 @@ public record FeatureRanges(List<Float> low, List<Float> high) {
                 + shown.apply(worst) + "; predictions there are unreliable");
     }
 
-    private static String shown(ColumnEncoding column, Scaling scaling, double feature) {
+    /** A feature as the number or the date that it stands for. */
+    public static String shown(ColumnEncoding column, Scaling scaling, double feature) {
         double value = scaling.restore(feature);
         if (column.type() == ColumnEncoding.Type.DATE && Math.abs(value) > 1 && Math.abs(value) < 1e7)
             return LocalDate.ofEpochDay((long) Math.floor(value + 1e-2)).toString();
         return rounded(Math.abs(value) < 1e-6 * scaling.deviation() ? 0 : value);
     }
 
-    private static String rounded(double value) {
+    /** A number with four significant digits. */
+    public static String rounded(double value) {
         return Double.isFinite(value)
                 ? BigDecimal.valueOf(value).round(DIGITS).stripTrailingZeros().toPlainString()
                 : Double.toString(value);

@@ -13,7 +13,7 @@ final class LabelColumn {
     /** The position of each row's class, or its number if there are no classes. */
     static double[] read(TextTable table, String label, List<String> classes, CellFormat format, Report report) {
         TextColumn text = table.column(table.find(label));
-        boolean numbers = classes.stream().allMatch(name -> name.matches("-?\\d+(\\.\\d+)?"));
+        boolean numbers = areNumbers(classes);
         double[] labels =
                 (numbers ? ofNumbers(label) : ColumnEncoding.ofWords(label, classes, true)).read(text, format, report);
         report.requireNoProblems();
@@ -40,7 +40,11 @@ final class LabelColumn {
         return labels;
     }
 
-    private static ColumnEncoding ofNumbers(String name) {
+    static boolean areNumbers(List<String> classes) {
+        return classes.stream().allMatch(name -> name.matches("-?\\d+(\\.\\d+)?"));
+    }
+
+    static ColumnEncoding ofNumbers(String name) {
         return new ColumnEncoding(
                 name, ColumnEncoding.Type.NUMBER, List.of(), false, "", null, null, false, 0, Scaling.NONE, false);
     }

@@ -24,18 +24,28 @@ public final class NewRows {
     /** The position of each row's class, or its number; empty unless the rows were read {@link #labelled}. */
     public double[] labels = {};
 
+    /** How one row could change the reading of others; empty unless {@link #labelled} was asked for them. */
+    public List<RowDependence> dependences = List.of();
+
     private final String name;
     private final TextTable table;
     private final Report report = new Report();
 
     private NewRows(TableEncoding encoding, Function<Report, TextTable> source, boolean file) {
+        this(encoding, source, file, null);
+    }
+
+    /** With {@code classes}, which may be null, it also looks for {@link #dependences}. */
+    private NewRows(TableEncoding encoding, Function<Report, TextTable> source, boolean file, List<String> classes) {
         table = source.apply(report);
         name = table.name();
         CellFormat format = new CellFormat(null, null, encoding.missing());
         if (file) skipUnits(table, encoding, format);
+        RowDependences search = classes == null ? null : new RowDependences(table, encoding, classes, format);
         if (encoding.edits() != null)
             new CellEditor(encoding.edits(), encoding.clients(), format, report).correctLike(table, encoding.columns());
         float[] rows = encoding.features(table, format, report);
+        if (search != null) dependences = search.afterCorrections();
         RowChoices windows = encoding.windows();
         if (windows == null) {
             features = rows;
@@ -66,10 +76,12 @@ public final class NewRows {
      * The rows of a file, with their labels.
      *
      * @param classes their names; empty if the labels are numbers to predict
+     * @param dependences whether to look for {@link #dependences}
      */
-    public static NewRows labelled(TableEncoding encoding, Path file, List<String> classes) {
+    public static NewRows labelled(TableEncoding encoding, Path file, List<String> classes, boolean dependences) {
         return told(() -> {
-            NewRows rows = read(encoding, file, selection(encoding, List.of(encoding.label())));
+            Selection selection = selection(encoding, List.of(encoding.label()));
+            NewRows rows = new NewRows(encoding, cells(encoding, file, selection), true, dependences ? classes : null);
             CellFormat format = new CellFormat(null, null, encoding.missing());
             rows.labels = LabelColumn.read(rows.table, encoding.label(), classes, format, rows.report);
             return rows;
@@ -77,10 +89,11 @@ public final class NewRows {
     }
 
     private static NewRows read(TableEncoding encoding, Path file, Selection selection) {
-        return new NewRows(
-                encoding,
-                report -> SiteFile.alone(file).read(encoding.dialect(), selection, MemoryBudget.ofHeap(), report::note),
-                true);
+        return new NewRows(encoding, cells(encoding, file, selection), true);
+    }
+
+    private static Function<Report, TextTable> cells(TableEncoding encoding, Path file, Selection selection) {
+        return report -> SiteFile.alone(file).read(encoding.dialect(), selection, MemoryBudget.ofHeap(), report::note);
     }
 
     /** The rows of a table. */
@@ -113,19 +126,30 @@ public final class NewRows {
         return rows;
     }
 
-    /** A first row of units has no digit where numbers belong, and two texts there or one in brackets. */
+    /** Skips a first row of units. Further down, such a row is refused, unless corrections make an example of it. */
     private void skipUnits(TextTable table, TableEncoding encoding, CellFormat format) {
         if (table.rows() < 2) return;
+        CellEdits edits = Objects.requireNonNullElse(encoding.edits(), CellEdits.NONE);
+        List<String> first = units(table, 0, encoding, format);
+        if (Stream.concat(first.stream(), units(table, 1, encoding, format).stream())
+                .anyMatch(cell -> edits.columns().stream().anyMatch(column -> edits.mentions(column, cell))))
+            table.dependences.add(RowDependence.SKIPPED_ROWS);
+        if (first.isEmpty()) return;
+        table.remove(BitSet.valueOf(new long[] {1}));
+        report.note("skipped the units in the first row: " + Cells.listed(first));
+    }
+
+    /** A row of units has no digit where numbers belong, and two texts there or one in brackets; others give none. */
+    private static List<String> units(TextTable table, int row, TableEncoding encoding, CellFormat format) {
         List<String> cells = encoding.columns().stream()
                 .filter(column -> column.type() != ColumnEncoding.Type.WORDS)
-                .map(column -> table.column(table.find(column.name())).cell(0))
+                .map(column -> table.column(table.find(column.name())).cell(row))
                 .filter(cell -> !format.isMissingNumber(cell))
                 .toList();
-        if (cells.stream().anyMatch(cell -> cell.matches("[^\\p{L}(\\[]*\\d.*"))) return;
-        if (cells.size() < 2 && cells.stream().noneMatch(cell -> cell.matches("\\[.*]|\\(\\D.*\\)"))) return;
+        if (cells.stream().anyMatch(cell -> cell.matches("[^\\p{L}(\\[]*\\d.*"))) return List.of();
+        if (cells.size() < 2 && cells.stream().noneMatch(cell -> cell.matches("\\[.*]|\\(\\D.*\\)"))) return List.of();
         if (cells.stream().anyMatch(cell -> NumberParser.isNumber(cell) || !Double.isNaN(DateParser.parse(cell, true))))
-            return;
-        table.remove(BitSet.valueOf(new long[] {1}));
-        report.note("skipped the units in the first row: " + Cells.listed(cells));
+            return List.of();
+        return cells;
     }
 }

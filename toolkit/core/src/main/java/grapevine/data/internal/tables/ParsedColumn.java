@@ -2,6 +2,7 @@ package grapevine.data.internal.tables;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -16,6 +17,9 @@ final class ParsedColumn {
 
     /** The number of cells that were read, of these without a unit, and of those that are neither read nor missing. */
     int valid, bare, invalid;
+
+    /** The rows that are neither read nor missing. */
+    final BitSet invalidRows = new BitSet();
 
     /** The first row of each kind; -1 if there is none. */
     int firstBare = -1, firstInvalid = -1, firstMissing = -1, firstOtherUnit = -1;
@@ -54,7 +58,10 @@ final class ParsedColumn {
             if (missing) {
                 if (firstMissing < 0) firstMissing = row;
             } else if (!Double.isNaN(value)) count(row, lastUnit.get());
-            else if (invalid++ == 0) firstInvalid = row;
+            else {
+                if (invalid++ == 0) firstInvalid = row;
+                invalidRows.set(row);
+            }
             row++;
         }
     }
@@ -131,7 +138,7 @@ final class ParsedColumn {
         return false;
     }
 
-    private static ParsedColumn withMark(TextColumn text, CellFormat format, char mark) {
+    static ParsedColumn withMark(TextColumn text, CellFormat format, char mark) {
         NumberParser parser = new NumberParser(mark);
         ParsedColumn column = new ParsedColumn(text, format, parser::parse, () -> parser.unit);
         column.mark = mark;
@@ -167,7 +174,7 @@ final class ParsedColumn {
         return best;
     }
 
-    private static ParsedColumn inOrder(TextColumn text, CellFormat format, boolean dayFirst) {
+    static ParsedColumn inOrder(TextColumn text, CellFormat format, boolean dayFirst) {
         ParsedColumn column = new ParsedColumn(text, format, cell -> DateParser.parse(cell.text(), dayFirst), () -> "");
         column.dayFirst = dayFirst;
         column.dottedMonthFirst = !dayFirst && column.valid > 0 && DateParser.isDotted(text.cell(column.firstBare));

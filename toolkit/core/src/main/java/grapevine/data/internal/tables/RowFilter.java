@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 final class RowFilter {
     private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|mean|average|(?-i:All)):?");
 
+    /** So many rows that begin like a total are all kept, even if one of them is removed. */
+    private static final int SURE_VALUES = 3;
+
     private final TextTable table;
     private final String[] header;
     private final int width, least, label;
@@ -23,6 +26,11 @@ final class RowFilter {
     private final Map<Long, String[]> footer = new LinkedHashMap<>();
 
     private boolean totalIsAValue;
+
+    /** The labels of the first rows that begin like a total, and the number of rows above the last of them. */
+    private final List<String> totalLabels = new ArrayList<>();
+
+    private int aboveLastTotal;
 
     /** The header may be null; {@code label} is the position of a column that every row must fill, or -1. */
     RowFilter(TextTable table, String[] header, int label, boolean totals) {
@@ -35,6 +43,7 @@ final class RowFilter {
     }
 
     void accept(long line, String[] row) {
+        if (label >= 0 && label < row.length) watch(row);
         if (Arrays.equals(row, header)) skip("the header again", line);
         else if (row.length < least && row[0].startsWith("#")) skip("a comment", line);
         else if (table.rows() == 0 && isRule(row)) skip("a rule", line);
@@ -48,6 +57,14 @@ final class RowFilter {
             }
             add(line, row);
         }
+    }
+
+    /** Notes a row that would be skipped at the top or at the end, but not elsewhere. */
+    private void watch(String[] row) {
+        if (table.rows() <= 1 && (isRule(row) || isUnits(row))) table.doubtfulLabels.add(row[label]);
+        if (totalLabels.size() == SURE_VALUES || !beginsLikeTotal(row)) return;
+        totalLabels.add(row[label]);
+        aboveLastTotal = table.rows();
     }
 
     /** Whether any full line that begins like a number is data now. */
@@ -90,9 +107,11 @@ final class RowFilter {
 
     /** New rows without labels are never taken for totals: each gets its prediction. */
     private boolean isTotal(String[] row) {
-        return label >= 0
-                && !totalIsAValue
-                && !row[0].isEmpty()
+        return label >= 0 && !totalIsAValue && beginsLikeTotal(row);
+    }
+
+    private boolean beginsLikeTotal(String[] row) {
+        return !row[0].isEmpty()
                 && Character.isLetter(row[0].charAt(0))
                 && total.reset(row[0]).matches();
     }
@@ -103,6 +122,8 @@ final class RowFilter {
 
     /** Ends the table, and tells what was skipped. */
     void finish(Consumer<String> notes) {
+        if (totalLabels.size() < SURE_VALUES && aboveLastTotal >= table.rows() - 2)
+            table.doubtfulLabels.addAll(totalLabels);
         footer.forEach((line, row) -> skip(isTotal(row) ? "totals" : "a footnote", line));
         skipped.forEach((what, lines) ->
                 notes.accept("skipped " + what + " in line " + Cells.listed(lines) + "; skipLines(lines) overrules"));

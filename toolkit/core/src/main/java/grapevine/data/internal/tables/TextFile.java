@@ -36,13 +36,13 @@ final class TextFile implements AutoCloseable {
                 .get();
     }
 
-    /** Reads something from a text in one encoding. */
-    interface Decoding<T> {
-        T read(Charset charset) throws IOException;
+    /** Reads a table from a text in one encoding. */
+    interface Decoding {
+        TextTable read(Charset charset) throws IOException;
     }
 
     /** Reads UTF-8 or the user's encoding. A file that is not UTF-8 is read again as Windows-1252. */
-    static <T> T decoded(Path file, Dialect dialect, Consumer<String> notes, Decoding<T> decoding) throws IOException {
+    static TextTable decoded(Path file, Dialect dialect, Consumer<String> notes, Decoding decoding) throws IOException {
         boolean fixed = dialect.charset() != null && !dialect.hint();
         String other = Objects.requireNonNullElse(dialect.charset(), "windows-1252");
         try {
@@ -51,7 +51,9 @@ final class TextFile implements AutoCloseable {
             } catch (CharacterCodingException e) {
                 if (fixed) throw e;
                 notes.accept("read as " + other + ", since it is not UTF-8; charset(name) overrules");
-                return decoding.read(Charset.forName(other));
+                TextTable table = decoding.read(Charset.forName(other));
+                table.guessedCharset = Charset.forName(other);
+                return table;
             }
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(

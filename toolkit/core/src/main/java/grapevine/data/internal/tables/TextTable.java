@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables;
 
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -28,6 +29,18 @@ final class TextTable {
     private final int[] sampledRows;
     private long[] lines = new long[16];
     private int rows;
+
+    /** How its reader let rows depend on each other. */
+    final List<RowDependence> dependences = new ArrayList<>();
+
+    /** The labels of the rows that are skipped or kept depending on the rows around them. */
+    final List<String> doubtfulLabels = new ArrayList<>();
+
+    /** The encoding in which its file was read since it is not UTF-8; otherwise null. */
+    Charset guessedCharset;
+
+    /** Whether quotes were read as text since some of them enclose no cell. */
+    boolean guessedQuotesAsText;
 
     /** An empty table; {@code unit} is what messages count, "line" or "row". */
     TextTable(String name, List<String> header, String unit) {

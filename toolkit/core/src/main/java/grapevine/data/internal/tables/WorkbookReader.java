@@ -52,6 +52,7 @@ record WorkbookReader(Path file, Dialect dialect, Selection selection, MemoryBud
         String place = name() + " row " + first.number();
         List<String> names = header.names(named ? grouped(top, survey, first.number(), columns) : top, place);
         TextTable table = new TextTable(name(), names, "row");
+        if (titles > 0 && !named) table.dependences.add(RowDependence.SKIPPED_ROWS);
         if (titles > 0)
             notes.accept("skipped " + Cells.count(titles, "row") + " above the table, from \""
                     + Cells.shown(survey.head.get(0).cells().get(0).text()) + "\"; skipLines(lines) overrules");
@@ -107,8 +108,10 @@ record WorkbookReader(Path file, Dialect dialect, Selection selection, MemoryBud
             previous = row.number();
         }
         filter.finish(note -> notes.accept(note.replace(" in line ", " in row ")));
-        if (filler.firstFilled > 0)
+        if (filler.firstFilled > 0) {
+            table.dependences.add(RowDependence.MERGED_CELLS);
             notes.accept("repeated the values of merged cells in their rows, first in row " + filler.firstFilled);
+        }
         if (hidden > 0)
             notes.accept("warning: rows that are hidden or filtered out are read too, " + hidden + " from row "
                     + firstHidden + " on; delete them if they are no examples");
