@@ -1,5 +1,6 @@
 package grapevine.simulation;
 
+import java.util.function.DoubleSupplier;
 import grapevine.checkpoint.RunState.PrivacyUse;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.Metric;
@@ -25,6 +26,7 @@ final class PrivacyLedger implements Metric {
     private final int sampled;
     private final RenyiAccountant accountant;
     private List<PrivacyUse> uses; // the last is that of this plan
+    DoubleSupplier ofPeer; // the epsilon in a real peer's own ledger; null in a simulation
 
     private PrivacyLedger(Plan plan, boolean wholeClients, double noiseMultiplier, int sampled, double delta) {
         this.plan = plan;
@@ -71,7 +73,7 @@ final class PrivacyLedger implements Metric {
     @Override
     public Map<String, double[]> measure(Snapshot now) {
         double[] epsilon = IntStream.range(0, (int) now.models().size(0))
-                .mapToDouble(row -> epsilon(now.client(row)))
+                .mapToDouble(row -> ofPeer != null ? ofPeer.getAsDouble() : epsilon(now.client(row)))
                 .toArray();
         Map<String, double[]> values = new LinkedHashMap<>();
         values.put("epsilon", epsilon);

@@ -6,18 +6,24 @@ import grapevine.charts.Live;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Source;
+import grapevine.inference.TrainedModel;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.metrics.ClientScores;
+import grapevine.peers.internal.run.PeerCheckpoint;
+import grapevine.peers.internal.run.PeerFiles;
+import grapevine.peers.internal.run.PeerLock;
 import grapevine.peers.internal.run.PeerLoop;
 import grapevine.peers.internal.run.PlanFile;
 import grapevine.peers.internal.run.PlanFile.Site;
-import grapevine.peers.internal.run.Terms;
+import grapevine.peers.internal.run.SiteLedger;
+import grapevine.peers.internal.run.SiteNotices;
+import grapevine.peers.internal.run.SitePreview;
 import grapevine.peers.internal.wire.Contact;
 import grapevine.peers.internal.wire.CurveTransport;
 import grapevine.peers.internal.wire.KeyPair;
 import grapevine.peers.internal.wire.Neighbourhood.Waiting;
-import grapevine.peers.internal.wire.Tally;
+import grapevine.peers.internal.wire.PeerStopped;
 import grapevine.simulation.Observation;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
@@ -27,12 +33,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * This site's client of a plan. Its data and its secret key stay here; only the algorithm's messages leave.
@@ -44,23 +50,29 @@ import java.util.stream.Collectors;
  */
 public final class Peer {
     private static final String LOOPBACK = "127.0.0.1";
-    private static final long TELL_AFTER = 3_000_000_000L; // nanoseconds
     private static final int LONGEST_WAIT = 7 * 86_400; // seconds
 
     private final PlanFile plan;
     private final KeyPair keys;
     private final int client;
-    private final Path checkpoint;
+    private final Path key;
     private final Choices choices;
 
     /** The table, the test file and the source are null unless they were chosen. */
-    private record Choices(Path table, Path test, Source source, String host, boolean acceptsCode, Duration patience) {}
+    private record Choices(
+            Path table,
+            Path test,
+            Source source,
+            String host,
+            boolean acceptsCode,
+            Duration patience,
+            double epsilonLimit) {}
 
-    private Peer(PlanFile plan, KeyPair keys, int client, Path checkpoint, Choices choices) {
+    private Peer(PlanFile plan, KeyPair keys, int client, Path key, Choices choices) {
         this.plan = plan;
         this.keys = keys;
         this.client = client;
-        this.checkpoint = checkpoint;
+        this.key = key;
         this.choices = choices;
     }
 
@@ -73,33 +85,34 @@ public final class Peer {
                 client >= 0,
                 "a peer needs a plan that has its public key, got one without " + keys.publicKey()
                         + "; send this key to the plan's author");
-        Path checkpoint = key.resolveSibling(
-                sites.get(client).name() + "-" + plan.fingerprint().substring(0, 8) + ".checkpoint");
         return new Peer(
-                plan, keys, client, checkpoint, new Choices(null, null, null, LOOPBACK, false, PeerLoop.PATIENCE));
+                plan,
+                keys,
+                client,
+                key,
+                new Choices(null, null, null, LOOPBACK, false, PeerLoop.PATIENCE, Double.POSITIVE_INFINITY));
     }
 
-    private Peer with(Choices other) {
-        return new Peer(plan, keys, client, checkpoint, other);
+    private Peer with(String choice, Object value) {
+        return new Peer(plan, keys, client, key, Records.with(choices, choice, value));
     }
 
-    /** A copy that trains on this table, which has the columns of the plan's sample. A fifth of its rows are for testing. */
+    /** A copy that trains on this table, which has the columns of the plan's sample. About a fifth of its rows are for testing. */
     public Peer data(Path table) {
         require(table != null, "data(table) needs a file, got null");
-        return with(new Choices(table, choices.test, null, choices.host, choices.acceptsCode, choices.patience));
+        return with("table", table).with("source", null);
     }
 
     /** A copy that trains on these examples, such as an {@code ImageFolder}, which have the plan's shape and classes. */
     public Peer data(Source source) {
         require(source != null, "data(source) needs a source, got null");
-        return with(new Choices(null, choices.test, source, choices.host, choices.acceptsCode, choices.patience));
+        return with("source", source).with("table", null);
     }
 
     /** A copy that tests on this table, and trains on all rows of its data. */
     public Peer test(Path table) {
         require(table != null, "test(table) needs a file, got null");
-        return with(
-                new Choices(choices.table, table, choices.source, choices.host, choices.acceptsCode, choices.patience));
+        return with("test", table);
     }
 
     /**
@@ -111,23 +124,34 @@ public final class Peer {
                 host != null && host.matches("[A-Za-z0-9.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]"),
                 "listen(host) needs an address without a port, such as 0.0.0.0, got "
                         + (host == null ? null : Quoted.of(host)));
-        return with(
-                new Choices(choices.table, choices.test, choices.source, host, choices.acceptsCode, choices.patience));
+        require(
+                site().address() != null,
+                "listen(host) needs a site with an address, got " + site().located() + "; leave it out");
+        return with("host", host);
     }
 
     /** A copy that runs the code in the plan, if it has any, with all your rights. Do so only if you trust its author. */
     public Peer acceptCode() {
-        return with(new Choices(choices.table, choices.test, choices.source, choices.host, true, choices.patience));
+        return with("acceptsCode", true);
     }
 
-    /** A copy that waits this long for its neighbours, at the start and whenever it hears from none; by default 600 seconds. */
+    /** A copy that waits this long for its neighbours, at the start and whenever it cannot go on; by default 600 seconds. */
     public Peer waitUpTo(double seconds) {
         require(
                 seconds >= 1 && seconds <= LONGEST_WAIT,
                 "waitUpTo(seconds) needs 1 to " + LONGEST_WAIT + " seconds, got " + seconds);
-        Duration patience = Duration.ofMillis(Math.round(1000 * seconds));
-        return with(
-                new Choices(choices.table, choices.test, choices.source, choices.host, choices.acceptsCode, patience));
+        return with("patience", Duration.ofMillis(Math.round(1000 * seconds)));
+    }
+
+    /**
+     * A copy that stops before a gradient would take its epsilon above this limit, at the plan's delta. What its key has spent
+     * before counts too. It refuses a plan without {@code DpSgd}.
+     */
+    public Peer epsilonLimit(double epsilon) {
+        require(
+                epsilon > 0 && Double.isFinite(epsilon),
+                "epsilonLimit(epsilon) needs a finite epsilon > 0, got " + epsilon);
+        return with("epsilonLimit", epsilon);
     }
 
     /** The name of this site in the plan. */
@@ -144,52 +168,137 @@ public final class Peer {
      * of them for too long, it stops at its checkpoint with a warning, and the same call goes on later.
      *
      * @throws IllegalArgumentException if the plan has code that was not accepted, or the data do not fit it
-     * @throws IllegalStateException if no neighbour has answered before its first round
+     * @throws IllegalStateException if it has to stop before its first round, for example since no neighbour answers
      */
     public PeerRun run() {
-        PeerSetup setup = withData(setup());
-        Plan whole = setup.plan();
-        Observation own = new Observation(whole.observation().evaluateEvery(), List.of(new ClientScores()), null);
-        Terms terms = plan.contents().terms();
-        List<Contact> contacts =
-                plan.contents().sites().stream().map(Site::contact).toList();
-        Tally tally = new Tally();
-        try (PeerLoop peer = new PeerLoop(
-                        setup, Records.with(whole, "observation", own), terms, plan.id(), client, checkpoint, tally);
-                CurveTransport transport =
-                        new CurveTransport(keys, choices.host, site().contact().port(), terms.limit(), tally)) {
-            Simulation<?> loop = peer.simulation();
-            announce(peer.neighbours(contacts).keySet(), loop.round());
-            Live live = Live.start(name(), loop.round(), terms.rounds());
-            if (!peer.run(
-                    transport,
-                    contacts,
-                    choices.patience,
-                    new Notices(),
-                    round -> PeerRun.show(live, name(), loop, terms.rounds()))) stoppedAlone(loop.round());
-            peer.troubles(other -> plan.contents().sites().get(other).name()).forEach(System.err::println);
-            return PeerRun.finished(
-                    live,
-                    name(),
-                    loop,
-                    () -> new PeerRun.Ending(
-                            loop.round() == terms.rounds(),
-                            new double[][] {loop.models()[client]},
-                            setup.model(loop.task(), loop.model(client), OptionalInt.of(client)),
-                            List.of(name()),
-                            List.of(tally),
-                            List.of()));
+        PeerLock lock = new PeerLock(files());
+        try (lock) {
+            PeerSetup setup = withData(setup());
+            try (PeerLoop peer = open(setup)) {
+                return run(setup, peer);
+            }
         }
     }
 
-    private void stoppedAlone(int round) {
-        String alone = name() + " has heard from no neighbour for " + choices.patience.toSeconds() + " seconds";
-        if (round == 0)
-            throw new IllegalStateException(
-                    alone + ", and has not trained; check their plans and addresses, the" + " firewalls and --listen");
-        System.err.println(alone + ", and stops after " + round + " of "
-                + plan.contents().terms().rounds()
-                + " rounds. Start it again to go on with them; if they have finished, this model is its result.");
+    private PeerRun run(PeerSetup setup, PeerLoop peer) {
+        Simulation<?> loop = peer.simulation();
+        int rounds = plan.contents().terms().rounds();
+        SitePreview preview = new SitePreview(plan.contents(), peer);
+        SiteNotices notices = new SiteNotices(plan.contents(), peer);
+        peer.ledger().write();
+        announce(setup, peer, preview);
+        Live live = Live.start(name(), loop.round(), rounds);
+        Optional<PeerStopped> stop = Optional.empty();
+        if (preview.atLimit())
+            stop = Optional.of(tell(new PeerStopped(PeerStopped.Reason.EPSILON_LIMIT, List.of()), peer, notices));
+        else if (!peer.participation().unconfirmed().isEmpty())
+            stop = train(peer, notices, round -> PeerRun.show(live, name(), loop, rounds));
+        List<String> shortfalls = notices.shortfalls(stop);
+        return PeerRun.finished(
+                live,
+                name(),
+                () -> new PeerRun.Ending(
+                        peer.history(),
+                        loop.round() == rounds,
+                        shortfalls,
+                        new double[][] {loop.models()[client]},
+                        model(setup, peer),
+                        List.of(name()),
+                        List.of(peer.tally()),
+                        List.of()));
+    }
+
+    /** Returns why it has stopped early, unless that was an interrupt. */
+    private Optional<PeerStopped> train(PeerLoop peer, SiteNotices notices, IntConsumer afterRound) {
+        List<Contact> contacts =
+                plan.contents().sites().stream().map(Site::contact).toList();
+        boolean listens = site().address() != null;
+        try (CurveTransport transport = new CurveTransport(
+                keys,
+                listens ? choices.host : null,
+                listens ? site().contact().port() : 0,
+                plan.contents().terms().limit(),
+                peer.tally())) {
+            Optional<PeerStopped> stop = peer.run(
+                    transport, contacts, new Waiting(choices.patience, false, notices::waitingFor), afterRound);
+            if (stop.isEmpty() || stop.get().reason() == PeerStopped.Reason.EPSILON_LIMIT) peer.finish();
+            return stop.map(why -> tell(why, peer, notices));
+        }
+    }
+
+    /** Prints why it stops, or throws that if there is no result. */
+    private PeerStopped tell(PeerStopped stop, PeerLoop peer, SiteNotices notices) {
+        String why = notices.stopped(stop, choices.patience);
+        if (peer.simulation().round() == 0) throw new IllegalStateException(why, stop);
+        System.err.println(why);
+        return stop;
+    }
+
+    private Optional<TrainedModel> model(PeerSetup setup, PeerLoop peer) {
+        Simulation<?> loop = peer.simulation();
+        SiteLedger ledger = peer.ledger();
+        if (ledger.privacy().isEmpty()) return setup.model(loop.task(), loop.model(client), OptionalInt.of(client));
+        return setup.model(
+                loop.task(),
+                loop.model(client),
+                OptionalInt.of(client),
+                ledger.epsilon(),
+                ledger.privacy().orElseThrow().delta(),
+                ledger.notCovered());
+    }
+
+    /**
+     * What {@link #run} would do: the plan, what leaves this site, and its epsilon at the end. It checks the data as a run
+     * does, but sends nothing and spends no privacy. It runs code of the plan only if that was accepted.
+     *
+     * @throws IllegalArgumentException if the data do not fit the plan
+     */
+    public String preview() {
+        List<String> lines = new ArrayList<>(toString().lines().toList());
+        String rest = "To check the data, predict epsilon and list what leaves this site, ";
+        if (plan.code() != null && !choices.acceptsCode) {
+            lines.add(rest
+                    + "the plan's code has to run; if you trust its author, call acceptCode() or add --accept-code.");
+            return text(lines);
+        }
+        PeerSetup planned = setup();
+        lines.addAll(SitePreview.sample(planned));
+        if (plan.contents().ownData() && !hasData()) {
+            lines.add(rest + "call data(path) or add --data FILE.");
+            return text(lines);
+        }
+        PeerSetup setup = withData(planned);
+        try (PeerLoop peer = open(setup)) {
+            SitePreview preview = new SitePreview(plan.contents(), peer);
+            if (hasData()) lines.add(setup.examples());
+            if (peer.simulation().round() > 0)
+                lines.add("Its checkpoint has " + peer.simulation().round() + " rounds.");
+            Stream.of(preview.disclosures(), preview.privacy(), preview.warnings())
+                    .forEach(lines::addAll);
+        }
+        return text(lines);
+    }
+
+    private boolean hasData() {
+        return choices.table != null || choices.source != null;
+    }
+
+    private PeerFiles files() {
+        return PeerFiles.ofSite(key, site(), plan.fingerprint(), hasData());
+    }
+
+    private PeerLoop open(PeerSetup setup) {
+        Plan whole = setup.plan();
+        Observation own = new Observation(whole.observation().evaluateEvery(), List.of(new ClientScores()), null);
+        PeerLoop peer = new PeerLoop(
+                setup, Records.with(whole, "observation", own), plan.contents().terms(), plan.id(), client, files());
+        if (Double.isFinite(choices.epsilonLimit) && peer.ledger().privacy().isEmpty()) {
+            peer.close();
+            throw new IllegalArgumentException(
+                    "epsilonLimit(epsilon) needs a plan with DpSgd, got one whose messages get no noise; ask its author to add trainWith(new DpSgd(...))");
+        }
+        peer.ledger().limit(choices.epsilonLimit);
+        return peer;
     }
 
     private PeerSetup setup() {
@@ -219,7 +328,7 @@ public final class Peer {
 
     private PeerSetup withData(PeerSetup setup) {
         require(choices.test == null || choices.table != null, "test(table) needs data(table) too, got none");
-        if (choices.table == null && choices.source == null) {
+        if (!hasData()) {
             require(
                     !plan.contents().ownData(),
                     "this plan needs the data of " + name() + ", got none; call data(path) or add --data FILE");
@@ -227,53 +336,35 @@ public final class Peer {
         }
         List<Integer> sizes =
                 plan.contents().sites().stream().map(Site::examples).toList();
-        return setup.atSite(client, sizes, choices.table, choices.test, choices.source);
+        boolean splitByPosition = PeerCheckpoint.read(files().checkpoint(), plan.id(), client)
+                .filter(PeerCheckpoint::splitByPosition)
+                .isPresent();
+        return setup.atSite(client, sizes, choices.table, choices.test, choices.source, splitByPosition);
     }
 
-    private void announce(Collection<Integer> neighbours, int round) {
-        if (round == plan.contents().terms().rounds()) {
+    private void announce(PeerSetup setup, PeerLoop peer, SitePreview preview) {
+        int round = peer.simulation().round();
+        Path checkpoint = files().checkpoint();
+        if (hasData()) UserNotes.print(setup.examples());
+        if (round == plan.contents().terms().rounds())
             UserNotes.print(name() + " has finished this plan before, so it trains nothing; the result is that of "
                     + checkpoint + ".");
-            return;
+        else {
+            boolean listens = site().address() != null;
+            UserNotes.print(this + "\nIt "
+                    + (listens
+                            ? "listens on " + choices.host + ":"
+                                    + site().contact().port()
+                            : "listens on no port")
+                    + ", and talks to " + plan.contents().names(peer.graph().neighbours(client)) + "."
+                    + (round > 0 ? " It goes on from round " + round + " of " + checkpoint + "." : ""));
+            if (listens && choices.host.equals(LOOPBACK) && !site().contact().isLoopback())
+                System.err.println(
+                        "The plan expects " + site().located() + ", which no other machine reaches"
+                                + " on loopback; unless a tunnel leads here, call listen(\"0.0.0.0\") or add --listen 0.0.0.0.");
         }
-        UserNotes.print(this + "\nIt listens on " + choices.host + ":"
-                + site().contact().port() + ", and talks to " + named(neighbours) + "."
-                + (round > 0 ? " It goes on from round " + round + " of " + checkpoint + "." : ""));
-        if (choices.host.equals(LOOPBACK) && !site().contact().isLoopback())
-            System.err.println(
-                    "The plan expects " + name() + " at " + site().address() + ", which no other machine reaches"
-                            + " on loopback; unless a tunnel leads here, call listen(\"0.0.0.0\") or add --listen 0.0.0.0.");
-    }
-
-    private String named(Collection<Integer> clients) {
-        return clients.stream()
-                .map(plan.contents().sites()::get)
-                .map(site -> site.name() + " (" + site.address() + ")")
-                .collect(Collectors.joining(", "));
-    }
-
-    /** Says whom the peer waits for, once a wait has lasted some seconds, and who has another plan. */
-    private final class Notices implements Waiting {
-        private final Set<Integer> warned = new HashSet<>();
-        private long begun, last = System.nanoTime() - 2 * TELL_AFTER;
-        private boolean told;
-
-        @Override
-        public void on(List<Integer> missing, Set<Integer> otherPlans) {
-            long now = System.nanoTime();
-            if (now - last > TELL_AFTER) { // another wait
-                begun = now;
-                told = false;
-            }
-            last = now;
-            for (int other : otherPlans)
-                if (warned.add(other))
-                    System.err.println(named(List.of(other)) + " runs another plan, and is not heard; compare the"
-                            + " fingerprints. Here it is " + plan.fingerprint() + ".");
-            if (told || now - begun < TELL_AFTER) return;
-            told = true;
-            UserNotes.print("Waiting for " + named(missing) + ". Each needs to be running, with the same plan.");
-        }
+        preview.privacy().forEach(UserNotes::print);
+        preview.warnings().forEach(System.err::println);
     }
 
     /** What this site would run, and with whom, to be read before it does. It runs no code of the plan. */
@@ -282,7 +373,8 @@ public final class Peer {
         PlanFile.Contents contents = plan.contents();
         List<String> lines = new ArrayList<>();
         lines.add(name() + " is client " + client + " of the plan " + plan.fingerprint() + ", which has "
-                + contents.terms().rounds() + " rounds.");
+                + contents.terms().rounds() + " rounds"
+                + (contents.terms().allRequired() ? " and requires all sites." : "."));
         if (plan.code() != null)
             lines.add("It holds the code of " + Quoted.of(String.join(", ", contents.ownCode()))
                     + ". Its author says that it runs " + contents.call());
@@ -292,8 +384,12 @@ public final class Peer {
             setup.encoding().ifPresent(lines::add);
         }
         for (Site site : contents.sites())
-            lines.add("  " + site.name() + " at " + site.address() + ", with the key " + site.publicKey()
+            lines.add("  " + site.located() + ", with the key " + site.publicKey()
                     + (site.examples() > 0 ? " and about " + site.examples() + " examples" : ""));
+        return text(lines);
+    }
+
+    private static String text(List<String> lines) {
         return lines.stream().map(line -> line.replaceAll("\\p{C}", " ")).collect(Collectors.joining("\n"));
     }
 }

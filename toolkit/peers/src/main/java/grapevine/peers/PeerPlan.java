@@ -7,8 +7,10 @@ import grapevine.core.Records;
 import grapevine.inference.TrainedModel;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.peers.PeerSetup;
+import grapevine.peers.internal.run.PeerGraph;
 import grapevine.peers.internal.run.PlanFile;
 import grapevine.peers.internal.run.PlanFile.Site;
+import grapevine.peers.internal.run.SitePreview;
 import grapevine.peers.internal.run.Terms;
 import grapevine.simulation.PeerSimulation;
 import grapevine.simulation.Plan;
@@ -40,12 +42,14 @@ public final class PeerPlan {
     private final Experiment experiment;
     private final int rounds;
     private final double timeout;
+    private final boolean allRequired;
     private final List<Site> sites;
 
-    PeerPlan(Experiment experiment, int rounds, double timeout, List<Site> sites) {
+    PeerPlan(Experiment experiment, int rounds, double timeout, boolean allRequired, List<Site> sites) {
         this.experiment = experiment;
         this.rounds = rounds;
         this.timeout = timeout;
+        this.allRequired = allRequired;
         this.sites = sites;
         PlanFile.requireDistinct(sites);
     }
@@ -55,16 +59,38 @@ public final class PeerPlan {
      *
      * @param address at which its neighbours reach it, such as {@code 192.0.2.1:7001}
      * @param publicKey from {@link Peers#newKey} at that site
-     * @param examples about how many it trains on; algorithms and weights that need the sizes of all clients use this
+     * @param examples about how many it trains on; algorithms and weights that need the sizes of all clients use this,
+     *     and {@code DpSgd} takes its sampling rate from it
      */
     public PeerPlan site(String name, String address, String publicKey, int examples) {
         require(examples >= 1, "site(name, address, publicKey, examples) needs examples >= 1, got " + examples);
-        return with(new Site(name, address, publicKey, examples));
+        return with(new Site(name, given(address), publicKey, examples));
     }
 
     /** The same for a site that takes its share of a data set that all can load, or of a task. */
     public PeerPlan site(String name, String address, String publicKey) {
-        return with(new Site(name, address, publicKey, 0));
+        return with(new Site(name, given(address), publicKey, 0));
+    }
+
+    private static String given(String address) {
+        require(
+                address != null,
+                "a site needs an address with a port, got null; outboundSite(...) adds one that has none");
+        return address;
+    }
+
+    /**
+     * A copy with a site that accepts no incoming connections, such as one behind a firewall. It sends and receives over the
+     * connections that it opens, so each of its neighbours needs an address.
+     */
+    public PeerPlan outboundSite(String name, String publicKey, int examples) {
+        require(examples >= 1, "outboundSite(name, publicKey, examples) needs examples >= 1, got " + examples);
+        return with(new Site(name, null, publicKey, examples));
+    }
+
+    /** The same for a site that takes its share of a data set that all can load, or of a task. */
+    public PeerPlan outboundSite(String name, String publicKey) {
+        return with(new Site(name, null, publicKey, 0));
     }
 
     private PeerPlan with(Site site) {
@@ -73,6 +99,7 @@ public final class PeerPlan {
                 experiment,
                 rounds,
                 timeout,
+                allRequired,
                 Stream.concat(sites.stream(), Stream.of(site)).toList());
     }
 
@@ -87,11 +114,20 @@ public final class PeerPlan {
     /** A copy whose peers wait this long for a neighbour's message before it counts as dropped; by default 30 seconds. */
     public PeerPlan timeout(double seconds) {
         Terms.requireTimeout(seconds);
-        return new PeerPlan(experiment, rounds, seconds, sites);
+        return new PeerPlan(experiment, rounds, seconds, allRequired, sites);
     }
 
     /**
-     * Tries the first rounds, and writes the file that every site needs. It prints the file's fingerprint.
+     * A copy in which no round goes on without a site. The others wait for it, and stop at their checkpoints if it stays
+     * away. So broken links and restarts cost time, but no message.
+     */
+    public PeerPlan requireAllSites() {
+        return new PeerPlan(experiment, rounds, timeout, true, sites);
+    }
+
+    /**
+     * Tries the first rounds, and writes the file that every site needs. It prints the file's fingerprint and what the file
+     * reveals of the sample, and warns of words that few of its rows have.
      *
      * @throws IllegalArgumentException if real peers cannot run the experiment, with the reason
      */
@@ -112,17 +148,34 @@ public final class PeerPlan {
                     "a plan needs a model whose batch normalisation uses each site's own statistics, got one that pools"
                             + " them; call localStatistics()");
             List<Site> sized = sized(portable.sizes(), ownData);
-            Terms terms = Terms.rehearsed(setup, plan, rounds, timeout);
+            requireLinks(plan);
+            Terms terms = Records.with(Terms.rehearsed(setup, plan, rounds, timeout), "allRequired", allRequired);
             var contents = new PlanFile.Contents(
                     terms, sized, ownData, portable.ownCode(), portable.settings(), portable.call());
             String fingerprint =
                     PlanFile.write(path, contents, model.isPresent() ? bytes(model.get()) : null, portable.code());
             UserNotes.print(path.getFileName() + " has the fingerprint " + fingerprint + "."
                     + (portable.code() == null ? "" : " It holds code, which each site has to accept."));
+            SitePreview.sample(setup).forEach(UserNotes.stream()::println);
+            setup.rareWords().forEach(words -> System.err.println("warning: " + words));
             return path;
         } catch (IOException e) {
             throw new UncheckedIOException("save(path) needs a place that can be written, got " + path + ": " + e, e);
         }
+    }
+
+    private void requireLinks(Plan plan) {
+        PeerGraph graph = new PeerGraph(plan, rounds);
+        for (int i = 0; i < sites.size(); i++)
+            for (int j : graph.neighbours(i))
+                require(
+                        sites.get(i).address() != null || sites.get(j).address() != null,
+                        "a plan needs an address for one of any two neighbours, got none for "
+                                + sites.get(i).name() + " and " + sites.get(j).name()
+                                + "; choose a graph in which they are no neighbours, such as a star");
+        require(
+                !allRequired || graph.connected(0).size() == sites.size(),
+                "requireAllSites() needs a connected graph, got one with several parts; save a plan for each");
     }
 
     /** @param shares of a data set that all can load; empty if there is none */

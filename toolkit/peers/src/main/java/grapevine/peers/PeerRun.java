@@ -9,14 +9,11 @@ import grapevine.charts.Drawable;
 import grapevine.charts.Live;
 import grapevine.charts.Tables;
 import grapevine.core.History;
-import grapevine.core.Measurement;
-import grapevine.core.Records;
 import grapevine.core.internal.MetricTable;
 import grapevine.inference.TrainedModel;
 import grapevine.peers.internal.wire.Tally;
 import grapevine.peers.internal.wire.Tally.Count;
 import grapevine.simulation.Simulation;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,34 +36,26 @@ public final class PeerRun implements Drawable {
     private final Ending ending;
 
     /**
-     * What there is besides the measurements.
+     * What the peers end with.
      *
+     * @param shortfalls sentences on who was missed, and why a site has stopped
      * @param restarts of each peer; empty if they are not known
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
     record Ending(
-            boolean complete,
+            History history,
+            boolean allRounds,
+            List<String> shortfalls,
             double[][] models,
             Optional<TrainedModel> model,
             List<String> peers,
             List<Tally> tallies,
             List<Integer> restarts) {}
 
-    private PeerRun(String title, Simulation<?> loop, Ending ending) {
+    private PeerRun(String title, Ending ending) {
         this.title = title;
         this.ending = ending;
-        history = ending.peers.size() == 1 ? withoutMaxEpsilon(loop.history()) : loop.history();
-    }
-
-    /** A site does not know the privacy loss of the others. */
-    private static History withoutMaxEpsilon(History history) {
-        List<Measurement> rows = new ArrayList<>();
-        for (Measurement row : history.rows()) {
-            Map<String, double[]> values = new LinkedHashMap<>(row.values());
-            values.remove("maxEpsilon");
-            rows.add(Records.with(row, "values", values));
-        }
-        return new History(rows, history.subject());
+        history = ending.history;
     }
 
     /** Lets the chart grow. */
@@ -78,24 +67,22 @@ public final class PeerRun implements Drawable {
                 () -> Curves.growing(Map.of(title, so), MetricTable.mainMetric(so.metrics()), rounds));
     }
 
-    /** Takes the result, also on a thread that was interrupted, and says so if messages were missed. */
-    static PeerRun finished(Live live, String title, Simulation<?> loop, Supplier<Ending> ending) {
+    /** Takes the result, also on a thread that was interrupted, and warns if anyone was missed. */
+    static PeerRun finished(Live live, String title, Supplier<Ending> ending) {
         boolean interrupted = Thread.interrupted();
         try {
-            PeerRun run = new PeerRun(title, loop, ending.get());
-            live.finish(loop.round(), note(run.history), run::chart);
-            long missed = run.total(Count.MISSED);
-            if (missed > 0)
-                System.err.println(missed + " of " + (missed + run.total(Count.RECEIVED))
-                        + " messages were missed, and counted as dropped.");
+            PeerRun run = new PeerRun(title, ending.get());
+            live.finish(run.history.last().round(), note(run.history), run::chart);
+            if (!run.ending.shortfalls.isEmpty()) System.err.println("warning: " + run.shortfalls());
             return run;
         } finally {
             if (interrupted) Thread.currentThread().interrupt();
         }
     }
 
-    private long total(Count what) {
-        return ending.tallies.stream().mapToLong(tally -> tally.get(what)).sum();
+    private String shortfalls() {
+        return "The run is not complete.\n"
+                + String.join("\n", ending.shortfalls).indent(2).stripTrailing();
     }
 
     private static String note(History history) {
@@ -108,9 +95,9 @@ public final class PeerRun implements Drawable {
         return history;
     }
 
-    /** Whether all rounds are done; not so after an interrupt, or if a site has lost all its neighbours. */
+    /** Whether all peers have done all rounds, and none has missed a message. Otherwise {@link #toString} says who was missed. */
     public boolean complete() {
-        return ending.complete;
+        return ending.allRounds && ending.shortfalls.isEmpty();
     }
 
     /** The last mean of a metric over the peers. */
@@ -176,13 +163,14 @@ public final class PeerRun implements Drawable {
                         IntColumn.create("restarts", ending.restarts.stream().mapToInt(times -> times)));
     }
 
-    /** Its round, its main metric, and the largest privacy loss that it knows. */
+    /** Its round, its main metric, the largest privacy loss that it knows, and who was missed for how long. */
     @Override
     public String toString() {
         double[] epsilon = history.last()
                 .values()
                 .getOrDefault("maxEpsilon", history.last().values().get("epsilon"));
         return title + " after " + history.last().round() + " rounds: " + note(history)
-                + (epsilon == null ? "" : String.format(Locale.ROOT, ", epsilon %.3g", epsilon[0]));
+                + (epsilon == null ? "" : String.format(Locale.ROOT, ", epsilon %.3g", epsilon[0]))
+                + (ending.shortfalls.isEmpty() ? "" : "\n" + shortfalls());
     }
 }

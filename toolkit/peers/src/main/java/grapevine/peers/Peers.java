@@ -77,12 +77,14 @@ public final class Peers {
             String title = plan.task().clients() + " peers";
             Live live = Live.start(title, rounds);
             observer.run(setup, round -> PeerRun.show(live, title, loop, rounds));
-            return PeerRun.finished(live, title, loop, () -> {
+            return PeerRun.finished(live, title, () -> {
                 List<String> names = IntStream.range(0, plan.task().clients())
                         .mapToObj(String::valueOf)
                         .toList();
                 return new PeerRun.Ending(
+                        loop.history(),
                         loop.round() == rounds,
+                        observer.absences(),
                         loop.models(),
                         setup.model(loop.task(), loop.meanModel(), OptionalInt.empty()),
                         names,
@@ -105,7 +107,7 @@ public final class Peers {
     public static PeerPlan plan(Experiment experiment, int rounds) {
         require(experiment != null, "plan(experiment, rounds) needs an experiment, got null");
         Terms.requireRounds("plan(experiment, rounds)", rounds);
-        return new PeerPlan(experiment, rounds, Terms.TIMEOUT, List.of());
+        return new PeerPlan(experiment, rounds, Terms.TIMEOUT, false, List.of());
     }
 
     /**

@@ -101,6 +101,8 @@ class StoredPeersTest {
             for (int k = 0; k < expected.size(); k++) {
                 Measurement row = expected.get(k);
                 if (k < storedRows) assertRestored(row, actual.get(k));
+                else if (state.equals("deleted")) // the release priced a count without its rate too low
+                assertTrue(actual.get(k).mean("epsilon") > row.mean("epsilon"));
                 else assertValues(row, actual.get(k), repeatable ? row.values().keySet() : Set.of("epsilon"), 1e-4);
             }
             if (repeatable) assertArrayEquals(endings[i].model(), run.models()[0], 1e-4);

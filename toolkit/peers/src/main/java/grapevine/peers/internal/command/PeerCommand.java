@@ -28,15 +28,16 @@ public final class PeerCommand {
             The first makes this site's keys, and prints the public one for the author of the plan. The second runs this
             site's client of a plan. If it is stopped, the same command goes on from its checkpoint beside the key.
 
-              --data FILE      this site's table, with the columns of the plan's sample
-              --test FILE      a table to test on (default: a fifth of the data)
-              --listen HOST    the address to listen on, such as 0.0.0.0 for all (default: loopback alone)
-              --wait SECONDS   how long to wait for neighbours, at the start and if all fall silent (default: 600)
-              --accept-code    runs the code in the plan, with all your rights
-              --show           prints what the plan would run, and ends
-              --out FOLDER     for SITE.safetensors and SITE-history.csv (default: the current one)""";
+              --data FILE        this site's table, with the columns of the plan's sample
+              --test FILE        a table to test on (default: about a fifth of the data)
+              --listen HOST      the address to listen on, such as 0.0.0.0 for all (default: loopback alone)
+              --wait SECONDS     how long to wait for neighbours, at the start and if it cannot go on (default: 600)
+              --epsilon-limit E  stops before this site's epsilon exceeds E
+              --accept-code      runs the code in the plan, with all your rights
+              --show             checks the data, prints the plan, its epsilon and what leaves the site, and ends
+              --out FOLDER       for SITE.safetensors and SITE-history.csv (default: the current one)""";
     private static final Set<String> WITH_VALUE =
-            Set.of("--new-key", "--key", "--data", "--test", "--listen", "--wait", "--out");
+            Set.of("--new-key", "--key", "--data", "--test", "--listen", "--wait", "--epsilon-limit", "--out");
     private static final Set<String> FLAGS = Set.of("--accept-code", "--show", "--help", "-h");
 
     private static final int TIME_TO_SAVE = 10; // seconds
@@ -86,7 +87,7 @@ public final class PeerCommand {
         System.exit(status); // engines leave threads behind
     }
 
-    /** False if the peer has stopped before the plan's end. */
+    /** False if the run is not complete. */
     private boolean run(String program) {
         if (options.containsKey("--help") || options.containsKey("-h"))
             System.out.println(USAGE.replace("PROGRAM", program));
@@ -100,7 +101,7 @@ public final class PeerCommand {
                     plans.size() == 1 && options.containsKey("--key"),
                     "peer needs a plan and --key FILE, or --new-key FILE; --help says more");
             Peer peer = peer();
-            if (options.containsKey("--show")) System.out.println(peer);
+            if (options.containsKey("--show")) System.out.println(peer.preview());
             else return save(peer.name(), peer.run());
         }
         return true;
@@ -120,12 +121,19 @@ public final class PeerCommand {
             require(seconds.matches("\\d{1,9}"), "--wait needs whole seconds, got " + Quoted.of(seconds));
             peer = peer.waitUpTo(Integer.parseInt(seconds));
         }
+        if (options.containsKey("--epsilon-limit")) {
+            String limit = options.get("--epsilon-limit");
+            require(
+                    limit.matches("\\d{1,9}(\\.\\d{1,17})?"),
+                    "--epsilon-limit needs a number such as 2.5, got " + Quoted.of(limit));
+            peer = peer.epsilonLimit(Double.parseDouble(limit));
+        }
         return options.containsKey("--accept-code") ? peer.acceptCode() : peer;
     }
 
     private boolean save(String site, PeerRun run) {
         if (Thread.interrupted()) {
-            System.err.println(run + ". It was stopped; the same command goes on from here.");
+            System.err.println(run + "\nIt was stopped; the same command goes on from here.");
             return false;
         }
         System.out.println(run + "\n" + run.messages().printAll());

@@ -6,7 +6,7 @@ import grapevine.internal.peers.PeerSetup;
 import grapevine.peers.internal.wire.Contact;
 import grapevine.peers.internal.wire.CurveTransport;
 import grapevine.peers.internal.wire.KeyPair;
-import grapevine.peers.internal.wire.Tally;
+import grapevine.peers.internal.wire.Neighbourhood.Waiting;
 import grapevine.simulation.Observation;
 import grapevine.simulation.PeerSimulation;
 import grapevine.simulation.Plan;
@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** The process of one peer on this machine. It ends as soon as its observer does, which holds its standard input. */
@@ -32,7 +33,7 @@ public final class LocalPeer {
         endWithObserver();
         PeerFolder folder = new PeerFolder(Path.of(arguments[0]));
         Terms terms = new Terms(
-                Integer.parseInt(arguments[2]), Double.parseDouble(arguments[3]), Long.parseLong(arguments[4]));
+                Integer.parseInt(arguments[2]), Double.parseDouble(arguments[3]), Long.parseLong(arguments[4]), false);
         try {
             run(folder, Integer.parseInt(arguments[1]), terms);
         } catch (RuntimeException | Error failed) {
@@ -64,23 +65,34 @@ public final class LocalPeer {
         int port = Files.exists(folder.contact())
                 ? PeerFolder.read(folder.contact()).get(0).port()
                 : 0;
-        Tally tally = new Tally();
-        try (PeerLoop loop = new PeerLoop(setup, unmeasured, terms, 0, client, folder.checkpoint(), tally);
-                CurveTransport transport = new CurveTransport(keys, LOOPBACK, port, terms.limit(), tally)) {
+
+        try (PeerLoop loop = new PeerLoop(setup, unmeasured, terms, 0, client, folder.files());
+                CurveTransport transport = new CurveTransport(keys, LOOPBACK, port, terms.limit(), loop.tally())) {
             PeerFolder.write(
                     folder.contact(), List.of(new Contact(LOOPBACK + ":" + transport.port(), keys.publicKey())));
             while (!Files.exists(folder.contacts())) Thread.sleep(LOOK_EVERY);
-            loop.run(transport, PeerFolder.read(folder.contacts()), null, (missing, otherPlans) -> {}, round -> {
-                if (round < terms.rounds() && PeerSimulation.observes(plan.observation(), round))
-                    report(loop, tally, folder.report(round));
-            });
-            report(loop, tally, folder.report(terms.rounds()));
+            Duration patience = loop.simulation().round() == 0 ? PeerLoop.PATIENCE : terms.waiting();
+            loop.run(
+                    transport,
+                    PeerFolder.read(folder.contacts()),
+                    new Waiting(patience, true, missing -> {}),
+                    round -> {
+                        if (round < terms.rounds() && PeerSimulation.observes(plan.observation(), round))
+                            report(loop, folder.report(round));
+                    });
+            report(loop, folder.report(terms.rounds()));
+            loop.finish();
         }
     }
 
-    private static void report(PeerLoop loop, Tally tally, Path file) {
+    private static void report(PeerLoop loop, Path file) {
         try {
-            new Report(loop.simulation().latest().seconds(), loop.gradients(), tally.toArray(), loop.ownState())
+            new Report(
+                            loop.simulation().latest().seconds(),
+                            loop.ledger().own().gradients(),
+                            loop.tally().toArray(),
+                            loop.participation().report(loop.client()),
+                            loop.ownState())
                     .write(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

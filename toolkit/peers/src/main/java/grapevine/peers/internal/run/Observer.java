@@ -1,6 +1,7 @@
 package grapevine.peers.internal.run;
 
 import grapevine.internal.peers.PeerSetup;
+import grapevine.peers.internal.wire.Absence;
 import grapevine.peers.internal.wire.Contact;
 import grapevine.peers.internal.wire.Tally;
 import grapevine.peers.internal.wire.Tally.Count;
@@ -35,7 +36,7 @@ public final class Observer {
         this.terms = terms;
         this.measured = measured;
         latest = new Report[plan.task().clients()];
-        Arrays.fill(latest, new Report(0, 0, new long[0], Map.of()));
+        Arrays.setAll(latest, client -> new Report(0, 0, new long[0], Absence.encode(client, List.of()), Map.of()));
         restarts = new int[latest.length];
     }
 
@@ -109,6 +110,14 @@ public final class Observer {
     public List<Tally> tallies() {
         return Arrays.stream(latest)
                 .map(report -> new Tally().addAll(report.counts()))
+                .toList();
+    }
+
+    /** A sentence for each peer that was missed or has skipped rounds, as of the last measurement. */
+    public List<String> absences() {
+        return Arrays.stream(latest)
+                .flatMap(report -> Absence.decode(report.absences(), latest.length).orElseThrow().stream())
+                .map(absence -> absence.sentence(client -> "peer " + client))
                 .toList();
     }
 

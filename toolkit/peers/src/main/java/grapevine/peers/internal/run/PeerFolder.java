@@ -30,8 +30,8 @@ record PeerFolder(Path path) {
         return path.resolve("contacts");
     }
 
-    Path checkpoint() {
-        return path.resolve("checkpoint");
+    PeerFiles files() {
+        return new PeerFiles(path.resolve("checkpoint"), path.resolve("ledger"), null);
     }
 
     /** Why the peer has given up. */

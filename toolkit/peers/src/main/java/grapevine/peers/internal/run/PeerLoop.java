@@ -3,16 +3,19 @@ package grapevine.peers.internal.run;
 import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDList;
-import com.google.gson.Gson;
-import grapevine.checkpoint.Checkpoint;
-import grapevine.core.WholeFile;
-import grapevine.graph.Topology;
+import grapevine.core.History;
+import grapevine.core.Measurement;
+import grapevine.core.Records;
+import grapevine.core.internal.gradients.ClippedGradients;
 import grapevine.internal.peers.PeerSetup;
-import grapevine.internal.stored.Persistent;
 import grapevine.peers.internal.wire.Contact;
 import grapevine.peers.internal.wire.CurveTransport;
 import grapevine.peers.internal.wire.Neighbourhood;
 import grapevine.peers.internal.wire.Neighbourhood.Waiting;
+import grapevine.peers.internal.wire.Outbox;
+import grapevine.peers.internal.wire.Participation;
+import grapevine.peers.internal.wire.PeerStopped;
+import grapevine.peers.internal.wire.ProtocolSettings;
 import grapevine.peers.internal.wire.Tally;
 import grapevine.peers.internal.wire.Tally.Count;
 import grapevine.simulation.PeerSimulation;
@@ -21,201 +24,179 @@ import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.RealPeer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.OptionalDouble;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
-import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
- * The rounds of one real peer. It saves a checkpoint about every second, and goes on from it after a restart.
- *
- * <p>The number of its private gradients is in a file of its own, which is written before each message. So rounds that are
- * lost in a crash still count towards epsilon.
+ * The rounds of one real peer. It saves a checkpoint about every second or, if all sites are required, after every round,
+ * and goes on from it after a restart.
  */
 public final class PeerLoop implements RealPeer, AutoCloseable {
     /** How long a peer waits for its neighbours to appear, unless its user chooses. */
     public static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private static final long SAVE_EVERY = TimeUnit.SECONDS.toNanos(1), ROUNDS_PER_SAVING = 20; // in time
-    private static final Gson GSON = new Gson();
 
+    private final PeerSetup setup;
     private final Plan plan;
     private final Terms terms;
     private final long id;
     private final int client;
     private final String data;
-    private final Path checkpoint, gradientsFile;
-    private final Tally tally;
+    private final PeerFiles files;
+    private final PeerGraph graph;
     private final PeerSimulation peer;
-    private final boolean restarted;
+    private final SiteLedger ledger;
+    private final Participation participation;
+    private final Tally tally = new Tally();
     private final RandomGenerator secret = new SecretRandom();
+    private List<Outbox.Message> savedOutbox = List.of();
+    private boolean splitByPosition;
     private Neighbourhood neighbours;
-    private int skipped; // rounds
-    private long gradients, gradientsWritten, nextSaving;
-
-    /** What a checkpoint holds in the place of an experiment. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-    @Persistent("checkpoints of peers")
-    private record Owner(long peerOfPlan, int client, String data, long[] counts) {}
-
-    /** Ends the rounds of a peer that nobody answers. */
-    private static final class Unanswered extends RuntimeException {
-        private static final long serialVersionUID = 1;
-    }
+    private long nextSaving = System.nanoTime();
 
     /**
-     * Builds the model, and reads the checkpoint if there is one.
+     * Builds the model, and reads the checkpoint and the ledger. It writes nothing.
      *
      * @param plan that of the setup, with the measurements that this peer takes
      * @param id of the plan
      */
-    public PeerLoop(PeerSetup setup, Plan plan, Terms terms, long id, int client, Path checkpoint, Tally tally) {
+    public PeerLoop(PeerSetup setup, Plan plan, Terms terms, long id, int client, PeerFiles files) {
+        this.setup = setup;
         this.plan = plan;
         this.terms = terms;
         this.id = id;
         this.client = client;
-        this.checkpoint = checkpoint;
-        this.tally = tally;
-        gradientsFile = checkpoint.resolveSibling(checkpoint.getFileName() + ".gradients");
+        this.files = files;
         data = setup.checksum();
         peer = PeerSimulation.of(plan, setup.start(), this);
-        restarted = Files.exists(checkpoint);
         try {
-            if (restarted) restore();
-            if (Files.exists(gradientsFile))
-                gradients = gradientsWritten =
-                        Long.parseLong(Files.readString(gradientsFile).strip());
-            peer.tookGradients(client, gradients);
+            graph = new PeerGraph(plan, terms.rounds());
+            participation = new Participation(client, plan.task().clients(), graph.connected(client));
+            ledger = new SiteLedger(files, peer.privacy(), setup.notCovered());
+            Optional<PeerCheckpoint> saved = PeerCheckpoint.read(files.checkpoint(), id, client);
+            if (saved.isPresent()) restore(saved.get());
+            ledger.importCount(0, OptionalDouble.empty());
+            peer.measureEpsilonBy(ledger::epsilon);
         } catch (IOException e) {
             peer.close();
-            throw new UncheckedIOException(
-                    "a peer needs a checkpoint that can be read, got " + checkpoint + ": " + e, e);
+            throw new UncheckedIOException("a peer needs to read the files beside its key, got " + e, e);
         } catch (RuntimeException refused) {
             peer.close();
             throw refused;
         }
     }
 
-    private void restore() throws IOException {
-        Checkpoint saved = Checkpoint.read(checkpoint);
-        Owner owner = GSON.fromJson(saved.experiment(), Owner.class);
+    private void restore(PeerCheckpoint saved) throws IOException {
         require(
-                owner.peerOfPlan == id && owner.client == client && owner.counts != null,
-                "a peer needs its own checkpoint of this plan, got another one in " + checkpoint + "; move it away");
-        require(
-                data.equals(owner.data),
+                data.equals(saved.header().data()),
                 "a peer needs the data with which it has begun this plan, got others; to begin again, every site deletes"
-                        + " its checkpoint, which is here " + checkpoint);
-        simulation().restore(saved);
-        tally.addAll(owner.counts);
+                        + " its checkpoint, which is here " + files.checkpoint());
+        simulation().restore(saved.run());
+        tally.addAll(saved.header().counts());
+        participation.restore(saved.participation(plan.task().clients(), terms.rounds()));
+        splitByPosition = saved.splitByPosition();
+        savedOutbox = OutboxFile.read(files.outbox());
+        int examples = plan.task() instanceof ClippedGradients task
+                ? task.realSamples(client)
+                : plan.task().samples(client);
+        double rate = Math.min(1, (double) plan.training().batch() / examples); // that of release 0.4.0
+        if (!saved.earlier()) ledger.restore(saved.header().privacy());
+        else
+            ledger.importCount(
+                    peer.gradientsTaken(client),
+                    saved.beganUnspent() ? OptionalDouble.of(rate) : OptionalDouble.empty());
     }
 
-    /** The clients that this one sends to or receives from in any round. */
-    public Map<Integer, Contact> neighbours(List<Contact> all) {
-        Map<Integer, Contact> linked = new TreeMap<>();
-        for (int other : linked(true)) linked.put(other, all.get(other));
-        for (int other : linked(false)) linked.put(other, all.get(other));
-        return linked;
-    }
-
-    /** The clients that send to this one in any round, or those that receive from it. */
-    private Set<Integer> linked(boolean senders) {
-        Set<Integer> linked = new TreeSet<>();
-        int rounds = plan.mixing().graphs() == null ? 1 : terms.rounds();
-        for (int t = 0; t < rounds && linked.size() < plan.task().clients() - 1; t++) {
-            Topology graph = plan.mixing().at(plan.streams(), t, 0).topology();
-            for (int other = 0; other < plan.task().clients(); other++)
-                if (other != client && graph.neighbors(senders ? client : other).contains(senders ? other : client))
-                    linked.add(other);
-        }
-        return linked;
+    /** What the rounds that are left will cost; empty if the plan has no privacy. */
+    public Optional<EpsilonForecast> forecast() {
+        return ledger.privacy()
+                .map(privacy -> EpsilonForecast.of(
+                        plan, setup.start(), client, simulation().round(), terms.rounds(), ledger));
     }
 
     /**
      * Does the rounds that are left, or fewer if the thread is interrupted.
      *
      * @param all the contact of each client
-     * @param patience how long it waits whenever it hears from no neighbour, before it stops; null: it goes on alone
      * @param afterRound gets the number of rounds done
-     * @return false if it has stopped since no neighbour answered
+     * @return why it has stopped early, unless that was an interrupt
      */
-    public boolean run(
-            CurveTransport transport, List<Contact> all, Duration patience, Waiting waiting, IntConsumer afterRound) {
+    public Optional<PeerStopped> run(
+            CurveTransport transport, List<Contact> all, Waiting waiting, IntConsumer afterRound) {
         int done = simulation().round();
-        if (done >= terms.rounds()) return true;
         simulation().run(0, round -> {}); // measures the start, before any round is skipped
-        if (!restarted) save();
         neighbours = new Neighbourhood(
-                transport, id, neighbours(all), linked(true), terms.waiting(), terms.limit(), done, tally);
+                transport,
+                graph.neighbours(client).stream().collect(Collectors.toMap(other -> other, all::get)),
+                new ProtocolSettings(
+                        id,
+                        terms.rounds(),
+                        terms.waiting(),
+                        terms.limit(),
+                        terms.allRequired(),
+                        graph.sources(client),
+                        graph.window(client)),
+                new Neighbourhood.Progress(done, savedOutbox, tally, participation),
+                waiting);
+        savedOutbox = List.of();
         try {
-            Duration first = patience != null ? patience : done == 0 ? PATIENCE : terms.waiting();
-            if (!join(restarted, first, waiting) && patience != null) return false;
+            if (done < terms.rounds()) goOnAt(neighbours.join(done));
             simulation().run(terms.rounds() - simulation().round(), round -> {
                 afterRound.accept(round);
-                boolean cutOff = patience != null && round < terms.rounds() && neighbours.cutOff();
-                if (cutOff || System.nanoTime() - nextSaving > 0) save();
-                if (cutOff && !join(true, patience, waiting)) throw new Unanswered();
+                if (terms.allRequired() || round == terms.rounds() || System.nanoTime() - nextSaving > 0) save();
+                goOnAt(neighbours.roundsDone(round));
             });
-            return true;
+            return Optional.empty();
         } catch (CancellationException interrupted) {
-            return true;
-        } catch (Unanswered alone) {
-            return false;
+            return Optional.empty();
+        } catch (PeerStopped stopped) {
+            return Optional.of(stopped);
         } finally {
-            boolean interrupted = Thread.interrupted(); // which would close the file
-            peer.tookGradients(client, gradients);
-            save();
-            if (interrupted) Thread.currentThread().interrupt();
+            saveDespiteInterrupt();
         }
     }
 
-    private boolean join(boolean again, Duration patience, Waiting waiting) {
-        OptionalInt theirs = neighbours.join(again, patience, waiting);
-        int own = simulation().round();
-        theirs.ifPresent(round -> peer.skipTo(Math.min(round, terms.rounds() - 1)));
-        skipped += simulation().round() - own;
-        return theirs.isPresent();
+    private void goOnAt(int round) {
+        if (round > simulation().round()) peer.skipTo(round);
     }
 
-    /** Sentences on what has gone wrong since this process began, with these names of the clients. */
-    public List<String> troubles(IntFunction<String> name) {
-        List<String> troubles = new ArrayList<>();
-        if (neighbours == null) return troubles;
-        String own = name.apply(client);
-        if (skipped > 0)
-            troubles.add(own + " skipped " + skipped + " of the rounds, which its neighbours had done without it.");
-        neighbours
-                .missedFrom()
-                .forEach((other, count) ->
-                        troubles.add(own + " missed " + count + " of the messages from " + name.apply(other) + "."));
-        neighbours
-                .unsentTo()
-                .forEach((other, count) -> troubles.add(
-                        own + " could not send " + count + " of its messages to " + name.apply(other) + "."));
-        return troubles;
+    /** After {@link #run}, waits until its last messages are acknowledged and, at the plan's end, all sites have reported. */
+    public void finish() {
+        if (Thread.currentThread().isInterrupted()) return;
+        try {
+            if (simulation().round() == terms.rounds()) neighbours.finish(this::saveDespiteInterrupt);
+            else neighbours.awaitAcknowledgements();
+        } catch (CancellationException interrupted) {
+            Thread.currentThread().interrupt();
+        } finally {
+            saveDespiteInterrupt();
+        }
+    }
+
+    private void saveDespiteInterrupt() {
+        boolean interrupted = Thread.interrupted(); // which would close the file
+        save();
+        if (interrupted) Thread.currentThread().interrupt();
     }
 
     private void save() {
         long begun = System.nanoTime();
-        try {
-            simulation()
-                    .checkpoint(GSON.toJsonTree(new Owner(id, client, data, tally.toArray())))
-                    .write(checkpoint);
-        } catch (IOException e) {
-            throw new UncheckedIOException("a peer needs to write its checkpoint, got " + checkpoint + ": " + e, e);
-        }
+        ledger.write();
+        if (simulation().round() == 0) return;
+        var header = new PeerCheckpoint.Header(
+                id, client, data, tally.toArray(), participation.save(), ledger.own(), splitByPosition);
+        PeerCheckpoint.write(files, simulation(), header, neighbours.outbox());
         long now = System.nanoTime();
         nextSaving = now + Math.max(SAVE_EVERY, ROUNDS_PER_SAVING * (now - begun));
     }
@@ -228,23 +209,13 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
     @Override
     public Map<Integer, NDList> exchange(
             int round, int call, NDList own, List<Integer> receivers, List<Integer> senders) {
-        if (gradients > gradientsWritten) writeGradients();
+        ledger.beforeMessage();
         return neighbours.exchange(round, call, own, receivers, senders);
-    }
-
-    private void writeGradients() {
-        try {
-            WholeFile.write(gradientsFile, beside -> Files.writeString(beside, gradients + "\n"));
-        } catch (IOException e) {
-            if (Thread.currentThread().isInterrupted()) throw new CancellationException();
-            throw new UncheckedIOException("a peer needs to write " + gradientsFile + ", got " + e, e);
-        }
-        gradientsWritten = gradients;
     }
 
     @Override
     public Optional<RandomGenerator> nextPrivateGradient(double samplingRate) {
-        gradients++;
+        ledger.charge(samplingRate);
         return Optional.of(secret);
     }
 
@@ -258,9 +229,25 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
         return tally.get(Count.BYTES);
     }
 
-    /** The private gradients that it has taken. */
-    long gradients() {
-        return gradients;
+    /** Why a site is not heard, as a clause, if that is known. */
+    public Optional<String> problem(int site) {
+        return neighbours.problem(site);
+    }
+
+    public PeerGraph graph() {
+        return graph;
+    }
+
+    public SiteLedger ledger() {
+        return ledger;
+    }
+
+    public Participation participation() {
+        return participation;
+    }
+
+    public Tally tally() {
+        return tally;
     }
 
     Map<String, double[]> ownState() {
@@ -272,8 +259,26 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
         return peer.simulation();
     }
 
+    /**
+     * The measurements of a site. It does not know the privacy loss of the others, and its last epsilon includes the
+     * gradients of rounds that were not kept.
+     */
+    public History history() {
+        History history = simulation().history();
+        List<Measurement> rows = new ArrayList<>();
+        for (Measurement row : history.rows()) {
+            Map<String, double[]> values = new LinkedHashMap<>(row.values());
+            values.remove("maxEpsilon");
+            if (row.round() == simulation().round())
+                values.computeIfPresent("epsilon", (name, measured) -> new double[] {ledger.epsilon()});
+            rows.add(Records.with(row, "values", values));
+        }
+        return new History(rows, history.subject());
+    }
+
     @Override
     public void close() {
+        if (neighbours != null) neighbours.close();
         peer.close();
     }
 }

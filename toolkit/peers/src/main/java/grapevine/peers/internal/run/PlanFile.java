@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.annotations.SerializedName;
 import grapevine.core.Quoted;
 import grapevine.core.WholeFile;
 import grapevine.internal.stored.Persistent;
@@ -14,10 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -34,7 +37,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared or changed
 public record PlanFile(Contents contents, byte[] weights, byte[] code, String fingerprint) {
-    private static final int FORMAT = 1, DIGITS = 32, MOST_EXAMPLES = 10_000_000;
+    private static final int FORMAT = 2, DIGITS = 32, MOST_EXAMPLES = 10_000_000;
     private static final long LARGEST = 1L << 30; // bytes
     private static final String JSON = "plan.json", WEIGHTS = "start.safetensors", CODE = "code.bin";
     private static final Gson GSON =
@@ -43,6 +46,7 @@ public record PlanFile(Contents contents, byte[] weights, byte[] code, String fi
     /**
      * One client of a plan.
      *
+     * @param address null if it accepts no connections
      * @param examples how many it trains on, or about that; 0 if the plan does not say
      */
     @Persistent("plans of peers")
@@ -60,6 +64,11 @@ public record PlanFile(Contents contents, byte[] weights, byte[] code, String fi
                     "a site needs 1 to " + MOST_EXAMPLES + " examples, got " + examples);
         }
 
+        /** Its name, and where it is. */
+        public String located() {
+            return name + (address == null ? " (outbound only)" : " at " + address);
+        }
+
         public Contact contact() {
             return new Contact(address, publicKey);
         }
@@ -69,6 +78,7 @@ public record PlanFile(Contents contents, byte[] weights, byte[] code, String fi
      * The file {@code plan.json}.
      *
      * @param grapevinePlan the format
+     * @param sites under another name since format 2, so that release 0.4.0 gets as far as asking for an update
      * @param ownData whether each site has to bring its data
      * @param ownCode the names of the records whose code the plan has
      * @param settings the experiment as JSON
@@ -78,7 +88,7 @@ public record PlanFile(Contents contents, byte[] weights, byte[] code, String fi
     public record Contents(
             int grapevinePlan,
             Terms terms,
-            List<Site> sites,
+            @SerializedName(value = "peers", alternate = "sites") List<Site> sites,
             boolean ownData,
             List<String> ownCode,
             String settings,
@@ -93,12 +103,18 @@ public record PlanFile(Contents contents, byte[] weights, byte[] code, String fi
         /** Rejects a later format, and sites that share a name, an address or a key. */
         public Contents {
             require(
-                    grapevinePlan == FORMAT,
-                    "it has the format " + grapevinePlan + ", and this version reads " + FORMAT + "; update Grapevine");
+                    grapevinePlan >= 1 && grapevinePlan <= FORMAT,
+                    "it has the format " + grapevinePlan + ", and this version reads up to " + FORMAT
+                            + "; update Grapevine");
             require(
                     terms != null && sites != null && ownCode != null && settings != null && call != null,
                     "it is incomplete");
             requireDistinct(sites);
+        }
+
+        /** The names of these clients, with commas. */
+        public String names(Collection<Integer> clients) {
+            return clients.stream().map(client -> sites.get(client).name()).collect(Collectors.joining(", "));
         }
     }
 
@@ -109,7 +125,7 @@ public record PlanFile(Contents contents, byte[] weights, byte[] code, String fi
             Set<String> seen = new HashSet<>();
             for (Site site : sites)
                 require(
-                        seen.add(part.apply(site)),
+                        part.apply(site) == null || seen.add(part.apply(site)),
                         "each site needs a name, an address and a key of its own, got " + part.apply(site) + " twice");
         }
     }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -18,10 +19,11 @@ import java.util.Map;
  * @param seconds that its rounds have taken
  * @param gradients the private ones that it has taken
  * @param counts of its tally
+ * @param absences that it has seen, as the numbers of its report
  * @param state its own rows
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-record Report(double seconds, long gradients, long[] counts, Map<String, double[]> state) {
+record Report(double seconds, long gradients, long[] counts, long[] absences, Map<String, double[]> state) {
 
     /** The file appears only once it is complete. */
     void write(Path file) throws IOException {
@@ -29,8 +31,10 @@ record Report(double seconds, long gradients, long[] counts, Map<String, double[
         try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(beside)))) {
             out.writeDouble(seconds);
             out.writeLong(gradients);
-            out.writeInt(counts.length);
-            for (long count : counts) out.writeLong(count);
+            for (long[] numbers : List.of(counts, absences)) {
+                out.writeInt(numbers.length);
+                for (long number : numbers) out.writeLong(number);
+            }
             out.writeInt(state.size());
             for (Map.Entry<String, double[]> part : state.entrySet()) {
                 ByteBuffer numbers = ByteBuffer.allocate(Math.multiplyExact(part.getValue().length, Double.BYTES));
@@ -47,8 +51,7 @@ record Report(double seconds, long gradients, long[] counts, Map<String, double[
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             double seconds = in.readDouble();
             long gradients = in.readLong();
-            long[] counts = new long[in.readInt()];
-            for (int k = 0; k < counts.length; k++) counts[k] = in.readLong();
+            long[] counts = longs(in), absences = longs(in);
             Map<String, double[]> state = new LinkedHashMap<>();
             for (int left = in.readInt(); left > 0; left--) {
                 String name = in.readUTF();
@@ -58,7 +61,13 @@ record Report(double seconds, long gradients, long[] counts, Map<String, double[
                         .get(numbers);
                 state.put(name, numbers);
             }
-            return new Report(seconds, gradients, counts, state);
+            return new Report(seconds, gradients, counts, absences, state);
         }
+    }
+
+    private static long[] longs(DataInputStream in) throws IOException {
+        long[] numbers = new long[in.readInt()];
+        for (int k = 0; k < numbers.length; k++) numbers[k] = in.readLong();
+        return numbers;
     }
 }

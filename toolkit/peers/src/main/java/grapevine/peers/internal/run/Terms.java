@@ -3,6 +3,7 @@ package grapevine.peers.internal.run;
 import static grapevine.core.Records.require;
 
 import grapevine.internal.peers.PeerSetup;
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import grapevine.simulation.PeerSimulation;
 import grapevine.simulation.Plan;
@@ -13,9 +14,10 @@ import java.time.Duration;
  *
  * @param timeout the seconds that a peer waits for a neighbour's message
  * @param limit the bytes of the largest message
+ * @param allRequired whether no round may go on without a site
  */
 @Persistent("plans of peers")
-public record Terms(int rounds, double timeout, long limit) {
+public record Terms(int rounds, double timeout, long limit, @Added("false") boolean allRequired) {
     /** The default timeout, in seconds. */
     public static final double TIMEOUT = 30;
 
@@ -48,7 +50,7 @@ public record Terms(int rounds, double timeout, long limit) {
     public static Terms rehearsed(PeerSetup setup, Plan plan, int rounds, double timeout) {
         long largest = PeerSimulation.rehearse(plan, setup.start(), Math.min(REHEARSED, rounds));
         long model = (long) Float.BYTES * plan.task().layout().size();
-        return new Terms(rounds, timeout, 2 * Math.max(largest, model) + SLACK);
+        return new Terms(rounds, timeout, 2 * Math.max(largest, model) + SLACK, false);
     }
 
     Duration waiting() {

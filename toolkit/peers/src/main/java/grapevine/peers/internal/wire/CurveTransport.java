@@ -165,11 +165,16 @@ public final class CurveTransport implements AutoCloseable {
      * @return false if there is no link or its queue is full
      */
     public boolean send(int neighbour, byte[] message) {
+        return send(neighbour, connection(neighbour), message);
+    }
+
+    /** The same, but only on the connection with this number, so that a new one never begins with a gap. */
+    boolean send(int neighbour, long connection, byte[] message) {
         Link link = link(neighbour);
         if (message.length > limit)
             throw new IllegalArgumentException("real peers need messages that stay near the size of the first rounds,"
                     + " at most " + limit + " bytes, got " + message.length);
-        if (link == null || !link.offer(message)) return false;
+        if (link == null || !link.offer(connection, message)) return false;
         tally.add(Count.BYTES, Frame.bytesOnWire(message.length));
         sockets.wake();
         return true;

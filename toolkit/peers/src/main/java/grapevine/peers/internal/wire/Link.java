@@ -36,8 +36,8 @@ final class Link {
         room = Math.max(LEAST_ROOM, MESSAGES_IN_ROOM * limit);
     }
 
-    synchronized boolean offer(byte[] message) {
-        if (number == 0 || queued + message.length > room) return false;
+    synchronized boolean offer(long connection, byte[] message) {
+        if (number == 0 || number != connection || queued + message.length > room) return false;
         queued += (long) message.length + Inbox.OVERHEAD;
         return queue.add(message);
     }

@@ -1,5 +1,6 @@
 package grapevine.peers.internal.wire;
 
+import grapevine.peers.internal.wire.Packet.Kind;
 import grapevine.peers.internal.wire.Tally.Count;
 import java.time.Duration;
 import java.util.Collection;
@@ -7,161 +8,152 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 
 /**
- * Keeps the neighbours' messages until their round, and decides how long to wait for one.
+ * Keeps the neighbours' messages until their round, and knows how far each neighbour is.
  *
- * <p>A neighbour gets the timeout, counted anew whenever it says that another peer holds it up. One that has missed the
- * timeout is not waited for again until something arrives from it. Nor is one that has gone past the message.
+ * <p>Nothing that a neighbour sends extends the timeout. One that has missed it is silent, and is not waited for again until
+ * something arrives from it. Nor is one that has gone past the message.
  */
 final class Mailbox {
-    /** No wait is longer than this and the timeout together. */
-    static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final long OVERHEAD = 256; // bytes that a kept message takes besides
+    private static final long LOOK_EVERY = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private static final long NOTICES = 4, OVERHEAD = 256; // in a timeout; bytes that a kept message takes besides
-
-    private final Map<Integer, Neighbour> neighbours = new HashMap<>();
-    private final Set<Integer> sources;
+    private final Map<Integer, Neighbour> neighbours = new TreeMap<>();
+    private final ProtocolSettings settings;
     private final Tally tally;
-    private final long timeout, room;
-    private long passed = -1; // the position of the last exchange
-    private boolean othersRun; // whether an algorithm's message has arrived since the peer began to join
+    private long passed; // the position of the last exchange
 
     private static final class Neighbour {
         final TreeMap<Long, Packet> kept = new TreeMap<>();
         long bytes; // of these
-        long sentUpTo = -1, used = -1; // positions
-        long heldUpAt = System.nanoTime();
-        int answered = -1; // its round when the link was seen to work both ways
-        boolean silent;
+        long sentUpTo = -1, used; // positions
+        int round;
+        Kind status; // null until it has answered
+        boolean silent, otherPlan;
     }
 
-    /**
-     * Keeps nothing yet.
-     *
-     * @param sources the neighbours that send to this peer in any round; on a directed graph, the others only receive
-     * @param room the bytes that each neighbour's messages may take while they wait
-     */
-    Mailbox(Collection<Integer> clients, Set<Integer> sources, Duration timeout, long room, Tally tally) {
-        this.sources = Set.copyOf(sources);
-        clients.forEach(client -> neighbours.put(client, new Neighbour()));
-        this.timeout = timeout.toNanos();
-        this.room = room;
+    /** For a peer that has done so many rounds. */
+    Mailbox(Collection<Integer> clients, ProtocolSettings settings, int round, Tally tally) {
+        this.settings = settings;
         this.tally = tally;
+        passed = Packet.position(round, -1);
+        clients.forEach(client -> neighbours.put(client, new Neighbour()));
+        neighbours.values().forEach(neighbour -> neighbour.used = passed);
     }
 
-    /** @param greets whether this message has shown that the link works both ways */
-    synchronized void deliver(int sender, Packet packet, boolean greets) {
+    synchronized void deliver(int sender, Packet packet) {
         Neighbour from = neighbours.get(sender);
-        long position = packet.position();
-        from.silent = false;
-        from.sentUpTo = packet.kind == Packet.Kind.REJOIN ? position : Math.max(from.sentUpTo, position);
-        if (greets && from.answered < 0) from.answered = packet.round;
-        if (packet.kind == Packet.Kind.DATA) keep(from, packet);
-        else from.heldUpAt = System.nanoTime();
+        from.silent = from.otherPlan = false;
+        if (packet.kind.isStatus()) from.status = packet.kind;
+        if (packet.kind.isStatus() || packet.position() > from.sentUpTo) { // after a restart, a status goes back
+            from.sentUpTo = packet.position();
+            from.round = packet.round;
+        }
+        if (packet.kind == Kind.DATA) keep(from, packet);
         notifyAll();
     }
 
     private void keep(Neighbour from, Packet packet) {
         long position = packet.position();
-        othersRun = true;
         if (position <= from.used || from.kept.containsKey(position)) tally.add(Count.REPLAYED, 1);
         else if (position <= passed) tally.add(Count.LATE, 1);
         else if (!packet.finite()) tally.add(Count.NOT_FINITE, 1);
-        else if (from.bytes + packet.size > room) tally.add(Count.OVERSIZED, 1);
+        else if (from.bytes + packet.size > settings.room()) tally.add(Count.OVERSIZED, 1);
         else {
             from.kept.put(position, packet);
             from.bytes += packet.size + OVERHEAD;
         }
     }
 
-    /** The neighbours that have not answered yet. */
-    synchronized List<Integer> unanswered() {
-        return neighbours.keySet().stream()
-                .filter(client -> neighbours.get(client).answered < 0)
-                .sorted()
-                .toList();
+    /** The last message of this neighbour was of another plan. */
+    synchronized void markOtherPlan(int sender) {
+        neighbours.get(sender).otherPlan = true;
     }
 
-    /** Whether a neighbour that has answered is doing rounds, and so waits for this peer. */
-    synchronized boolean othersRun() {
-        return othersRun && hasCompany();
+    synchronized boolean runsOtherPlan(int neighbour) {
+        return neighbours.get(neighbour).otherPlan;
     }
 
-    /** Whether a neighbour that sends to this peer has answered, or the graph has none. */
-    synchronized boolean hasCompany() {
-        return sources.isEmpty() || !unanswered().containsAll(sources);
+    /** What a neighbour last said of itself; null if it has not answered. */
+    synchronized Kind status(int neighbour) {
+        return runsOtherPlan(neighbour) ? null : neighbours.get(neighbour).status;
     }
 
-    /** Gives up on those that have not answered; returns the earliest round of the others. */
-    synchronized OptionalInt start() {
-        neighbours.values().forEach(neighbour -> neighbour.silent = neighbour.answered < 0);
+    /** Makes exactly these neighbours silent. */
+    synchronized void giveUpOn(Collection<Integer> absent) {
+        neighbours.forEach((client, neighbour) -> neighbour.silent = absent.contains(client));
+    }
+
+    /** The round of the slowest neighbour that has answered and is not silent. */
+    synchronized OptionalInt earliestRound() {
         return neighbours.values().stream()
-                .mapToInt(neighbour -> neighbour.answered)
-                .filter(round -> round >= 0)
+                .filter(neighbour -> neighbour.status != null && !neighbour.silent)
+                .mapToInt(neighbour -> neighbour.round)
                 .min();
     }
 
-    /** Whether all sources have fallen silent. If so, all answers are forgotten, so that the peer can join again. */
+    /** Whether the peer has sources, and all are silent. */
     synchronized boolean cutOff() {
-        if (sources.isEmpty() || !sources.stream().allMatch(source -> neighbours.get(source).silent)) return false;
-        neighbours.values().forEach(neighbour -> neighbour.answered = -1);
-        othersRun = false;
-        return true;
+        return !settings.sources().isEmpty()
+                && settings.sources().stream().allMatch(source -> neighbours.get(source).silent);
     }
 
-    /**
-     * The messages of an exchange, by sender, as far as they arrive in time.
-     *
-     * @param heldUp is called now and then during a long wait
-     */
-    synchronized Map<Integer, Packet> await(long position, List<Integer> senders, Runnable heldUp) {
-        long begun = System.nanoTime(), told = begun;
-        for (long now = begun; anyAwaited(senders, position, begun, now); now = System.nanoTime()) {
-            if (now - told > timeout / NOTICES) {
-                heldUp.run();
-                told = now;
-            }
+    /** The senders whose message may still come. */
+    synchronized List<Integer> pending(long position, List<Integer> senders) {
+        return senders.stream()
+                .filter(sender -> neighbours.get(sender).sentUpTo < position
+                        && !neighbours.get(sender).kept.containsKey(position))
+                .toList();
+    }
+
+    /** Waits for the messages of an exchange, for the timeout at most. */
+    synchronized void await(long position, List<Integer> senders, IntPredicate linked) {
+        long withoutLink = System.nanoTime() + settings.timeoutWithoutLink().toNanos();
+        until(
+                () -> pending(position, senders).stream()
+                        .allMatch(sender -> neighbours.get(sender).silent
+                                || (System.nanoTime() - withoutLink > 0 && !linked.test(sender))),
+                settings.timeout());
+        pending(position, senders).forEach(sender -> neighbours.get(sender).silent = true);
+    }
+
+    /** Tests a condition whenever something arrives, and now and then; false if it has not held in this time. */
+    synchronized boolean until(BooleanSupplier holds, Duration longest) {
+        long end = System.nanoTime() + longest.toNanos();
+        while (!holds.getAsBoolean()) {
+            long left = end - System.nanoTime();
+            if (left <= 0) return false;
             try {
-                TimeUnit.NANOSECONDS.timedWait(this, Math.min(timeout / NOTICES / 2, TimeUnit.SECONDS.toNanos(1)));
+                TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, LOOK_EVERY));
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 throw new CancellationException();
             }
         }
+        return true;
+    }
+
+    /** The messages of an exchange that are there, by sender; any other is late from now on. */
+    synchronized Map<Integer, Packet> take(long position, List<Integer> senders) {
         Map<Integer, Packet> arrived = new HashMap<>();
         for (int sender : senders) {
             Neighbour from = neighbours.get(sender);
-            Packet packet = from.kept.get(position);
-            if (packet != null) {
-                arrived.put(sender, packet);
-                from.used = position;
-            } else if (from.sentUpTo < position) from.silent = true;
+            if (!from.kept.containsKey(position)) continue;
+            arrived.put(sender, from.kept.get(position));
+            from.used = position;
         }
-        pass(position);
-        return arrived;
-    }
-
-    private boolean anyAwaited(List<Integer> senders, long position, long begun, long now) {
-        if (now - begun > LONGEST.toNanos() + timeout) return false;
-        return senders.stream()
-                .map(neighbours::get)
-                .anyMatch(from -> !from.silent
-                        && from.sentUpTo < position
-                        && !from.kept.containsKey(position)
-                        && Math.min(now - begun, now - from.heldUpAt) < timeout);
-    }
-
-    private void pass(long position) {
         passed = position;
         for (Neighbour from : neighbours.values()) {
             Map<Long, Packet> old = from.kept.headMap(position, true);
             old.values().forEach(packet -> from.bytes -= packet.size + OVERHEAD);
             old.clear();
         }
+        return arrived;
     }
 }

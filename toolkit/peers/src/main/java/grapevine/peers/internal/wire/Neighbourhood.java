@@ -4,171 +4,275 @@ import ai.djl.ndarray.NDList;
 import grapevine.peers.internal.wire.Packet.Kind;
 import grapevine.peers.internal.wire.Tally.Count;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** The protocol of a peer: it finds its neighbours, also after a restart, and exchanges messages with them. */
-public final class Neighbourhood {
-    private static final long ASK_EVERY = 100; // milliseconds
-    private static final long LEAST_ROOM = 64L << 20, MESSAGES_IN_ROOM = 8;
+/** The protocol of a peer: it finds its neighbours, also after a restart, exchanges messages, and ends together with them. */
+public final class Neighbourhood implements AutoCloseable {
+    private static final long FLUSH_EVERY = 50; // milliseconds
 
     private final CurveTransport transport;
-    private final long plan;
+    private final ProtocolSettings settings;
     private final Set<Integer> neighbours;
     private final Tally tally;
+    private final Participation participation;
+    private final Waiting waiting;
     private final Mailbox mailbox;
-    private final Duration timeout;
-    private final Set<Integer> otherPlans = ConcurrentHashMap.newKeySet(); // neighbours whose last message was of one
-    private final Deque<Sent> recent = new ArrayDeque<>(); // of this round and the one before
-    private final Map<Integer, Integer> resentIn =
-            new HashMap<>(); // the round in which a neighbour last got them again
-    private final Map<Integer, Integer> missedFrom = new TreeMap<>(), unsentTo = new TreeMap<>();
-    private int round, call = -1; // up to which all messages were sent
-
-    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-    private record Sent(int round, Set<Integer> receivers, byte[] message) {}
+    private final Outbox outbox;
+    private final Thread resender = new Thread(this::resend, "grapevine-outbox");
+    private volatile boolean open = true;
+    private volatile RuntimeException failure; // of the resender
+    private long lastExchange = millis();
+    private boolean missedAny; // in this round
 
     /**
-     * Connects.
+     * How a peer waits beyond the timeout.
      *
-     * @param plan tells its messages from those of other plans
-     * @param sources those of the contacts that send to this peer in any round
-     * @param limit the bytes of the largest message
-     * @param round that this peer has reached
+     * @param patience for neighbours at the start, for required ones, and whenever it hears from none
+     * @param goesOnAlone whether it does rounds although it hears from none
+     * @param notice is told again and again whom it waits for
      */
+    public record Waiting(Duration patience, boolean goesOnAlone, Consumer<List<Integer>> notice) {}
+
+    /** Where a peer is: the rounds that it has done, the messages that others may still need, and its counts. */
+    public record Progress(int round, List<Outbox.Message> outbox, Tally tally, Participation participation) {}
+
+    /** Connects. */
     public Neighbourhood(
             CurveTransport transport,
-            long plan,
             Map<Integer, Contact> contacts,
-            Set<Integer> sources,
-            Duration timeout,
-            long limit,
-            int round,
-            Tally tally) {
+            ProtocolSettings settings,
+            Progress from,
+            Waiting waiting) {
         this.transport = transport;
-        this.plan = plan;
-        this.tally = tally;
-        this.round = round;
-        this.timeout = timeout;
-        neighbours = Set.copyOf(contacts.keySet());
-        mailbox = new Mailbox(neighbours, sources, timeout, Math.max(LEAST_ROOM, MESSAGES_IN_ROOM * limit), tally);
-        transport.connect(contacts, this::receive);
+        this.settings = settings;
+        this.waiting = waiting;
+        tally = from.tally;
+        participation = from.participation;
+        neighbours = new TreeSet<>(contacts.keySet());
+        mailbox = new Mailbox(neighbours, settings, from.round, tally);
+        outbox = new Outbox(transport, settings, neighbours, from.round, from.outbox, tally);
+        transport.connect(contacts, settings.timeout(), this::receive);
+        resender.setDaemon(true);
+        resender.start();
     }
 
+    /** Serves new connections, also while the peer computes. */
+    private void resend() {
+        try {
+            while (open) {
+                outbox.flush();
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(FLUSH_EVERY));
+            }
+        } catch (RuntimeException broken) {
+            failure = broken;
+        }
+    }
+
+    /** A neighbour passes on the reports of sites further away, but never speaks for another neighbour. */
     private void receive(int sender, byte[] message) {
-        Optional<Packet> decoded = Packet.decode(plan, message);
-        if (decoded.isEmpty()) {
+        Packet packet = Packet.decode(settings.plan(), message).orElse(null);
+        if (packet == null
+                || packet.round > settings.rounds()
+                || (packet.kind == Kind.REPORT
+                        && !participation.accept(
+                                packet.report(), site -> site == sender || !neighbours.contains(site)))) {
+            if (Packet.isOfAnotherPlan(settings.plan(), message)) mailbox.markOtherPlan(sender);
             tally.add(Count.MALFORMED, 1);
-            if (Packet.isOfAnotherPlan(plan, message)) otherPlans.add(sender);
             return;
         }
-        otherPlans.remove(sender);
-        Kind kind = decoded.get().kind;
-        boolean asks = kind == Kind.JOIN || kind == Kind.REJOIN;
-        mailbox.deliver(sender, decoded.get(), asks ? answer(sender, kind == Kind.REJOIN) : kind == Kind.ANSWER);
+        outbox.acknowledged(sender, packet.round);
+        mailbox.deliver(sender, packet);
     }
 
-    /** The old messages go first, since the answer says that they have been sent. */
-    private synchronized boolean answer(int neighbour, boolean again) {
-        if (again && resentIn.getOrDefault(neighbour, -1) != round) {
-            for (Sent sent : recent)
-                if (sent.receivers.contains(neighbour) && !transport.send(neighbour, sent.message)) return false;
-            resentIn.put(neighbour, round);
-        }
-        return tell(neighbour, Kind.ANSWER);
+    private boolean linked(int neighbour) {
+        return transport.connection(neighbour) != 0;
     }
 
-    private synchronized boolean tell(int neighbour, Kind kind) {
-        return transport.send(neighbour, Packet.encode(plan, kind, round, call, new NDList()));
+    private List<Integer> unanswered() {
+        return neighbours.stream()
+                .filter(one -> mailbox.status(one) == null || !linked(one))
+                .toList();
     }
 
-    /** Is told again and again whom a peer waits for. */
-    public interface Waiting {
-        /** The second set has those of the missing neighbours that run another plan. */
-        void on(List<Integer> missing, Set<Integer> otherPlans);
+    /** Why a site is not heard, as a clause, if that is known. */
+    public Optional<String> problem(int site) {
+        if (!neighbours.contains(site)) return Optional.empty();
+        if (mailbox.runsOtherPlan(site)) return Optional.of("it runs another plan, so compare the fingerprints");
+        return linked(site)
+                ? Optional.of("it is connected, but is slow or waits for another site")
+                : transport.problem(site);
     }
 
     /**
-     * Waits until all neighbours have answered, or for this long. Once one of them does rounds, the others get only the
+     * Waits until all neighbours have answered. Unless all are required, it does not make one that does rounds wait past its
      * timeout.
      *
-     * @param restarted whether the peer has done rounds before
-     * @return the round at which to go on: the peer's own, unless all that answered are further; empty if no source did
+     * @return the round at which to go on
+     * @throws PeerStopped if too few have answered
      */
-    public OptionalInt join(boolean restarted, Duration patience, Waiting waiting) {
-        long begun = System.nanoTime(), quiet = begun; // until which no neighbour did rounds
-        for (List<Integer> missing = mailbox.unanswered(); !missing.isEmpty(); missing = mailbox.unanswered()) {
-            long now = System.nanoTime();
-            if (!mailbox.othersRun()) quiet = now;
-            if (now - begun > patience.toNanos() || now - quiet > timeout.toNanos()) break;
-            for (int neighbour : neighbours)
-                tell(neighbour, !missing.contains(neighbour) ? Kind.WAITING : restarted ? Kind.REJOIN : Kind.JOIN);
-            waiting.on(missing, Set.copyOf(otherPlans));
-            try {
-                Thread.sleep(ASK_EVERY);
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-                throw new CancellationException();
-            }
-        }
-        OptionalInt theirs = mailbox.start();
-        synchronized (this) {
-            if (theirs.orElse(0) > round) {
-                round = theirs.getAsInt();
-                call = -1;
-            }
-            return mailbox.hasCompany() ? OptionalInt.of(round) : OptionalInt.empty();
-        }
+    public int join(int done) {
+        long[] quiet = {System.nanoTime()}; // until which no neighbour did rounds
+        awaitNone(
+                () -> {
+                    List<Integer> missing = unanswered();
+                    if (settings.allRequired() || !othersRun(missing)) quiet[0] = System.nanoTime();
+                    return System.nanoTime() - quiet[0] > settings.timeout().toNanos() / 2 ? List.of() : missing;
+                },
+                waiting.patience,
+                Duration.ZERO);
+        List<Integer> missing = unanswered();
+        if (settings.allRequired() && !missing.isEmpty())
+            throw new PeerStopped(PeerStopped.Reason.REQUIRED_SITE, missing);
+        mailbox.giveUpOn(missing);
+        if (mailbox.cutOff() && !waiting.goesOnAlone) throw new PeerStopped(PeerStopped.Reason.ALONE, missing);
+        lastExchange = millis();
+        return catchUp(done);
     }
 
-    /** Whether all sources have fallen silent, after which the peer may {@link #join} again. */
-    public boolean cutOff() {
-        return mailbox.cutOff();
+    private boolean othersRun(List<Integer> missing) {
+        return (settings.sources().isEmpty() || !missing.containsAll(settings.sources()))
+                && neighbours.stream().anyMatch(one -> !missing.contains(one) && mailbox.status(one) != Kind.JOINING);
     }
 
-    /** As in {@link grapevine.simulation.internal.RealPeer#exchange}. */
+    /** Neighbours that are one round ahead still have its messages, so that round is done instead of skipped. */
+    private int catchUp(int done) {
+        int theirs = mailbox.earliestRound().orElse(done);
+        int next = settings.allRequired() || theirs <= done + 1 ? done : Math.min(theirs, settings.rounds() - 1);
+        if (next > done) participation.skipped(done, next);
+        outbox.reached(next);
+        return next;
+    }
+
+    /**
+     * As in {@link grapevine.simulation.internal.RealPeer#exchange}.
+     *
+     * @throws PeerStopped if the round cannot go on
+     */
     public Map<Integer, NDList> exchange(
-            int now, int number, NDList own, List<Integer> receivers, List<Integer> senders) {
-        send(now, number, Packet.encode(plan, Kind.DATA, now, number, own), receivers);
+            int round, int call, NDList own, List<Integer> receivers, List<Integer> senders) {
+        long position = Packet.position(round, call);
+        if (settings.allRequired()) awaitRequired(outbox::lagging);
+        outbox.send(new Outbox.Message(
+                round, call, Set.copyOf(receivers), Packet.encode(settings.plan(), Kind.DATA, round, call, own)));
+        if (settings.allRequired()) awaitRequired(() -> mailbox.pending(position, senders));
+        else awaitInTime(position, senders);
         Map<Integer, NDList> arrived = new HashMap<>();
-        mailbox.await(Packet.position(now, number), senders, () -> neighbours.forEach(one -> tell(one, Kind.WAITING)))
-                .forEach((sender, packet) -> packet.like(own)
-                        .ifPresentOrElse(parts -> arrived.put(sender, parts), () -> tally.add(Count.MALFORMED, 1)));
+        mailbox.take(position, senders).forEach((sender, packet) -> packet.like(own)
+                .ifPresentOrElse(parts -> arrived.put(sender, parts), () -> tally.add(Count.MALFORMED, 1)));
+        List<Integer> missed =
+                senders.stream().filter(sender -> !arrived.containsKey(sender)).toList();
+        if (settings.allRequired() && !missed.isEmpty())
+            throw new PeerStopped(PeerStopped.Reason.REQUIRED_MESSAGE, missed);
         tally.add(Count.RECEIVED, arrived.size());
-        tally.add(Count.MISSED, (long) senders.size() - arrived.size());
-        for (int sender : senders) if (!arrived.containsKey(sender)) missedFrom.merge(sender, 1, Integer::sum);
+        tally.add(Count.MISSED, missed.size());
+        long now = millis();
+        for (int sender : missed) participation.missed(sender, round, now - lastExchange);
+        lastExchange = now;
+        missedAny |= !missed.isEmpty();
         return arrived;
     }
 
-    /** For each neighbour with any, how many of its messages this process has missed. */
-    public Map<Integer, Integer> missedFrom() {
-        return Collections.unmodifiableMap(missedFrom);
+    private void awaitRequired(Supplier<List<Integer>> awaited) {
+        List<Integer> missing = awaitNone(awaited, settings.timeout().plus(waiting.patience), settings.timeout());
+        if (!missing.isEmpty()) throw new PeerStopped(PeerStopped.Reason.REQUIRED_SITE, missing);
     }
 
-    /** The same for the messages that found no link to a neighbour. */
-    public Map<Integer, Integer> unsentTo() {
-        return Collections.unmodifiableMap(unsentTo);
-    }
-
-    private synchronized void send(int now, int number, byte[] message, List<Integer> receivers) {
-        round = now;
-        call = number;
-        recent.removeIf(sent -> sent.round < now - 1);
-        recent.add(new Sent(now, new HashSet<>(receivers), message));
-        for (int receiver : receivers) {
-            if (transport.send(receiver, message)) tally.add(Count.SENT, 1);
-            else unsentTo.merge(receiver, 1, Integer::sum);
+    /** A peer whose sources are all silent stays in its round, so it loses nothing if they have only paused. */
+    private void awaitInTime(long position, List<Integer> senders) {
+        mailbox.await(position, senders, this::linked);
+        long end = System.nanoTime() + waiting.patience.toNanos();
+        while (mailbox.cutOff() && !waiting.goesOnAlone) {
+            List<Integer> sources = settings.sources().stream().sorted().toList();
+            Duration left = Duration.ofNanos(end - System.nanoTime());
+            if (left.isNegative()
+                    || !awaitNone(() -> mailbox.cutOff() ? sources : List.of(), left, Duration.ZERO)
+                            .isEmpty()) throw new PeerStopped(PeerStopped.Reason.ALONE, sources);
+            mailbox.giveUpOn(List.of());
+            mailbox.await(position, senders, this::linked);
         }
+    }
+
+    /** Returns those that are still awaited after the longest time, and gives notice of them after the quiet one. */
+    private List<Integer> awaitNone(Supplier<List<Integer>> awaited, Duration longest, Duration quiet) {
+        long begun = System.nanoTime();
+        BooleanSupplier none = () -> {
+            if (failure != null) throw failure;
+            List<Integer> missing = awaited.get();
+            if (!missing.isEmpty() && System.nanoTime() - begun >= quiet.toNanos()) waiting.notice.accept(missing);
+            return missing.isEmpty();
+        };
+        return mailbox.until(none, longest) ? List.of() : awaited.get();
+    }
+
+    /**
+     * Acknowledges the messages of so many rounds. If all sites are required, these have to be in the checkpoint.
+     *
+     * @return the round at which to go on, which is a later one if the neighbours have left this peer behind
+     */
+    public int roundsDone(int done) {
+        boolean behind = missedAny;
+        missedAny = false;
+        if (behind) return catchUp(done);
+        outbox.reached(done);
+        return done;
+    }
+
+    /** Before an early end, waits until the neighbours have acknowledged the last round, for the timeout at most. */
+    public void awaitAcknowledgements() {
+        awaitNone(outbox::unacknowledged, settings.timeout(), settings.timeout());
+    }
+
+    /**
+     * After the last round, sends this site's report and passes on those of the others, until all have all of them. A
+     * neighbour's report also acknowledges the last message.
+     *
+     * @param save keeps the reports before they are acknowledged
+     */
+    public void finish(Runnable save) {
+        participation.finish();
+        outbox.reached(settings.rounds());
+        Duration longest = settings.allRequired() ? settings.timeout().plus(waiting.patience) : settings.timeout();
+        int passedOn = 0;
+        while (passedOn < participation.finished().size()) {
+            List<Integer> known = participation.finished();
+            known.subList(passedOn, known.size()).forEach(site -> outbox.report(participation.report(site)));
+            passedOn = known.size();
+            outbox.flush();
+            awaitNone(
+                    () -> participation.finished().size() > known.size() ? List.of() : participation.unconfirmed(),
+                    longest,
+                    Duration.ZERO);
+        }
+        if (!participation.unconfirmed().isEmpty()) return;
+        save.run();
+        outbox.done();
+        outbox.flush();
+        mailbox.until(() -> neighbours.stream().allMatch(one -> mailbox.status(one) == Kind.DONE), settings.timeout());
+        outbox.flush();
+    }
+
+    /** The messages that neighbours may still need, which a checkpoint has to keep. */
+    public List<Outbox.Message> outbox() {
+        return outbox.messages();
+    }
+
+    private static long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /** Sends nothing more; the transport stays open. */
+    @Override
+    public void close() {
+        open = false;
     }
 }

@@ -23,21 +23,27 @@ public final class Packet {
 
     static final int MOST_PARTS = Byte.MAX_VALUE;
     private static final int MAGIC = 0x31505647, MOST_CALLS = 1 << 20;
-    private static final List<Kind> KINDS = List.of(Kind.DATA, Kind.JOIN, Kind.REJOIN, Kind.ANSWER, Kind.WAITING);
+    private static final List<Kind> KINDS = List.of(Kind.DATA, Kind.JOINING, Kind.RUNNING, Kind.REPORT, Kind.DONE);
     private static final List<DataType> TYPES =
             List.of(DataType.FLOAT32, DataType.FLOAT64, DataType.INT32, DataType.INT64);
 
-    /** Each kind also says that its sender has sent all its messages up to this round and call. */
+    /** Each kind also says that its sender has done the earlier rounds, and has sent what it has up to this call. */
     public enum Kind {
         /** The message of an algorithm. */
         DATA,
-        /** A peer has started, and asks for an answer. */
-        JOIN,
-        /** The same after a restart; it also asks for the last messages again. */
-        REJOIN,
-        ANSWER,
-        /** A peer is held up by another one, and is not late itself. */
-        WAITING
+        /** A peer has started, and waits for its neighbours. */
+        JOINING,
+        /** A peer has begun its rounds. */
+        RUNNING,
+        /** A site has done its last round; the one part is that of {@link Absence#encode}. */
+        REPORT,
+        /** A peer has the reports of all sites. */
+        DONE;
+
+        /** Whether it has no parts, and only says what its sender is doing. */
+        boolean isStatus() {
+            return this != DATA && this != REPORT;
+        }
     }
 
     private record Part(DataType type, int width, ByteBuffer numbers) {}
@@ -75,9 +81,7 @@ public final class Packet {
         if (rows.size() > MOST_PARTS || size > Integer.MAX_VALUE / 4)
             throw new IllegalArgumentException("real peers need messages of at most " + MOST_PARTS
                     + " arrays and 500 MB, got " + rows.size() + " with " + size + " bytes");
-        ByteBuffer bytes = ByteBuffer.allocate((int) size).order(ByteOrder.LITTLE_ENDIAN);
-        bytes.putInt(MAGIC).putLong(plan).put((byte) KINDS.indexOf(kind));
-        bytes.putInt(round).putInt(call).put((byte) rows.size());
+        ByteBuffer bytes = head((int) size, plan, kind, round, call).put((byte) rows.size());
         for (NDArray row : rows) {
             bytes.put((byte) TYPES.indexOf(row.getDataType())).putInt((int) row.size());
             switch (row.getDataType()) {
@@ -92,13 +96,38 @@ public final class Packet {
         return bytes.array();
     }
 
+    private static ByteBuffer head(int size, long plan, Kind kind, int round, int call) {
+        ByteBuffer bytes = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
+        return bytes.putInt(MAGIC)
+                .putLong(plan)
+                .put((byte) KINDS.indexOf(kind))
+                .putInt(round)
+                .putInt(call);
+    }
+
+    static byte[] report(long plan, int round, long[] numbers) {
+        ByteBuffer bytes = head(HEAD + PART_HEAD + numbers.length * Long.BYTES, plan, Kind.REPORT, round, -1);
+        bytes.put((byte) 1).put((byte) TYPES.indexOf(DataType.INT64)).putInt(numbers.length);
+        bytes.asLongBuffer().put(numbers);
+        return bytes.array();
+    }
+
+    /** The numbers of a report; none if its parts are others. */
+    long[] report() {
+        if (parts.size() != 1 || parts.get(0).type != DataType.INT64) return new long[0];
+        long[] numbers = new long[parts.get(0).width];
+        parts.get(0).numbers.asLongBuffer().get(numbers);
+        return numbers;
+    }
+
     /** Empty unless these bytes are exactly one message of this plan. */
     static Optional<Packet> decode(long plan, byte[] message) {
         ByteBuffer bytes = ByteBuffer.wrap(message).order(ByteOrder.LITTLE_ENDIAN);
         if (message.length < HEAD || bytes.getInt() != MAGIC || bytes.getLong() != plan) return Optional.empty();
         int kind = bytes.get(), round = bytes.getInt(), call = bytes.getInt(), count = bytes.get();
         if (kind < 0 || kind >= KINDS.size() || round < 0 || call < -1 || call >= MOST_CALLS) return Optional.empty();
-        if (KINDS.get(kind) == Kind.DATA ? count < 1 || call < 0 : count != 0) return Optional.empty();
+        if ((KINDS.get(kind).isStatus() ? count != 0 : count < 1) || (KINDS.get(kind) == Kind.DATA && call < 0))
+            return Optional.empty();
         List<Part> parts = new ArrayList<>();
         for (int k = 0; k < count; k++) {
             if (bytes.remaining() < PART_HEAD) return Optional.empty();

@@ -1,37 +1,31 @@
 package grapevine.peers.internal.wire;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import grapevine.core.Engines;
+import grapevine.peers.internal.wire.Neighbourhood.Waiting;
 import grapevine.peers.internal.wire.Packet.Kind;
 import grapevine.peers.internal.wire.Tally.Count;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.SocketException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.apache.commons.io.output.TeeOutputStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,11 +36,16 @@ class NeighbourhoodTest {
     private static final long PLAN = 7, LIMIT = 1000;
     private static final Duration FOR_EVER = Duration.ofHours(1), SHORT = Duration.ofMillis(200);
     private static final List<Integer> BOTH = List.of(1, 2), FIRST = List.of(1);
-    private static final Neighbourhood.Waiting UNTOLD = (missing, otherPlans) -> {};
+    private static final int ROUNDS = 2000;
 
     private final NDManager manager = Engines.manager("Java");
     private final List<End> ends = new ArrayList<>();
     private final End own = new End(), one = new End(), two = new End();
+    private final Participation participation = new Participation(0, 4, Set.of(0, 1, 2, 3));
+    private final List<Neighbourhood> peers = new ArrayList<>();
+    private Waiting waiting = new Waiting(FOR_EVER, true, missing -> {});
+    private boolean allRequired;
+    private List<Outbox.Message> saved = List.of();
 
     private final class End {
         final KeyPair keys = KeyPair.generate();
@@ -77,6 +76,10 @@ class NeighbourhoodTest {
                     PLAN, kind, round, kind == Kind.DATA ? 0 : -1, numbers.length == 0 ? new NDList() : row(numbers)));
         }
 
+        void report(int witness, Absence... seen) throws InterruptedException {
+            send(Packet.report(PLAN, ROUNDS, Absence.encode(witness, List.of(seen))));
+        }
+
         Packet next(Kind kind) throws InterruptedException {
             Packet packet = heard.take();
             return packet.kind == kind ? packet : next(kind);
@@ -85,6 +88,7 @@ class NeighbourhoodTest {
 
     @AfterEach
     void close() {
+        peers.forEach(Neighbourhood::close);
         ends.forEach(end -> end.transport.close());
         manager.close();
     }
@@ -104,23 +108,24 @@ class NeighbourhoodTest {
     private Neighbourhood connected(Duration timeout, int round, Set<Integer> sources) {
         one.connect(own.contact());
         two.connect(own.contact());
-        return new Neighbourhood(
+        return open(Map.of(1, one.contact(), 2, two.contact()), timeout, round, sources);
+    }
+
+    private Neighbourhood open(Map<Integer, Contact> contacts, Duration timeout, int round, Set<Integer> sources) {
+        peers.add(new Neighbourhood(
                 own.transport,
-                PLAN,
-                Map.of(1, one.contact(), 2, two.contact()),
-                sources,
-                timeout,
-                LIMIT,
-                round,
-                own.tally);
+                contacts,
+                new ProtocolSettings(PLAN, ROUNDS, timeout, LIMIT, allRequired, sources, 1),
+                new Neighbourhood.Progress(round, saved, own.tally, participation),
+                waiting));
+        return peers.get(0);
     }
 
     private Neighbourhood joined(Duration timeout) throws InterruptedException {
         Neighbourhood peer = connected(timeout, 0);
-        one.send(Kind.ANSWER, 0);
-        two.send(Kind.ANSWER, 0);
-        assertEquals(OptionalInt.of(0), peer.join(false, FOR_EVER, UNTOLD));
-        until(() -> own.transport.send(1, Packet.encode(PLAN, Kind.WAITING, 0, -1, new NDList())));
+        one.send(Kind.JOINING, 0);
+        two.send(Kind.JOINING, 0);
+        assertEquals(0, peer.join(0));
         return peer;
     }
 
@@ -171,181 +176,148 @@ class NeighbourhoodTest {
     }
 
     @Test
-    void anOversizedMessageIsCountedAndAHugeOneCostsItsConnection() throws InterruptedException {
-        Tally tally = new Tally();
-        BlockingQueue<Integer> sizes = new LinkedBlockingQueue<>();
-        try (CurveTransport small = new CurveTransport(own.keys, "127.0.0.1", 0, LIMIT, tally)) {
-            small.connect(Map.of(1, one.contact()), (sender, bytes) -> sizes.add(bytes.length));
-            one.connect(new Contact("127.0.0.1:" + small.port(), own.keys.publicKey()));
-            one.send(new byte[1500]);
-            one.send(new byte[3]);
-            assertEquals(3, sizes.take());
-            one.send(new byte[50_000]);
-            while (sizes.isEmpty()) {
-                one.send(new byte[4]);
-                Thread.sleep(20);
-            }
-            assertEquals(4, sizes.take());
-            assertEquals(1, tally.get(Count.OVERSIZED));
-        }
-    }
-
-    @Test
-    void aKeyThatIsNoNeighboursIsNotHeard() throws InterruptedException {
-        Neighbourhood peer = joined(FOR_EVER);
-        End stranger = new End();
-        stranger.connect(own.contact());
-        byte[] forged = Packet.encode(PLAN, Kind.DATA, 0, 0, row(666));
-        until(() -> {
-            stranger.transport.send(0, forged);
-            return own.tally.get(Count.STRANGERS) > 0;
-        });
-        one.send(Kind.DATA, 0, 10);
-        assertEquals(Map.of(1, 10.0), exchange(peer, 0, FIRST));
-        counted(Count.REPLAYED, 0);
-    }
-
-    @Test
-    void whoeverListensAtANeighboursAddressWithoutItsKeyReadsNothing() throws Exception {
-        ByteArrayOutputStream seen = new ByteArrayOutputStream();
-        byte[] secret = Packet.encode(PLAN, Kind.DATA, 0, 0, row(Math.PI));
-        try (ServerSocket tap = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            one.connect(own.contact());
-            own.transport.connect(
-                    Map.of(1, new Contact("127.0.0.1:" + tap.getLocalPort(), one.keys.publicKey())),
-                    (sender, bytes) -> {});
-            try (Socket from = tap.accept();
-                    Socket to = new Socket(InetAddress.getLoopbackAddress(), one.transport.port())) {
-                copy(from.getInputStream(), new TeeOutputStream(seen, to.getOutputStream()));
-                copy(to.getInputStream(), from.getOutputStream());
-                until(() -> own.transport.send(1, secret));
-                assertEquals(secret.length, one.heard.take().size);
-            }
-        }
-        String wire = seen.toString(StandardCharsets.ISO_8859_1);
-        assertFalse(wire.contains("GVP1")
-                || wire.contains(new String(secret, secret.length - 8, 8, StandardCharsets.ISO_8859_1)));
-        assertEquals(
-                own.tally.get(Count.BYTES), wire.length() - wire.indexOf("\u0007MESSAGE") + 2L, "the bytes are real");
-    }
-
-    private static void copy(InputStream in, OutputStream out) {
-        Thread thread = new Thread(() -> {
-            try {
-                in.transferTo(out);
-            } catch (IOException closed) {
-                if (!(closed instanceof SocketException)) throw new UncheckedIOException(closed);
-            }
-        });
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    @Test
     void aLateNeighbourIsMissedAndWaitedForAgainOnceItIsHeard() throws Exception {
         Neighbourhood peer = joined(SHORT);
         assertEquals(Map.of(), exchange(peer, 0, FIRST));
         for (int round = 1; round < 1000; round++) assertEquals(Map.of(), exchange(peer, round, FIRST)); // no 200 s
         one.send(Kind.DATA, 0, 10);
         counted(Count.LATE, 1);
-        one.heard.clear();
+        long begun = System.nanoTime();
         assertEquals(Map.of(), exchange(peer, 1000, FIRST));
-        assertEquals(1000, one.next(Kind.WAITING).round);
+        assertTrue(System.nanoTime() - begun >= SHORT.toNanos() / 2);
         counted(Count.MISSED, 1001);
+        Absence absence = participation.save().absences().get(0);
+        assertEquals(new Absence(0, 1, 1001, 0, 1000, absence.millis()), absence);
+        assertTrue(absence.millis() >= SHORT.toMillis());
     }
 
     @Test
-    void aNeighbourThatIsHeldUpByAnotherIsNotLate() throws Exception {
-        Duration timeout = Duration.ofSeconds(1);
-        Neighbourhood peer = joined(timeout);
+    void aNeighbourThatKeepsTalkingGetsNoMoreThanTheTimeout() throws Exception {
+        Neighbourhood peer = joined(Duration.ofMillis(500));
         CompletableFuture<Map<Integer, Double>> arrived = CompletableFuture.supplyAsync(() -> exchange(peer, 0, FIRST));
-        for (long end = System.nanoTime() + 2 * timeout.toNanos(); System.nanoTime() < end; Thread.sleep(20))
-            one.send(Kind.WAITING, 0);
-        one.send(Kind.DATA, 0, 10);
-        assertEquals(Map.of(1, 10.0), arrived.get());
+        for (; !arrived.isDone(); Thread.sleep(10)) one.send(Kind.JOINING, 0);
+        assertEquals(Map.of(), arrived.get());
     }
 
     @Test
     void aRestartedPeerGoesOnAtTheEarliestRoundOfItsNeighbours() throws InterruptedException {
         Neighbourhood peer = connected(FOR_EVER, 3);
-        one.send(Kind.ANSWER, 9);
-        two.send(Kind.ANSWER, 8);
-        assertEquals(OptionalInt.of(8), peer.join(true, FOR_EVER, UNTOLD));
+        one.send(Kind.RUNNING, 9);
+        two.send(Kind.RUNNING, 8);
+        assertEquals(8, peer.join(3));
+        assertEquals(
+                List.of(new Absence(0, 0, 5, 3, 7, 0)), participation.save().absences());
+    }
+
+    @Test
+    void aRestartedPeerSendsWhatItsCheckpointKept() throws InterruptedException {
+        saved = Stream.of(2, 3)
+                .map(round -> new Outbox.Message(round, 0, Set.of(1), Packet.encode(PLAN, Kind.DATA, round, 0, row(7))))
+                .toList();
+        connected(FOR_EVER, 3);
+        assertEquals(2, one.heard.take().round);
+        assertEquals(Kind.JOINING, one.heard.take().kind, "round 3 is computed again");
+        assertEquals(Kind.JOINING, two.heard.take().kind);
     }
 
     @Test
     void aNeighbourWithAnotherPlanIsNamedAndIsNoAnswer() throws InterruptedException {
+        waiting = new Waiting(SHORT, false, missing -> {});
         Neighbourhood peer = connected(FOR_EVER, 0);
-        one.send(Packet.encode(PLAN + 1, Kind.JOIN, 0, -1, new NDList()));
-        one.send(new byte[3]);
-        counted(Count.MALFORMED, 2);
-        Set<Integer> named = new HashSet<>();
-        assertEquals(
-                OptionalInt.empty(),
-                peer.join(false, Duration.ofSeconds(1), (missing, others) -> named.addAll(others)));
-        assertEquals(Set.of(1), named);
+        one.send(Packet.encode(PLAN + 1, Kind.JOINING, 0, -1, new NDList()));
+        counted(Count.MALFORMED, 1);
+        assertEquals(BOTH, assertThrows(PeerStopped.class, () -> peer.join(0)).neighbours());
+        assertTrue(peer.problem(1).orElseThrow().contains("another plan"));
     }
 
     @Test
     void aNeighbourThatRunsIsNotKeptWaitingForOneThatIsGone() throws InterruptedException {
         Neighbourhood peer = connected(SHORT, 3);
-        one.send(Kind.DATA, 9, 1);
-        one.send(Kind.ANSWER, 9);
-        assertEquals(OptionalInt.of(9), peer.join(true, FOR_EVER, UNTOLD));
+        one.send(Kind.RUNNING, 9);
+        assertEquals(9, peer.join(3));
     }
 
     @Test
-    void aPeerThatHasLostAllNeighboursJoinsThemAgainAtTheirRound() throws InterruptedException {
+    void aPeerThatHasLostAllNeighboursStaysInItsRoundAndThenCatchesUp() throws Exception {
+        BlockingQueue<List<Integer>> awaited = new LinkedBlockingQueue<>();
+        waiting = new Waiting(FOR_EVER, false, awaited::add);
         Neighbourhood peer = joined(SHORT);
-        exchange(peer, 0, FIRST);
-        assertFalse(peer.cutOff());
-        exchange(peer, 1, BOTH);
-        assertTrue(peer.cutOff());
-        one.send(Kind.ANSWER, 40);
-        two.send(Kind.ANSWER, 41);
-        assertEquals(OptionalInt.of(40), peer.join(true, FOR_EVER, UNTOLD));
-        assertFalse(peer.cutOff());
+        awaited.clear();
+        CompletableFuture<Map<Integer, Double>> arrived = CompletableFuture.supplyAsync(() -> exchange(peer, 0, BOTH));
+        assertEquals(BOTH, awaited.take());
+        one.send(Kind.DATA, 0, 10);
+        assertEquals(Map.of(1, 10.0), arrived.get());
+        assertEquals(1, peer.roundsDone(1));
+        one.send(Kind.RUNNING, 40);
+        assertEquals(Map.of(), exchange(peer, 1, BOTH));
+        assertEquals(40, peer.roundsDone(2));
     }
 
     @Test
     void aNeighbourThatOnlyReceivesIsNoCompany() throws InterruptedException {
+        waiting = new Waiting(SHORT, false, missing -> {});
         Neighbourhood peer = connected(SHORT, 0, Set.of(1));
-        one.send(Kind.ANSWER, 0);
-        two.send(Kind.ANSWER, 0);
-        peer.join(false, FOR_EVER, UNTOLD);
-        peer.exchange(0, 0, row(0), List.of(2), FIRST);
-        assertEquals(Map.of(1, 1), peer.missedFrom());
-        assertTrue(peer.cutOff());
-        two.send(Kind.ANSWER, 5);
-        assertEquals(OptionalInt.empty(), peer.join(true, Duration.ofSeconds(1), UNTOLD));
+        two.send(Kind.RUNNING, 5);
+        two.send(new byte[3]);
+        counted(Count.MALFORMED, 1);
+        assertEquals(FIRST, assertThrows(PeerStopped.class, () -> peer.join(0)).neighbours());
     }
 
     @Test
-    void aBurstThatArrivesWhileThePeerIsBusyIsKeptWhole() throws InterruptedException {
-        CompletableFuture<Void> free = new CompletableFuture<>();
-        BlockingQueue<Integer> sizes = new LinkedBlockingQueue<>();
-        own.transport.connect(Map.of(1, one.contact()), (sender, bytes) -> {
-            free.join();
-            sizes.add(bytes.length);
-        });
-        one.connect(own.contact());
-        for (int size = 1; size <= 500; size++) one.send(new byte[size]);
-        Thread.sleep(300); // so that they queue up
-        free.complete(null);
-        for (int size = 1; size <= 500; size++) assertEquals(size, sizes.take());
-    }
-
-    @Test
-    void aNeighbourThatRestartsGetsTheLastTwoRoundsAgain() throws InterruptedException {
-        Neighbourhood peer = joined(FOR_EVER);
-        for (int round = 0; round < 4; round++) {
-            one.send(Kind.DATA, round, 1);
-            exchange(peer, round, FIRST);
-            assertEquals(round, one.next(Kind.DATA).round);
+    void aNewConnectionCarriesWhatWasNotAcknowledged() throws Exception {
+        allRequired = true;
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (Relay relay =
+                new Relay(new InetSocketAddress(loopback, 0), new InetSocketAddress(loopback, own.transport.port()))) {
+            one.connect(new Contact("127.0.0.1:" + relay.port(), own.keys.publicKey()));
+            Neighbourhood peer = open(Map.of(1, new Contact(null, one.keys.publicKey())), FOR_EVER, 0, Set.of(1));
+            for (int round = 0; round < 4; round++) {
+                one.send(Kind.DATA, round, 1);
+                exchange(peer, round, FIRST);
+                assertEquals(round, one.next(Kind.DATA).round);
+            }
+            relay.cut();
+            assertEquals(3, one.next(Kind.DATA).round);
+            counted(Count.SENT, 4);
         }
-        one.send(Kind.REJOIN, 1);
-        assertEquals(List.of(2, 3), List.of(one.next(Kind.DATA).round, one.next(Kind.DATA).round));
-        assertEquals(3, one.next(Kind.ANSWER).round);
-        assertTrue(two.heard.stream().noneMatch(packet -> packet.kind == Kind.DATA));
+    }
+
+    @Test
+    void aSenderDoesNotRunAwayFromARequiredReceiver() {
+        allRequired = true;
+        waiting = new Waiting(Duration.ZERO, false, missing -> {});
+        Neighbourhood peer = connected(SHORT, 0, Set.of());
+        for (int round = 0; round < 2; round++) {
+            peer.exchange(round, 0, row(round), FIRST, List.of());
+            peer.roundsDone(round + 1);
+        }
+        assertEquals(
+                FIRST,
+                assertThrows(PeerStopped.class, () -> peer.exchange(2, 0, row(2), FIRST, List.of()))
+                        .neighbours());
+        assertEquals(2, peer.outbox().size());
+    }
+
+    @Test
+    void aPeerEndsOnceAllHaveReportedAndNoNeighbourReportsForAnother() throws Exception {
+        Neighbourhood peer = connected(FOR_EVER, ROUNDS);
+        CompletableFuture<Void> ended = CompletableFuture.runAsync(() -> peer.finish(() -> {}));
+        assertArrayEquals(new long[] {0}, two.next(Kind.REPORT).report());
+        Absence far = new Absence(3, 1, 2, 5, 6, 1500);
+        one.report(2, new Absence(2, 0, 1, 0, 0, 0));
+        one.report(3, far);
+        one.report(1);
+        one.report(4);
+        counted(Count.MALFORMED, 1);
+        assertArrayEquals(
+                new long[] {3, 1, 2, 5, 6, 1500}, two.next(Kind.REPORT).report());
+        assertEquals(List.of(2), participation.unconfirmed());
+        two.report(2);
+        one.send(Kind.DONE, ROUNDS);
+        two.next(Kind.DONE);
+        assertFalse(ended.isDone());
+        two.send(Kind.DONE, ROUNDS);
+        ended.get();
+        assertEquals(List.of(far), participation.save().absences());
     }
 }

@@ -1,0 +1,72 @@
+package grapevine.peers.internal.run;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Where a peer keeps what outlasts its process.
+ *
+ * @param ledger of the privacy that this plan has spent
+ * @param sameKey a glob for the ledgers beside it that count too; null if only this plan counts
+ */
+public record PeerFiles(Path checkpoint, Path ledger, String sameKey) {
+    private static final int DIGITS = 8; // of a key or a fingerprint in a name
+    private static final String CHECKPOINT = ".checkpoint", COUNT = ".gradients";
+
+    /** Beside a site's key. On its own data, all plans with this key spend the same privacy. */
+    public static PeerFiles ofSite(Path key, PlanFile.Site site, String fingerprint, boolean ownData) {
+        String plan = fingerprint.substring(0, DIGITS),
+                prefix = "privacy-" + site.publicKey().substring(0, DIGITS);
+        return new PeerFiles(
+                key.resolveSibling(site.name() + "-" + plan + CHECKPOINT),
+                key.resolveSibling(prefix + "-" + plan + (ownData ? "" : "-public") + ".ledger"),
+                ownData ? prefix + "-????????.ledger" : null);
+    }
+
+    Path outbox() {
+        return beside(".outbox");
+    }
+
+    Path lock() {
+        return beside(".lock");
+    }
+
+    /** The ledger of release 0.4.0, which is only a number of gradients. */
+    Path earlierCount() {
+        return beside(COUNT);
+    }
+
+    private Path beside(String ending) {
+        return checkpoint.resolveSibling(checkpoint.getFileName() + ending);
+    }
+
+    /** The ledgers of the other plans that count. */
+    List<Path> otherLedgers() throws IOException {
+        return others(sameKey, ledger);
+    }
+
+    /** The counts of release 0.4.0 for other plans of a site with this name, unless a ledger has taken them over. */
+    List<Path> otherEarlierCounts() throws IOException {
+        if (sameKey == null) return List.of();
+        String name = checkpoint.getFileName().toString();
+        int plan = name.length() - CHECKPOINT.length() - DIGITS;
+        return others(name.substring(0, plan) + "????????" + CHECKPOINT + COUNT, earlierCount()).stream()
+                .filter(count -> !Files.exists(count.resolveSibling(sameKey.replace(
+                        "????????", count.getFileName().toString().substring(plan, plan + DIGITS)))))
+                .toList();
+    }
+
+    private static List<Path> others(String glob, Path own) throws IOException {
+        if (glob == null) return List.of();
+        List<Path> found = new ArrayList<>();
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(own.toAbsolutePath().getParent(), glob)) {
+            for (Path file : files) if (!file.getFileName().equals(own.getFileName())) found.add(file);
+        }
+        return found.stream().sorted().toList();
+    }
+}

@@ -1,0 +1,150 @@
+package grapevine.peers.internal.run;
+
+import grapevine.core.GradientPrivacy;
+import grapevine.peers.internal.wire.PeerStopped;
+import grapevine.privacy.internal.accounting.RenyiAccountant;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CancellationException;
+
+/**
+ * The epsilon of a real peer, over all plans that its key has run on its own data. The ledger is written before anything
+ * that depends on a gradient leaves the process, so no crash lowers it.
+ */
+public final class SiteLedger {
+    private final PeerFiles files;
+    private final GradientPrivacy privacy;
+    private final RenyiAccountant accountant;
+    private final PlanLedger caveats; // of this process, which count once it has trained
+    private PlanLedger own, written, others;
+    private double limit = Double.POSITIVE_INFINITY;
+
+    /**
+     * Reads the ledgers, and writes nothing.
+     *
+     * @param privacy null if the plan has none
+     * @param notCovered by epsilon, with the data of this process
+     */
+    SiteLedger(PeerFiles files, GradientPrivacy privacy, List<String> notCovered) throws IOException {
+        this.files = files;
+        this.privacy = privacy;
+        accountant = privacy == null ? null : new RenyiAccountant(privacy.delta());
+        caveats = PlanLedger.uncovered(
+                privacy != null || files.sameKey() == null
+                        ? notCovered
+                        : List.of("Epsilon does not cover what this key has sent without DpSgd, as "
+                                + files.ledger().getFileName()
+                                + " records; if those were other people's data, delete that file."));
+        own = written = PlanLedger.read(files.ledger());
+        readOthers();
+    }
+
+    private void readOthers() throws IOException {
+        PlanLedger sum = PlanLedger.NOTHING;
+        if (privacy != null) {
+            for (Path file : files.otherLedgers()) sum = sum.plus(PlanLedger.read(file));
+            for (Path file : files.otherEarlierCounts())
+                sum = sum.plus(PlanLedger.uncovered(List.of("Epsilon does not cover the gradients of another plan in "
+                        + file.getFileName() + ", since release 0.4.0 did not record their noise; start that plan once"
+                        + " more to count them.")));
+        }
+        others = sum;
+    }
+
+    /** Takes over the copy in a checkpoint, in case the ledger was lost. */
+    void restore(PlanLedger copy) {
+        own = own.atLeast(copy);
+    }
+
+    /**
+     * Takes over what release 0.4.0 has counted without a sampling rate. Where no checkpoint shows the rate, it is 1, which
+     * costs the most.
+     *
+     * @param inCheckpoint the gradients in a checkpoint of that release, or 0
+     */
+    void importCount(long inCheckpoint, OptionalDouble rate) throws IOException {
+        long more = Math.max(inCheckpoint, PlanLedger.readCount(files.earlierCount())) - own.imported();
+        if (privacy == null || more <= 0) return;
+        String priced = "Release 0.4.0 counted " + more + " gradients without their sampling rate, so epsilon takes "
+                + (rate.isPresent() ? "that of the checkpoint's data." : "the rate 1, and is probably too large.");
+        String unit =
+                " For these gradients, it treats the number of rows as public, and holds for a row of the file only if --test was given.";
+        own = own.plus(PlanLedger.of(privacy.noiseMultiplier(), rate.orElse(1), more)
+                        .asImported())
+                .plus(PlanLedger.uncovered(List.of(files.sameKey() == null ? priced : priced + unit)));
+    }
+
+    /** From now on, refuses gradients that would take epsilon above this. */
+    public void limit(double epsilon) {
+        limit = epsilon;
+    }
+
+    /** Whether so many more gradients stay within the limit. */
+    boolean allows(double rate, long gradients) {
+        return limit == Double.POSITIVE_INFINITY || epsilonAfter(rate, gradients) <= limit;
+    }
+
+    /**
+     * Counts a gradient before it is taken.
+     *
+     * @throws PeerStopped if it would exceed the limit
+     */
+    void charge(double rate) {
+        if (!allows(rate, 1)) throw new PeerStopped(PeerStopped.Reason.EPSILON_LIMIT, List.of());
+        own = own.plus(PlanLedger.of(privacy.noiseMultiplier(), rate, 1)).plus(caveats);
+    }
+
+    /** Makes sure that the file covers a message that is about to be sent. */
+    void beforeMessage() {
+        own = own.plus(caveats);
+        write();
+    }
+
+    /** Writes what is new, and looks at plans that run at the same time. */
+    public void write() {
+        if (own.equals(written)) return;
+        try {
+            own.write(files.ledger());
+            written = own;
+            readOthers();
+        } catch (IOException e) {
+            if (Thread.currentThread().isInterrupted()) throw new CancellationException();
+            throw new UncheckedIOException("a peer needs to write " + files.ledger() + ", got " + e, e);
+        }
+    }
+
+    /** What this plan has spent. */
+    PlanLedger own() {
+        return own;
+    }
+
+    /** The plan's promise; without one, there is no epsilon. */
+    public Optional<GradientPrivacy> privacy() {
+        return Optional.ofNullable(privacy);
+    }
+
+    /** So far. */
+    public double epsilon() {
+        return epsilonAfter(1, 0);
+    }
+
+    /** Of the other plans alone. */
+    public double epsilonOfOtherPlans() {
+        return accountant.epsilon(others.mechanisms());
+    }
+
+    double epsilonAfter(double rate, long gradients) {
+        return accountant.epsilon(own.plus(others)
+                .plus(PlanLedger.of(privacy.noiseMultiplier(), rate, gradients))
+                .mechanisms());
+    }
+
+    /** Sentences on what epsilon does not cover, now or from earlier runs. */
+    public List<String> notCovered() {
+        return privacy == null ? List.of() : caveats.plus(own).plus(others).notCovered();
+    }
+}

@@ -1,0 +1,217 @@
+package grapevine.peers;
+
+import static grapevine.peers.TestSites.assertSays;
+import static grapevine.peers.TestSites.stopAfter;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import grapevine.Experiment;
+import grapevine.algorithms.DFedSam;
+import grapevine.data.Csv;
+import grapevine.inference.TrainedModel;
+import grapevine.privacy.DpSgd;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.concurrent.Future;
+import org.apache.commons.math3.util.MathArrays;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a site knows of its privacy before, during and after a plan. */
+@Tag("slow")
+@Timeout(300)
+class SiteEpsilonTest {
+    private static final DpSgd PRIVACY = new DpSgd(1, 1);
+
+    @TempDir
+    Path folder;
+
+    private TestSites sites;
+    private Experiment open, study;
+    private Path part, whole;
+
+    @BeforeEach
+    void write() throws IOException {
+        sites = new TestSites(folder);
+        open = Experiment.complete(2)
+                .data(new Csv(sites.table("sample", 200), "outcome"))
+                .model("softmax")
+                .batch(32);
+        study = open.trainWith(PRIVACY);
+        part = sites.table("part", 100);
+        whole = sites.table("whole", 1000);
+    }
+
+    @AfterEach
+    void close() {
+        sites.close();
+    }
+
+    private PeerRun north(Path data) throws Exception {
+        return sites.run((i, peer) -> peer.data(data)).get(0);
+    }
+
+    /** Opacus gives 33.5 for 100 steps at the rate 0.4, and 33.7 with 100 more at 0.04. */
+    @Test
+    void epsilonAddsUpOverThePlansOfAKeyEachAtItsOwnRate() throws Exception {
+        sites.save(Peers.plan(study, 100), 2, 80);
+        assertEquals(33.5, north(part).value("epsilon"), 0.05);
+        sites.save(Peers.plan(study, 100), 2, 800);
+
+        assertSays("its epsilon will be 33.7", sites.peer(0).data(whole).preview());
+        PeerRun again = north(whole);
+        assertEquals(33.7, again.value("epsilon"), 0.05);
+        assertEquals(
+                OptionalDouble.of(again.value("epsilon")),
+                TrainedModel.load(again.model().save(folder.resolve("north.safetensors")))
+                        .epsilon());
+    }
+
+    @Test
+    void epsilonOutlastsCorrectedDataAndTheLossOfEitherCheckpointOrLedger() throws Exception {
+        sites.save(Peers.plan(study, 5), 2, 80);
+        north(part);
+        sites.delete("*.checkpoint*");
+        assertEquals(PRIVACY.epsilon(0.4, 10), north(whole).value("epsilon"));
+        sites.delete("*.ledger");
+        assertEquals(PRIVACY.epsilon(0.4, 10), north(whole).value("epsilon"));
+    }
+
+    @Test
+    void epsilonCountsTheRoundsThatACrashHasUndoneAlsoAtAMeasuredRound() throws Exception {
+        sites.save(Peers.plan(study.algorithm(new TestSites.Scripted()).evaluateEvery(1), 10), 2, 80);
+        sites.run((i, peer) -> peer.data(part).waitUpTo(60), i -> stopAfter(4));
+        Path checkpoint = sites.files("north*.checkpoint").get(0);
+        byte[] older = Files.readAllBytes(checkpoint);
+        double spent = north(part).value("epsilon");
+        Files.write(checkpoint, older);
+
+        PeerRun alone = sites.peer(0).data(part).waitUpTo(1).run();
+
+        assertEquals(4, alone.history().last().round());
+        assertEquals(List.of(PRIVACY.epsilon(0.4, 10), spent), List.of(spent, alone.value("epsilon")));
+    }
+
+    @Test
+    void aPreviewChecksTheDataPredictsEpsilonAndWritesNothing() throws Exception {
+        sites.save(Peers.plan(study.algorithm(new DFedSam()).localSteps(3), 7), 2, 80);
+        Path gap = Files.writeString(
+                folder.resolve("gap.csv"), Files.readString(part).replace("dose", "grams"));
+        List<Path> before = sites.files("*");
+
+        String shown = sites.peer(0).data(part).preview();
+
+        assertSays("after 42 gradients with the sampling rate 0.400", shown); // two in each step
+        assertSays("What leaves this site:\n  to south: the algorithm's messages", shown);
+        assertFalse(shown.contains("warning"), shown);
+        assertSays("add --data FILE", sites.peer(0).preview());
+        assertSays(
+                "dose",
+                assertThrows(IllegalArgumentException.class, sites.peer(0).data(gap)::preview));
+        assertEquals(before, sites.files("*"));
+        assertSays(String.format(Locale.ROOT, "will be %.3g", north(part).value("epsilon")), shown);
+    }
+
+    @Test
+    void aSiteStopsAtItsLimitAndGoesOnOnlyWithAHigherOne() throws Exception {
+        sites.save(Peers.plan(study, 10).requireAllSites(), 2, 80);
+        Peer north = sites.peer(0).data(part), limited = north.epsilonLimit(PRIVACY.epsilon(0.4, 7) - 1e-9);
+        assertSays("and has not trained", assertThrows(IllegalStateException.class, north.epsilonLimit(0.5)::run));
+        assertSays("stops this site after 6 of 10 rounds, and with it all others", limited.preview());
+        Future<PeerRun> south = sites.start(sites.peer(1).data(part), round -> {});
+
+        for (int start = 0; start < 2; start++) {
+            PeerRun run = limited.run();
+            assertEquals(PRIVACY.epsilon(0.4, 6), run.value("epsilon"));
+            assertFalse(run.complete());
+            assertSays("north would exceed its limit of epsilon in round 7", run);
+        }
+
+        assertEquals(PRIVACY.epsilon(0.4, 10), north.run().value("epsilon"));
+        assertTrue(south.get().complete());
+    }
+
+    @Test
+    void aPlanWithoutNoiseMeetsNoLimitAndIsNamedByLaterPlans() throws Exception {
+        sites.save(Peers.plan(open, 2), 2, 80);
+        assertSays("They get no noise", sites.peer(0).data(part).preview());
+        assertSays(
+                "needs a plan with DpSgd",
+                assertThrows(
+                        IllegalArgumentException.class, sites.peer(0).data(part).epsilonLimit(3)::run));
+        assertEquals(OptionalDouble.empty(), north(part).model().epsilon());
+        sites.save(Peers.plan(study, 2), 2, 80);
+        assertSays(
+                "warning: Epsilon does not cover what this key has sent without DpSgd",
+                sites.peer(0).data(part).preview());
+    }
+
+    @Test
+    void aFileThatIsCorrectedBeforeRoundOneIsAcceptedAndHasCostNothing() throws Exception {
+        sites.save(Peers.plan(study, 3), 2, 800);
+        assertThrows(IllegalStateException.class, sites.peer(0).data(part).waitUpTo(1)::run);
+        assertEquals(PRIVACY.epsilon(0.04, 3), north(whole).value("epsilon"));
+    }
+
+    /** South's model is the mean of both steps, so it shows north's clipped sum, divided by 2 and the plan's 800. */
+    @Test
+    void oneRowOfTheFileMovesWhatANeighbourSeesByOneClippingNormAtMost() throws Exception {
+        sites.save(Peers.plan(open.batch(800).gossipSgd(1).trainWith(new DpSgd(0.1, 0)), 1), 2, 800);
+        List<String> rows = new ArrayList<>(Files.readAllLines(whole));
+        double[] before = null;
+        double largest = 0;
+        for (int removed = 0; removed < 3; removed++) {
+            Path file = Files.write(folder.resolve("fewer.csv"), rows);
+            double[] seen = sites.run((i, peer) -> peer.data(i == 0 ? file : whole))
+                    .get(1)
+                    .models()[0];
+            if (before != null) largest = Math.max(largest, MathArrays.distance(before, seen) * 2 * 800 / 0.1);
+            before = seen;
+            rows.remove(1);
+            sites.delete("*.checkpoint");
+        }
+        assertEquals(1, largest, 0.01);
+    }
+
+    @Test
+    void savingAPlanNamesItsWordsAndWarnsOfRareOnes() throws IOException {
+        List<String> visits = new ArrayList<>(Files.readAllLines(sites.table("visits", 120)));
+        for (int k = 0; k <= 120; k++)
+            visits.set(
+                    k,
+                    (k == 0 ? "name" : "Patient " + (char) ('A' + k % 5) + (char) ('a' + k % 8)) + "," + visits.get(k));
+        String ordinary = printedBySaving(study);
+        String named =
+                printedBySaving(study.data(new Csv(Files.write(folder.resolve("visits.csv"), visits), "outcome")));
+
+        assertTrue(ordinary.contains("smoker") && ordinary.contains("89") && !ordinary.contains("warning"), ordinary);
+        assertTrue(named.lines().anyMatch(line -> line.startsWith("warning: ") && line.contains("Patient ")), named);
+        assertSays("Patient Aa", sites.peer(1).preview());
+    }
+
+    private String printedBySaving(Experiment experiment) throws IOException {
+        PrintStream usual = System.err;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            sites.save(Peers.plan(experiment, 1), 2, 80);
+        } finally {
+            System.setErr(usual);
+        }
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+}
