@@ -91,7 +91,8 @@ final class PrivateGradients {
             Optional<NDArray> atOnce = plan.task() instanceof ClippedGradients task
                     ? task.clippedSums(models, drawn, privacy.clip())
                     : Optional.empty();
-            NDArray G = atOnce.orElseGet(() -> oneByOne(models, drawn, gradients));
+            // A shortcut may overflow for the model itself, and whether it does must not show who is in the batch.
+            NDArray G = atOnce.filter(DivergenceSearch::finite).orElseGet(() -> oneByOne(models, drawn, gradients));
             if (privacy.noiseMultiplier() > 0) {
                 NDArray z = RowBuffers.gaussian(
                         scratch, G.getShape(), G.getDataType(), r -> random("gradient noise", drawn.seeds()[r]));
@@ -121,10 +122,19 @@ final class PrivateGradients {
                         .toArray();
                 NDArray G = gradients.apply(Rows.some(Y, rows, scratch), single(drawn, rows, place));
                 NDArray norms = G.square().sum(new int[] {1}, true).sqrt();
-                NDArray clipped = G.div(norms.div(privacy.clip()).maximum(1));
+                NDArray clipped =
+                        zeroUnlessFinite(G.div(norms.div(privacy.clip()).maximum(1)), norms);
                 Rows.write(sums, clipped.addi(Rows.some(sums, rows, scratch)), rows);
             }
         return sums;
+    }
+
+    /** A run that stopped at a gradient that is not finite would reveal its example. */
+    private static NDArray zeroUnlessFinite(NDArray rows, NDArray norms) {
+        double[] each = Rows.doubles(norms);
+        boolean[] finite = new boolean[each.length];
+        for (int r = 0; r < each.length; r++) finite[r] = Double.isFinite(each[r]);
+        return Rows.all(finite) ? rows : Rows.where(finite, rows, rows.zerosLike());
     }
 
     /** The example at this place for some rows, with a seed of its own for dropout and augmentations. */

@@ -9,7 +9,7 @@ public interface ClippedGradients {
 
     /**
      * For each row of X, the sum of its examples' gradients, each scaled to a norm of at most {@code clip}; empty if the
-     * model has no such shortcut.
+     * model has no such shortcut. A gradient whose norm is not finite counts as zero.
      *
      * @param batch may have no example for a row, whose sum is then zero
      */

@@ -13,6 +13,7 @@ import grapevine.machine.internal.kernels.Loop;
 import grapevine.machine.internal.kernels.Matrix;
 import grapevine.machine.internal.kernels.Products;
 import grapevine.machine.internal.kernels.Scalar;
+import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
@@ -195,18 +196,41 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
             }
         }
 
+        /** A norm that is not finite spoils the sum, which is then computed again without such examples. */
         void addClipped(Matrix model, Examples batch, double clip, Matrix results) {
+            BitSet notFinite = addClipped(model, batch, clip, results, new BitSet());
+            if (!notFinite.isEmpty()) addClipped(model, batch, clip, results.clear(), notFinite);
+        }
+
+        /**
+         * Returns the examples whose norms are not finite.
+         *
+         * @param leftOut examples that count as zero; they keep their places, and so the others keep their dropout
+         */
+        private BitSet addClipped(Matrix model, Examples batch, double clip, Matrix results, BitSet leftOut) {
+            BitSet notFinite = new BitSet();
             GradientNorms norms = new GradientNorms(arena);
             Pass pass = new Pass(model, results, new SplittableRandom(batch.seed()), arena, norms);
             float[] noise = objective.noise(batch);
             for (int from = 0; from < batch.positions().length; from += together, endPass()) {
-                Layer.Output output = layers.forward(input(batch, noise, from), pass);
-                Matrix rows = derivatives(output, batch, from, 1);
+                BitSet zeros = leftOut.get(from, from + together);
+                Layer.Output output =
+                        layers.forward(transpose(cleared(inputRows(batch, noise, from), zeros), arena), pass);
+                Matrix rows = cleared(derivatives(output, batch, from, 1), zeros);
                 float[] factors = norms.squared(rows, output.backward()::apply);
-                for (int e = 0; e < factors.length; e++) factors[e] = (float) Math.min(1, clip / Math.sqrt(factors[e]));
+                for (int e = 0; e < factors.length; e++) {
+                    if (!Float.isFinite(factors[e])) notFinite.set(from + e);
+                    factors[e] = (float) Math.min(1, clip / Math.sqrt(factors[e]));
+                }
                 SCALE.run(new float[][] {factors}, 0, rows);
                 output.backward().apply(transpose(rows, arena));
             }
+            return notFinite;
+        }
+
+        private static Matrix cleared(Matrix rows, BitSet some) {
+            some.stream().forEach(e -> rows.rowRange(e, 1).clear());
+            return rows;
         }
 
         /** Those of the losses at the output, times the factor, with a row for each example. */
@@ -240,6 +264,10 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
 
         /** The examples of the pass that begins with this one, as columns. */
         Matrix input(Examples examples, float[] noise, int from) {
+            return transpose(inputRows(examples, noise, from), arena);
+        }
+
+        private Matrix inputRows(Examples examples, float[] noise, int from) {
             if (caller.isInterrupted()) throw new CancellationException();
             Samples samples = examples.samples();
             int[] positions = examples.positions();
@@ -249,7 +277,7 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
                 rows.write(e, 0, samples.features(), positions[from + e] * width, width);
                 if (more > 0) rows.write(e, width, noise, (from + e) * more, more);
             }
-            return transpose(rows, arena);
+            return rows;
         }
 
         void endPass() {
