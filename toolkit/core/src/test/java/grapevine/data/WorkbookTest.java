@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.tables.NamedColumns;
+import grapevine.data.internal.tables.NewRows;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -36,6 +37,19 @@ class WorkbookTest {
 
     private Csv book(String rows, String... merged) throws IOException {
         return book(Map.of("sheet", sheet(rows, merged)));
+    }
+
+    @Test
+    void mergedCellsMakeRowsDependOnEachOther() {
+        Csv harvest = written("harvest.xlsx").fillMissing(true);
+        Dataset data = harvest.test(harvest.file()).read();
+        List<String> classes = data.numeric() ? List.of() : data.classes();
+        assertEquals(
+                "the values of merged cells",
+                NewRows.labelled(data.metadata().encoding(), harvest.file(), classes, true)
+                        .dependences
+                        .get(0)
+                        .what());
     }
 
     @Test
