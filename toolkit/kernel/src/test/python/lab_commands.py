@@ -308,6 +308,8 @@ class Commands(LabCase):
         joins = [["peer", "study.plan", "--key", f"{site}/site.key", "--data", str(table), "--out", site] for site in "ab"]
         self.assertIn("holds the code of Mine", self.lab(*joins[0], status=2))
         self.assertIn("--help lists them", self.lab(*joins[0], "--accept", status=2))
+        self.assertIn("What leaves this site", self.lab(*joins[0], "--accept-code", "--show"))
+        self.assertIn("needs a plan with DpSgd", self.lab(*joins[0], "--accept-code", "--epsilon-limit", "2.5", status=2))
         self.assertIn("has not trained", self.lab(*joins[0], "--accept-code", "--wait", "1", status=1))
         with ThreadPoolExecutor() as pool:
             for said in pool.map(lambda join: self.lab(*join, "--accept-code"), joins):

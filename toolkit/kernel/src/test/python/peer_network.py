@@ -133,7 +133,9 @@ class PeersInNamespaces(unittest.TestCase):
         self.until(lambda: self.round("north") > killed + 30)
         peers["south"] = self.peer("south", "--listen", "0.0.0.0")
         for site, peer in peers.items():
-            self.assertEqual(0, peer.wait(PATIENCE), self.log(site))
+            self.assertEqual(1, peer.wait(PATIENCE), self.log(site))
+            for missed in "east", "south":
+                self.assertRegex(self.log(site), rf"north missed {missed} in \d+ rounds .* for \d+\.\d seconds")
 
         self.assertRegex(self.log("south"), r"It goes on from round [1-9]")
         last = []

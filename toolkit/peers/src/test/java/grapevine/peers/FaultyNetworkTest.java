@@ -5,9 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ai.djl.ndarray.NDArray;
+import com.google.common.util.concurrent.Uninterruptibles;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.algorithms.GossipSgd;
 import grapevine.checkpoint.Checkpoint;
+import grapevine.core.Algorithm;
+import grapevine.core.Round;
 import grapevine.data.Csv;
 import grapevine.inference.TrainedModel;
 import grapevine.peers.internal.command.PeerCommand;
@@ -140,7 +145,21 @@ class FaultyNetworkTest {
         }
     }
 
-    /** 2 MB take eight seconds towards one site, and no time towards the other, which is done at once. */
+    /** Gossip SGD, before whose one exchange a test can act. */
+    record OneExchange() implements Algorithm<GossipSgd.State> {
+        @Override
+        public GossipSgd.State init(NDArray X0) {
+            return new GossipSgd.State(X0);
+        }
+
+        @Override
+        public GossipSgd.State step(GossipSgd.State state, Round round) {
+            TestSites.act(round);
+            return init(round.mix(state.models().sub(round.gradients(state.models()))));
+        }
+    }
+
+    /** A message takes eight seconds. North sends once it has south's, and so is done at that moment. */
     @Test
     void theLastMessageArrivesOverASlowLink() throws Exception {
         Path table = sites.table("all", 200);
@@ -148,15 +167,18 @@ class FaultyNetworkTest {
                 Peers.plan(
                                 Experiment.complete(2)
                                         .data(new Csv(table, "outcome"))
-                                        .model("mlp(700, 700)"),
+                                        .model("mlp(700, 700)")
+                                        .algorithm(new OneExchange()),
                                 1)
                         .timeout(120),
                 2,
-                160);
+                160,
+                0);
         try (Relay south = relay(1)) {
             south.rate(250_000);
             List<PeerRun> runs = sites.run(
-                    (i, peer) -> i == 0 ? peer.data(table) : peer.data(table).listen(BEHIND_RELAY));
+                    (i, peer) -> i == 0 ? peer.data(table) : peer.data(table).listen(BEHIND_RELAY),
+                    i -> round -> Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(i == 0 ? 10 : 0)));
             assertTrue(runs.stream().allMatch(PeerRun::complete), runs.toString());
             assertArrayEquals(runs.get(0).models()[0], runs.get(1).models()[0], 1e-6);
         }

@@ -41,7 +41,7 @@ final class TestSites implements AutoCloseable {
 
         @Override
         public GossipSgd.State step(GossipSgd.State state, Round round) {
-            BEFORE_ROUND.get().accept(round.local().t());
+            act(round);
             NDArray X = round.mix(state.models());
             return new GossipSgd.State(round.mix(X.sub(round.gradients(X).mul(0.01))));
         }
@@ -49,6 +49,11 @@ final class TestSites implements AutoCloseable {
 
     TestSites(Path folder) {
         this.folder = folder;
+    }
+
+    /** Does what the test has chosen for this site. */
+    static void act(Round round) {
+        BEFORE_ROUND.get().accept(round.local().t());
     }
 
     /** As by Ctrl-C, once so many rounds are done. */
