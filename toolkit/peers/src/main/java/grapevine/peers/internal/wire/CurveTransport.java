@@ -23,7 +23,10 @@ import java.util.function.BiConsumer;
  * anything in the message.
  */
 public final class CurveTransport implements AutoCloseable {
-    private static final long LEAST_SILENCE = 2000, MOST_SILENCE = 10_000, LINGER = 5000; // milliseconds
+    private static final long LEAST_SILENCE = 2000,
+            MOST_SILENCE = 10_000,
+            LINGER = 5000,
+            STUCK = 30_000; // milliseconds
 
     /** Finds the addresses of a host, which may take long. */
     interface Resolver {
@@ -34,7 +37,7 @@ public final class CurveTransport implements AutoCloseable {
     private final ExecutorService delivery = Executors.newSingleThreadExecutor(CurveTransport::daemon);
     private final ExecutorService lookups = Executors.newCachedThreadPool(CurveTransport::daemon);
     private final Map<Integer, Link> links = new ConcurrentHashMap<>();
-    private final Sockets sockets = new Sockets();
+    private final Sockets sockets = new Sockets((thread, broken) -> fail(broken));
     private final KeyPair keys;
     private final long limit;
     private final Tally tally;
@@ -115,10 +118,14 @@ public final class CurveTransport implements AutoCloseable {
             try {
                 if (running) task.run();
             } catch (RuntimeException | Error broken) {
-                failure = broken;
-                running = false;
+                fail(broken);
             }
         });
+    }
+
+    private void fail(Throwable broken) {
+        failure = broken;
+        running = false;
     }
 
     private CompletableFuture<List<InetAddress>> lookUp(String host) {
@@ -205,7 +212,12 @@ public final class CurveTransport implements AutoCloseable {
         finish(network, LINGER);
         running = false;
         sockets.wake();
-        closed.join();
+        try {
+            closed.orTimeout(STUCK, TimeUnit.MILLISECONDS).join();
+        } catch (CompletionException stuck) {
+            if (failure != null) stuck.addSuppressed(failure);
+            throw new IllegalStateException("Bug: the peer cannot close its sockets", stuck);
+        }
         lookups.shutdown();
         finish(delivery, LEAST_SILENCE);
     }

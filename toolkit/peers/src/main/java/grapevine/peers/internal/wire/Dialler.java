@@ -2,6 +2,7 @@ package grapevine.peers.internal.wire;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -20,7 +21,7 @@ import zmq.Msg;
 final class Dialler {
     private static final long FIRST_PAUSE = 50, LONGEST_PAUSE = 1000; // milliseconds between attempts
     private static final long FIRST_PATIENCE = 1000, MOST_PATIENCE = 5000; // milliseconds for ZeroMQ's greeting
-    private static final int NEVER = 1 << 29; // milliseconds
+    private static final int UNPOLLED = 150, NEVER = 1 << 29; // milliseconds
 
     private final Sockets sockets;
     private final KeyPair keys;
@@ -93,7 +94,10 @@ final class Dialler {
             if (greeted && !attempt.probe) dial(attempt.address, true);
             else fail(other);
         } else if (attempt.probe && attempt.hasRoom()) fail(LinkProblem.OLD_RELEASE);
-        else if (attempt.silence() > (greeted ? silence + 2 * patience : patience)) {
+        else if (!greeted && attempt.isForgotten()) {
+            attempt.close();
+            dial(attempt.address, attempt.probe);
+        } else if (attempt.silence() > (greeted ? silence + 2 * patience : patience)) {
             patience = Math.min(2 * patience, MOST_PATIENCE);
             fail(greeted ? LinkProblem.UNFINISHED : other);
         }
@@ -118,6 +122,8 @@ final class Dialler {
         final boolean probe;
         private final ZMQ.Socket socket;
         private final AtomicInteger events = new AtomicInteger();
+        private volatile SocketChannel channel;
+        private long polled = sockets.now();
 
         Dialled(InetAddress address, boolean probe) {
             super(sockets, true);
@@ -139,8 +145,15 @@ final class Dialler {
         }
 
         private void observe(zmq.ZMQ.Event event) {
+            if (event.event == ZMQ.EVENT_CONNECTED) channel = (SocketChannel) event.arg;
             events.updateAndGet(seen -> seen | event.event);
             sockets.wake();
+        }
+
+        /** Whether JeroMQ has stopped polling the channel, as a race in its poller does to some new connections. */
+        boolean isForgotten() {
+            if (channel == null || channel.isRegistered()) polled = sockets.now();
+            return sockets.now() - polled > UNPOLLED;
         }
 
         boolean saw(int anyOf) {

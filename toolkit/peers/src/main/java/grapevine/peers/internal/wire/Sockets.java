@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.zeromq.SocketType;
 import org.zeromq.ZContext;
 import org.zeromq.ZMQ;
+import zmq.Msg;
 
 /**
  * The ZeroMQ sockets of a transport. One thread makes, uses and closes them all, and it is never interrupted, which
@@ -20,6 +21,7 @@ import org.zeromq.ZMQ;
  */
 final class Sockets implements AutoCloseable {
     static final int BATCH = 64; // messages that are read from a socket before the others have their turn
+    private static final int LARGEST = Frame.HEADER + Frame.BODY + Frame.ENCRYPTION; // bytes
     private static final long TICK = 100; // milliseconds
     private static final long LONGEST_STEP = TimeUnit.MILLISECONDS.toNanos(3 * TICK);
     private static final int QUEUED = 4 * Connection.WINDOW; // frames; JeroMQ reports free room in halves of this
@@ -30,7 +32,9 @@ final class Sockets implements AutoCloseable {
     private final Selector selector;
     private long elapsed, last = System.nanoTime();
 
-    Sockets() {
+    /** The handler learns what has ended a thread of JeroMQ, such as a lack of memory. */
+    Sockets(Thread.UncaughtExceptionHandler handler) {
+        context.setUncaughtExceptionHandler(handler);
         try {
             selector = Selector.open();
         } catch (IOException e) {
@@ -53,7 +57,9 @@ final class Sockets implements AutoCloseable {
         socket.setLinger(0);
         socket.setSndHWM(QUEUED);
         socket.setRcvHWM(QUEUED);
-        socket.setMaxMsgSize((long) Frame.HEADER + Frame.BODY + Frame.ENCRYPTION);
+        socket.setMaxMsgSize(LARGEST);
+        // A negative size passes JeroMQ's check and becomes any int. An empty frame ends the connection instead.
+        socket.setMsgAllocator(size -> new Msg(size < 0 || size > LARGEST ? 0 : size));
         try {
             open.put(socket, socket.getFD().register(selector, SelectionKey.OP_READ));
         } catch (ClosedChannelException e) {
