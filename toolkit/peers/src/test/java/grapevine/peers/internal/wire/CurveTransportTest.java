@@ -136,7 +136,9 @@ class CurveTransportTest {
     }
 
     private Relay relayTo(Site site) {
-        return closedLater(new Relay(new InetSocketAddress(LOOPBACK, 0), new InetSocketAddress(LOOPBACK, site.port())));
+        return closedLater(new Relay(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), site.port())));
     }
 
     /** Links south, which does not listen, to north. */
@@ -313,7 +315,7 @@ class CurveTransportTest {
 
     @Test
     void aNeighbourIsFoundAfterAWebServerHadItsPort() throws Exception {
-        ServerSocket web = closedLater(new ServerSocket(0, 50, InetAddress.getByName(LOOPBACK)));
+        ServerSocket web = closedLater(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         south.connect(0, web.getLocalPort());
         closedLater(web.accept())
                 .getOutputStream()
@@ -327,7 +329,7 @@ class CurveTransportTest {
     @Test
     @Tag("long")
     void aNeighbourIsFoundThoughASilentProgramKeepsTheFirstConnection() throws Exception {
-        ServerSocket silent = closedLater(new ServerSocket(0, 50, InetAddress.getByName(LOOPBACK)));
+        ServerSocket silent = closedLater(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         south.connect(0, silent.getLocalPort());
         opened.push(silent.accept());
         silent.close();

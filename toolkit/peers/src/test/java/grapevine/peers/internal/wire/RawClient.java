@@ -7,6 +7,7 @@ import com.neilalexander.jnacl.crypto.curve25519xsalsa20poly1305;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ final class RawClient implements AutoCloseable {
 
     /** Connects on loopback, and exchanges the greetings. */
     RawClient(int port) throws IOException {
-        socket = new Socket("127.0.0.1", port);
+        socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(60_000);
         in = new DataInputStream(socket.getInputStream());
         socket.getOutputStream().write(Arrays.copyOf(text("\377\0\0\0\0\0\0\0\1\177\3\0CURVE"), 64));
