@@ -23,6 +23,7 @@ final class OptionWarnings {
             DelayWarning.of(setup, loop).ifPresent(all::add);
             all.addAll(new VoidedGuarantees(setup, loop).warnings());
         }
+        all.addAll(PrivacyWarning.of(setup));
         return all;
     }
 

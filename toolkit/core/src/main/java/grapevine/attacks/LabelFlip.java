@@ -5,6 +5,7 @@ import grapevine.core.Attack;
 import grapevine.data.Dataset;
 import grapevine.data.Poisoning;
 import grapevine.data.Samples;
+import grapevine.data.internal.coupling.RowWise;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -20,7 +21,7 @@ import java.util.stream.IntStream;
  * <p>Fang, Cao, Jia, Gong, <a href="https://arxiv.org/abs/1911.11815">Local Model Poisoning Attacks to Byzantine-Robust
  * Federated Learning</a>, USENIX Security 2020.
  */
-public record LabelFlip() implements Attack, Poisoning {
+public record LabelFlip() implements Attack, Poisoning, RowWise {
 
     @Override
     public NDArray forge(NDArray own, NDArray honest, RandomGenerator random) {

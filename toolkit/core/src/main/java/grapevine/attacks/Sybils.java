@@ -5,6 +5,7 @@ import grapevine.core.Attack;
 import grapevine.data.Dataset;
 import grapevine.data.Poisoning;
 import grapevine.data.Samples;
+import grapevine.data.internal.coupling.RowWise;
 import java.util.random.RandomGenerator;
 
 /**
@@ -16,7 +17,7 @@ import java.util.random.RandomGenerator;
  * <p>Werthenbach, Pouwelse, <a href="https://arxiv.org/abs/2306.15044">Towards Sybil Resilience in Decentralized
  * Learning</a>, 2023.
  */
-public record Sybils() implements Attack, Poisoning {
+public record Sybils() implements Attack, Poisoning, RowWise {
     private static final LabelFlip FLIP = new LabelFlip();
 
     @Override

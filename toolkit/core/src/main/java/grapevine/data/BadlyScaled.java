@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.RowWise;
 import grapevine.data.internal.tables.Scaling;
 import java.util.SplittableRandom;
 
@@ -18,7 +19,7 @@ import java.util.SplittableRandom;
  * @param decades how many powers of ten lie between the largest and the smallest unit, in [0, 30]; 0 changes nothing
  * @param seed of the draw
  */
-public record BadlyScaled(Source source, double decades, long seed) implements Derived {
+public record BadlyScaled(Source source, double decades, long seed) implements Derived, RowWise {
 
     public BadlyScaled {
         Records.require(source != null, "BadlyScaled(source, decades, seed) needs a source, got null");

@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
@@ -23,7 +24,7 @@ import org.apache.commons.csv.CSVRecord;
  * <p>Casanueva, Temcinas, Gerz, Henderson, Vulic: Efficient Intent Detection with Dual Sentence Encoders, 2020. CC BY
  * 4.0. Files: {@code banking77/train.csv} and {@code test.csv}, original or gzip'ed.
  */
-public record Banking77() implements TextSource {
+public record Banking77() implements TextSource, PublicData {
     private static final String NAME = "Banking77", TERMS = "CC BY 4.0";
     private static final String REPOSITORY = "https://raw.githubusercontent.com/PolyAI-LDN/task-specific-datasets/";
 

@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.RowWise;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -13,7 +14,7 @@ import java.util.random.RandomGenerator;
  *   Experiment.ring(3).data(new Csv(Path.of("patients.csv"), "outcome").clients("hospital"))
  * }</pre>
  */
-public record ByClient() implements Partition {
+public record ByClient() implements Partition, RowWise {
 
     /**
      * The client of each training example.

@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.RowWise;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -20,7 +21,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  *
  * @param source the examples
  */
-public record CanonicalOrder(Source source) implements Derived {
+public record CanonicalOrder(Source source) implements Derived, RowWise {
 
     public CanonicalOrder {
         Records.require(source != null, "CanonicalOrder(source) needs a source, got null");

@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Remote;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
  * <p>Krizhevsky: Learning Multiple Layers of Features from Tiny Images, 2009. No terms are stated. Files: those of the
  * binary version in {@code cifar-10/cifar-10-batches-bin/}, original or gzip'ed.
  */
-public record Cifar10() implements Source {
+public record Cifar10() implements Source, PublicData {
 
     private static final String FOLDER = "cifar-10/cifar-10-batches-bin/";
     private static final int BATCHES = 5;

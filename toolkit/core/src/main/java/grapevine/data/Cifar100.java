@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
@@ -18,7 +19,7 @@ import java.util.Map;
  *
  * @param coarse whether the label is the group (20 classes) instead of the thing (100 classes)
  */
-public record Cifar100(boolean coarse) implements Source {
+public record Cifar100(boolean coarse) implements Source, PublicData {
 
     private static final String FOLDER = "cifar-100/cifar-100-binary/";
     private static final String FIRST = "train.first-10000.bin";

@@ -1,6 +1,8 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.tables.CellEdits;
@@ -97,7 +99,7 @@ public record Csv(
         @Added("false") boolean holdOutLastRows,
         @Added String holdOutGroups,
         @Added Window window)
-        implements Source {
+        implements Source, CouplesRows {
 
     public Csv {
         if (file == null || label == null)
@@ -509,5 +511,15 @@ public record Csv(
         } catch (IOException e) {
             throw Reading.unreadable(file, e);
         }
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return TableSources.couplings(testSplit(), window);
+    }
+
+    /** Empty if files give the test rows. */
+    List<Coupling> testSplit() {
+        return siteFiles().hasTests() ? List.of() : List.of(Coupling.testSplit("call test(file)"));
     }
 }

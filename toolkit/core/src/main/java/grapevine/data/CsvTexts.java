@@ -3,6 +3,8 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.tables.TextRows;
 import java.util.List;
@@ -21,7 +23,7 @@ import java.util.List;
  * @param table the file with its label, clients, test file and format
  * @param column the name of the column of texts
  */
-public record CsvTexts(Csv table, String column) implements TextSource {
+public record CsvTexts(Csv table, String column) implements TextSource, CouplesRows {
 
     /**
      * Checks the values, and reads no file.
@@ -69,5 +71,10 @@ public record CsvTexts(Csv table, String column) implements TextSource {
     @Override
     public Partition partition() {
         return table.partition();
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return table.testSplit();
     }
 }

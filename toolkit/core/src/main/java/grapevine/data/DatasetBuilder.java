@@ -3,6 +3,7 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.labels.LabelRows;
@@ -11,6 +12,7 @@ import grapevine.data.internal.labels.LabelSpace.Kind;
 import grapevine.data.internal.tables.Labels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -235,5 +237,17 @@ final class DatasetBuilder {
         IntUnaryOperator client = i -> all.subjects().length == 0 ? 0 : all.subjects()[i];
         IntUnaryOperator group = stratified ? i -> client.applyAsInt(i) * Labels.MAX_CLASSES + all.labels()[i] : client;
         return parts.get(0).split(name, group, seed).stream().map(all::at).toList();
+    }
+
+    /**
+     * How rows affect each other in a data set that was built here.
+     *
+     * @param remedy how its reader is given test examples
+     */
+    static List<Coupling> couplings(Dataset built, boolean testsGiven, String remedy) {
+        List<Coupling> all = new ArrayList<>();
+        if (!testsGiven) all.add(Coupling.testSplit(remedy));
+        if (built.numeric() && built.train().targetWidth() == 1) all.add(Coupling.TARGET_SCALE);
+        return all;
     }
 }

@@ -1,9 +1,12 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.sampling.Pools;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -20,7 +23,7 @@ import java.util.stream.IntStream;
  * @param shards the number of all shards, >= drawn
  * @param seed of the draw
  */
-public record DrawnShards(Source source, int drawn, int shards, long seed) implements Derived {
+public record DrawnShards(Source source, int drawn, int shards, long seed) implements Derived, CouplesRows {
 
     public DrawnShards {
         Records.require(source != null, "DrawnShards(source, drawn, shards, seed) needs a source, got null");
@@ -50,5 +53,10 @@ public record DrawnShards(Source source, int drawn, int shards, long seed) imple
 
     private int start(int shard, int examples) {
         return (int) ((long) examples * shard / shards);
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return List.of(Coupling.byPosition("DrawnShards"));
     }
 }

@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.RowWise;
 
 /**
  * Synthetic data drawn anew for each seed of an experiment, so that the deviation over seeds includes that over data
@@ -12,7 +13,7 @@ import grapevine.core.Records;
  *
  * @param source a source with a seed, which the experiment's seed replaces
  */
-public record EachSeed(Source source) implements Source {
+public record EachSeed(Source source) implements Source, RowWise {
 
     public EachSeed {
         Records.require("EachSeed(source)", source, "Source");

@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import java.util.List;
 
@@ -10,7 +11,7 @@ import java.util.List;
  * <a href="https://arxiv.org/abs/1708.07747">arXiv:1708.07747</a>. MIT licence. Files: the four {@code idx} files in
  * {@code fashion-mnist/}, original or gzip'ed.
  */
-public record FashionMnist() implements Source {
+public record FashionMnist() implements Source, PublicData {
     private static final List<String> CLASSES = List.of(
             "T-shirt/top", "trouser", "pullover", "dress", "coat", "sandal", "shirt", "sneaker", "bag", "ankle boot");
     private static final Idx FILES = new Idx(

@@ -1,8 +1,11 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.sampling.Pools;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
@@ -12,7 +15,7 @@ import java.util.SplittableRandom;
  * @param examples the number of training examples, >= 1
  * @param seed of the draw
  */
-public record Few(Source source, int examples, long seed) implements Derived {
+public record Few(Source source, int examples, long seed) implements Derived, CouplesRows {
 
     public Few {
         Records.require(source != null, "Few(source, examples, seed) needs a source, got null");
@@ -27,5 +30,10 @@ public record Few(Source source, int examples, long seed) implements Derived {
                         + all.name() + ", got " + examples);
         int[] drawn = Arrays.copyOf(Pools.order(all.train().size(), new SplittableRandom(seed)), examples);
         return all.with(all.train().at(drawn), all.test());
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return List.of(Coupling.byPosition("Few"));
     }
 }

@@ -1,6 +1,9 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -13,7 +16,7 @@ import java.util.stream.IntStream;
  * @param train the number of training examples, >= 1
  * @param test the number of test examples, >= 1
  */
-public record FirstExamples(Source source, int train, int test) implements Derived {
+public record FirstExamples(Source source, int train, int test) implements Derived, CouplesRows {
 
     public FirstExamples {
         Records.require(source != null, "FirstExamples(source, train, test) needs a source, got null");
@@ -32,5 +35,10 @@ public record FirstExamples(Source source, int train, int test) implements Deriv
         return all.with(
                 all.train().at(IntStream.range(0, train).toArray()),
                 all.test().at(IntStream.range(0, test).toArray()));
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return List.of(Coupling.byPosition("FirstExamples"));
     }
 }

@@ -1,6 +1,8 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.sampling.HoldOut;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,7 +17,7 @@ import java.util.stream.IntStream;
  * @param share the share of the training examples that is held out, in (0, 1)
  * @param seed of the draw
  */
-public record HeldOut(Source source, double share, long seed) implements Derived {
+public record HeldOut(Source source, double share, long seed) implements Derived, CouplesRows {
 
     public HeldOut {
         Records.require(source != null, "HeldOut(source, share, seed) needs a source, got null");
@@ -52,5 +54,10 @@ public record HeldOut(Source source, double share, long seed) implements Derived
                 parts.get(0).length != 0,
                 "HeldOut(source, share, seed) needs different examples, got " + size + " copies of one");
         return parts;
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return List.of(Coupling.byPosition("HeldOut"));
     }
 }

@@ -3,6 +3,8 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.FolderLayout;
 import grapevine.data.internal.formats.ImageFolderReader;
@@ -60,7 +62,7 @@ public record ImageFolder(
         @Added("false") boolean clients,
         @Added Path masks,
         @Added Path testMasks)
-        implements Source {
+        implements Source, CouplesRows {
     private static final int DEFAULT_SIZE = 32;
 
     /**
@@ -234,5 +236,10 @@ public record ImageFolder(
             notes.add("warning: no test image is from " + Quoted.of(untested)
                     + "; OwnTestScores needs some of each site");
         return data.clients(sites).notes(notes);
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return layout().test().isEmpty() ? List.of(Coupling.testSplit("call test(folder)")) : List.of();
     }
 }

@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.RowWise;
 import grapevine.data.internal.io.Jpeg;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.sampling.Pools;
@@ -20,7 +21,7 @@ import java.util.random.RandomGenerator;
  * @param clients how many clients, &gt;= 1
  * @param quality of the compression, in (0, 1]: 0.1 leaves clear blocks, 0.75 is hardly visible, 1 only rounds shades
  */
-public record JpegNoise(int clients, double quality) implements Corruption {
+public record JpegNoise(int clients, double quality) implements Corruption, RowWise {
 
     public JpegNoise {
         Records.require(clients >= 1, "JpegNoise(clients, quality) needs clients >= 1, got " + clients);

@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Remote;
 import grapevine.data.internal.sampling.Bins;
@@ -25,7 +26,7 @@ import java.util.Map;
  *
  * @param side the height and width to which the images are scaled, from 16 to 512
  */
-public record KvasirSeg(int side) implements Source {
+public record KvasirSeg(int side) implements Source, PublicData {
 
     private static final String FOLDER = "kvasir-seg/Kvasir-SEG/";
     private static final int OF_EACH = 25, FOR_TESTING = 3;

@@ -2,6 +2,8 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.LeafReader;
 import grapevine.data.internal.formats.RawExamples;
@@ -36,7 +38,7 @@ import java.util.Set;
  * @param imageSize the side of the square to which these images are resized; 0: 84, or the size of a pretrained model
  */
 public record Leaf(Path path, Path test, int users, Path images, Target target, long seed, @Added("0") int imageSize)
-        implements Source {
+        implements Source, CouplesRows {
 
     /**
      * Checks the values; the files are read by {@link #load}.
@@ -134,5 +136,11 @@ public record Leaf(Path path, Path test, int users, Path images, Target target, 
                 new DatasetBuilder(name, target == Target.AUTO && whole ? Target.CLASSES : target, seed);
         notes.forEach(builder::note);
         return builder.build(parts).clients(clients);
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return DatasetBuilder.couplings(
+                load(), test != null || LeafReader.files(path).size() == 2, "call test(file)");
     }
 }

@@ -1,6 +1,8 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.LibSvmFile;
 import grapevine.data.internal.formats.RawExamples;
@@ -9,6 +11,7 @@ import grapevine.internal.names.FileNames;
 import grapevine.internal.stored.Added;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,7 +30,8 @@ import java.util.stream.Stream;
  * @param seed of the split into training and test rows, if there is no test file
  * @param target what the labels mean
  */
-public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\"") Target target) implements Source {
+public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\"") Target target)
+        implements Source, CouplesRows {
 
     private static final String PAGE = "https://www.csie.ntu.edu.tw/~cjlin/libsvmtools/datasets/";
 
@@ -115,5 +119,16 @@ public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\
                         .orElseThrow(() ->
                                 new IllegalArgumentException("LibSvm needs the file " + file + ", got none here or in "
                                         + DataFolder.path() + "; fetch it from " + PAGE + " and put it there"));
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        List<Coupling> all =
+                new ArrayList<>(DatasetBuilder.couplings(load(), test.isPresent(), "use new LibSvm(train, test)"));
+        all.add(new Coupling(
+                Coupling.Kind.SHARED,
+                "the number of features, which follows the file's indices",
+                "pass a Dataset of a fixed width"));
+        return all;
     }
 }

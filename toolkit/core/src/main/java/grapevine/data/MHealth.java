@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Remote;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ import java.util.stream.IntStream;
  *
  * @param test the people whose data are for testing, from 1 to 10
  */
-public record MHealth(List<Integer> test) implements Source {
+public record MHealth(List<Integer> test) implements Source, PublicData {
     static final int SUBJECTS = 10;
     /** The activities in the order of their labels, from 1. */
     static final List<String> CLASSES = List.of(

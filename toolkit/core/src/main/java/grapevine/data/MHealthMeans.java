@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.stream.IntStream;
  *
  * @param test the people whose data are for testing, from 1 to 10
  */
-public record MHealthMeans(List<Integer> test) implements Source {
+public record MHealthMeans(List<Integer> test) implements Source, PublicData {
     private static final String NAME = "MHEALTH, means of 32 rows";
     private static final String FILE = "mhealth/means-of-32/mHealth_subject%d.means-of-32.tsv";
     private static final int WINDOW = 32;

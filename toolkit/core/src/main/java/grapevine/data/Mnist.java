@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import java.util.List;
 
@@ -9,7 +10,7 @@ import java.util.List;
  * <p>LeCun, Bottou, Bengio, Haffner: Gradient-Based Learning Applied to Document Recognition, Proceedings of the IEEE,
  * 1998. No terms are stated. Files: the four {@code idx} files in {@code mnist/}, original or gzip'ed.
  */
-public record Mnist() implements Source {
+public record Mnist() implements Source, PublicData {
     private static final Idx FILES = new Idx(
             "MNIST",
             "mnist",

@@ -4,6 +4,8 @@ import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
 import grapevine.core.WholeFile;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.NpzFile;
 import grapevine.data.internal.formats.NpzWriter;
@@ -38,7 +40,7 @@ import java.util.Set;
  * @param target what the labels mean
  * @param seed of the split, if there are no test arrays
  */
-public record Npz(Path file, List<String> arrays, Target target, long seed) implements Source {
+public record Npz(Path file, List<String> arrays, Target target, long seed) implements Source, CouplesRows {
 
     /**
      * Checks the values; the file is read by {@link #load}.
@@ -145,5 +147,11 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
         if (data.masked()) npz.bytes("y_" + part, data.shape().subList(1, 3), samples.masks());
         else if (samples.targetWidth() > 0) npz.floats("y_" + part, List.of(samples.targetWidth()), samples.targets());
         else npz.integers("y_" + part, samples.labels());
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return DatasetBuilder.couplings(
+                load(), new NpzFile(file, note -> {}).hasTests(arrays), "give it x_test and y_test");
     }
 }

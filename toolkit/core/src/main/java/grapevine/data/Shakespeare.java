@@ -2,6 +2,7 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
+import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
@@ -34,7 +35,7 @@ import java.util.stream.IntStream;
  * @param speakers how many of those with the most text, 2 to 100; client 0 has the most
  * @param stride the number of characters from one example of {@link #load()} to the next, >= 1; LEAF has 1
  */
-public record Shakespeare(int speakers, int stride) implements TextSource {
+public record Shakespeare(int speakers, int stride) implements TextSource, PublicData {
     private static final String ALPHABET = "\n !$&',-.3:;?ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
     private static final int WINDOW = 80, MAX_SPEAKERS = 100;
     private static final String REPOSITORY = "https://raw.githubusercontent.com/karpathy/char-rnn/";

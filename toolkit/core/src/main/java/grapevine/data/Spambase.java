@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Remote;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.util.Map;
  *
  * @param seed of the split into training and test rows
  */
-public record Spambase(long seed) implements Source {
+public record Spambase(long seed) implements Source, PublicData {
 
     private static final List<String> CLASSES = List.of("no spam", "spam");
     private static final Remote REMOTE =

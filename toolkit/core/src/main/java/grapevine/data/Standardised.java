@@ -1,7 +1,10 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.tables.Scaling;
+import java.util.List;
 
 /**
  * Another source's data with every feature shifted and scaled to mean 0 and variance 1 over the training examples, as
@@ -14,7 +17,7 @@ import grapevine.data.internal.tables.Scaling;
  *
  * @param source the data; tables are standardised already
  */
-public record Standardised(Source source) implements Derived {
+public record Standardised(Source source) implements Derived, CouplesRows {
     private static final double CONSTANT = 1e-12; // a variance below this is rounding
 
     public Standardised {
@@ -51,5 +54,10 @@ public record Standardised(Source source) implements Derived {
             features[k] = (float) ((features[k] - mean[c]) / deviation(variance[c]));
         }
         return new Samples(features, old.labels(), old.masks(), old.targets(), old.subjects());
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return List.of(new Coupling(Coupling.Kind.SHARED, "the means and deviations of Standardised", "leave it out"));
     }
 }

@@ -1,6 +1,8 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.tables.CellEdits;
 import grapevine.data.internal.tables.CellEdits.GapMark;
@@ -69,7 +71,7 @@ public record TableSource(
         @Added("false") boolean holdOutLastRows,
         @Added String holdOutGroups,
         @Added Window window)
-        implements Source {
+        implements Source, CouplesRows {
 
     public TableSource {
         Records.require(
@@ -317,5 +319,11 @@ public record TableSource(
     @Override
     public Partition partition() {
         return clients != null ? new ByClient() : Source.super.partition();
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return TableSources.couplings(
+                test != null ? List.of() : List.of(Coupling.testSplit("call test(rows)")), window);
     }
 }

@@ -2,6 +2,8 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Reading;
 import grapevine.internal.names.NaturalOrder;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
  *
  * @param folder has the files; the clients are numbered in the order of their names
  */
-public record TextFiles(Path folder) implements TextSource {
+public record TextFiles(Path folder) implements TextSource, CouplesRows {
     private static final String EXTENSION = ".txt", NEEDS = "TextFiles(folder) needs ";
     private static final int MIN_PARAGRAPHS = 5;
     private static final int COPIES = 16; // bytes of memory for each byte of text
@@ -105,5 +107,13 @@ public record TextFiles(Path folder) implements TextSource {
     @Override
     public Partition partition() {
         return new ByClient();
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return List.of(new Coupling(
+                Coupling.Kind.WITHIN_CLIENT,
+                "the test split of TextFiles",
+                "use a Csv with test(file) and texts(column)"));
     }
 }

@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
@@ -27,7 +28,7 @@ import java.util.Map;
  * @param classes how many of the classes, from 2 to 200
  * @param perClass how many training pictures of each class, from 1 to 500
  */
-public record TinyImageNet(int classes, int perClass) implements Source {
+public record TinyImageNet(int classes, int perClass) implements Source, PublicData {
 
     private static final String FOLDER = "tiny-imagenet/tiny-imagenet-200/";
     private static final int SIDE = 64, PIXELS = 3 * SIDE * SIDE, CLASSES = 200, PER_CLASS = 500;

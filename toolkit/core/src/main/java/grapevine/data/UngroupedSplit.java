@@ -1,6 +1,8 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.io.Memory;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.Optional;
  *
  * @param source a {@link Csv} or {@link LibSvm} of one file without options, {@link Magic} or {@link Spambase}
  */
-public record UngroupedSplit(Source source) implements Source {
+public record UngroupedSplit(Source source) implements Source, CouplesRows {
     /**
      * Checks the source.
      *
@@ -64,5 +66,10 @@ public record UngroupedSplit(Source source) implements Source {
             table.add(Arrays.copyOfRange(rows.features(), i * rows.width(), (i + 1) * rows.width()), rows.labels()[i]);
         Dataset split = table.split(whole.name(), whole.classes(), seed, false);
         return whole.with(split.train(), split.test());
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return List.of(Coupling.byPosition("UngroupedSplit"));
     }
 }

@@ -1,6 +1,9 @@
 package grapevine.data;
 
 import grapevine.core.Records;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
@@ -14,7 +17,7 @@ import java.util.SplittableRandom;
  * @param share of the training examples whose labels are wrong, in [0, 1]
  * @param seed of the draw
  */
-public record WrongLabels(Source source, double share, long seed) implements Derived {
+public record WrongLabels(Source source, double share, long seed) implements Derived, CouplesRows {
 
     public WrongLabels {
         Records.require(source != null, "WrongLabels(source, share, seed) needs a source, got null");
@@ -36,5 +39,10 @@ public record WrongLabels(Source source, double share, long seed) implements Der
         for (int k = 0; k < labels.length; k++)
             if (random.nextDouble() < share) labels[k] = (labels[k] + random.nextInt(1, classes)) % classes;
         return all.with(all.train().labelled(labels), all.test());
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        return List.of(Coupling.byPosition("WrongLabels"));
     }
 }

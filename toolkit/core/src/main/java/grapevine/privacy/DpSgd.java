@@ -20,7 +20,9 @@ import java.util.Map;
  * <pre>{@code Experiment.ring(8).trainWith(new DpSgd(1, 1.1)).run(100).chart("accuracy", "epsilon")}</pre>
  *
  * <p>Each call for gradients draws a new batch and new noise, and counts towards the client's {@code epsilon}; {@code
- * maxEpsilon} is the largest of these. They hold for adding or removing one example. Algorithms, models and options that
+ * maxEpsilon} is the largest of these. They hold for adding or removing one example; changing one is both.
+ * A run warns of the steps, such as a test split, through which a row of your file can change several examples.
+ * Algorithms, models and options that
  * read the data in another way are refused. In a simulation the noise follows from the seed, so it protects nothing from
  * those who know the seed. {@code docs/privacy.md} says what else is not covered.
  *

@@ -10,6 +10,8 @@ import grapevine.data.Source;
 import grapevine.data.Standardised;
 import grapevine.data.TextSource;
 import grapevine.data.Texts;
+import grapevine.data.internal.coupling.CouplesRows;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.formats.ImageFolderReader;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
@@ -22,6 +24,7 @@ import grapevine.pretrained.internal.encoders.PhotoFiles;
 import grapevine.pretrained.internal.resnet.ImagePreparation;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +50,8 @@ import java.util.function.Function;
  * @param imageSize the height and width at which the model sees images; 0: their longer side, but from 96 to 224
  * @param standardised whether each feature gets mean 0 and variance 1 over the training examples of all clients
  */
-public record Features(Source source, PretrainedModel model, int imageSize, boolean standardised) implements Derived {
+public record Features(Source source, PretrainedModel model, int imageSize, boolean standardised)
+        implements Derived, CouplesRows {
     private static final int MIN_SIZE = 16, SMALL_IMAGES = 96, LARGE_IMAGES = 224, MAX_SIZE = 512;
 
     /**
@@ -85,7 +89,7 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
         return new Features(source, model, pixels, standardised);
     }
 
-    /** With false, the features are exactly the model's. */
+    /** With false, the features are exactly the model's, as differential privacy needs them. */
     public Features standardised(boolean standardised) {
         return new Features(source, model, imageSize, standardised);
     }
@@ -228,5 +232,14 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
         double[][] rows = new double[inputs.count()][width];
         for (int k = 0; k < features.length; k++) rows[k / width][k % width] = features[k];
         return rows;
+    }
+
+    @Override
+    public List<Coupling> couplings() {
+        List<Coupling> all = new ArrayList<>(ImageSizes.couplings(source));
+        if (standardised)
+            all.add(new Coupling(
+                    Coupling.Kind.SHARED, "the means and deviations of Features", "call standardised(false)"));
+        return all;
     }
 }

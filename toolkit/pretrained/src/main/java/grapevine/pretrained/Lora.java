@@ -6,6 +6,7 @@ import ai.djl.nn.Block;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Source;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.pretrained.internal.files.Architecture;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.language.Adapters;
@@ -158,5 +159,13 @@ public record Lora(
     @Override
     public Source encode(Source data) {
         return new TokenSource.TestSample(TokenSource.of(data, model, context), Math.max(1, testTokens / context));
+    }
+
+    @Override
+    public List<Coupling> couplings(Source data) {
+        return List.of(new Coupling(
+                Coupling.Kind.WITHIN_CLIENT,
+                "Lora's passages, which are cut from joined texts",
+                "protect whole clients with DpFedAvg"));
     }
 }

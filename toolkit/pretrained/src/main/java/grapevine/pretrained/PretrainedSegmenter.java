@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import ai.djl.nn.Block;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.io.Memory;
 import grapevine.internal.sources.ImageSizes;
 import grapevine.pretrained.internal.encoders.SegmenterBlock;
@@ -104,5 +105,10 @@ public record PretrainedSegmenter(PretrainedModel model, int size, int channels)
             return needs;
         });
         return sized;
+    }
+
+    @Override
+    public List<Coupling> couplings(Source data) {
+        return ImageSizes.couplings(data);
     }
 }

@@ -3,6 +3,7 @@ package grapevine.internal.sources;
 import grapevine.data.ImageFolder;
 import grapevine.data.Leaf;
 import grapevine.data.Source;
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.ImageFolderReader;
 import grapevine.data.internal.formats.LeafReader;
@@ -46,6 +47,16 @@ public final class ImageSizes {
                 .filter(images -> images.size() < size && Files.isDirectory(images.folder()))
                 .flatMap(images -> enlarged(images, Math.min(size, ImageFolderReader.longestSide(images.folder()))))
                 .orElse(source));
+    }
+
+    /** Unless the user chose a size, one large image makes {@link #upTo} read all others at another one. */
+    public static List<Coupling> couplings(Source data) {
+        return defaults(data).equals(data)
+                ? List.of()
+                : List.of(new Coupling(
+                        Coupling.Kind.SHARED,
+                        "the size of the images, which follows the largest",
+                        "call size(pixels) of an ImageFolder, or imageSize(pixels) of a Leaf"));
     }
 
     private static Optional<Source> enlarged(Resizing images, int size) {

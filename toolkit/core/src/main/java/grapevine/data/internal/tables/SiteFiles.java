@@ -256,4 +256,9 @@ public final class SiteFiles {
     private static String names(List<SiteFile> files) {
         return Cells.listed(files.stream().map(SiteFile::name).toList());
     }
+
+    /** Whether files give the test rows. */
+    public boolean hasTests() {
+        return !test.isEmpty();
+    }
 }
