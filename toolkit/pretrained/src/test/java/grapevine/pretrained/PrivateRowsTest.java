@@ -23,6 +23,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -41,6 +42,7 @@ class PrivateRowsTest {
         assertCovered(both, texts -> on(new Features(texts, bert).standardised(false)));
     }
 
+    @Tag("long")
     @Test
     void photosAreCoveredIfTheirSizeIsChosen() throws IOException {
         List<ImageFolder> both = List.of(photos(1), photos(0));
