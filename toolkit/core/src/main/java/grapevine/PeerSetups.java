@@ -281,6 +281,11 @@ final class PeerSetups implements PeerSetup.Factory {
         }
 
         @Override
+        public List<String> privacyWarnings() {
+            return PrivacyWarning.of(setup);
+        }
+
+        @Override
         public List<String> rareWords() {
             if (known != null || !(setup.learning() instanceof FromData from) || isPublic(from)) return List.of();
             return RareWords.warnings(

@@ -1,17 +1,17 @@
 package grapevine.simulation;
 
-import grapevine.core.GradientPrivacy;
-import java.util.function.DoubleSupplier;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Algorithm;
+import grapevine.core.GradientPrivacy;
 import grapevine.core.Records;
 import grapevine.simulation.internal.RealPeer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleSupplier;
 
 /**
  * A simulation in the service of real peers, for the module {@code grapevine-peers}.
@@ -102,20 +102,26 @@ public final class PeerSimulation implements AutoCloseable {
     }
 
     /** The option that makes its gradients private; null if there is none. */
-public GradientPrivacy privacy() { return execution.plan.training().privacy(); }
+    public GradientPrivacy privacy() {
+        return execution.plan.training().privacy();
+    }
 
-/** Makes a peer measure the epsilon of its own ledger, which also knows what was spent outside this run. */
-public void measureEpsilonBy(DoubleSupplier ledger) {
-if (execution.ledger != null) execution.ledger.ofPeer = ledger;
-simulation.changed();
-}
+    /** Makes a peer measure the epsilon of its own ledger, which also knows what was spent outside this run. */
+    public void measureEpsilonBy(DoubleSupplier ledger) {
+        if (execution.ledger != null) execution.ledger.ofPeer = ledger;
+        simulation.changed();
+    }
 
-/** The private gradients for which this run has charged a client. */
-public long gradientsTaken(int client) {
-return execution.ledger == null ? 0 : execution.ledger.save().stream().mapToLong(use -> use.times()[client]).sum();
-}
+    /** The private gradients for which this run has charged a client. */
+    public long gradientsTaken(int client) {
+        return execution.ledger == null
+                ? 0
+                : execution.ledger.save().stream()
+                        .mapToLong(use -> use.times()[client])
+                        .sum();
+    }
 
-/** Charges a client for at least this many private gradients, which include those of rounds that were lost. */
+    /** Charges a client for at least this many private gradients, which include those of rounds that were lost. */
     public void tookGradients(int client, long gradients) {
         if (execution.ledger != null) execution.ledger.chargeAtLeast(client, gradients);
         simulation.changed();

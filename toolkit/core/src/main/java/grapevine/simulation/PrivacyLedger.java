@@ -1,6 +1,5 @@
 package grapevine.simulation;
 
-import java.util.function.DoubleSupplier;
 import grapevine.checkpoint.RunState.PrivacyUse;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.Metric;
@@ -14,6 +13,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;

@@ -72,6 +72,7 @@ public final class Peers {
         Plan plan = setup.plan();
         try (PeerSimulation measured = PeerSimulation.of(plan, setup.start(), null)) {
             Terms terms = Terms.rehearsed(setup, plan, rounds, timeout);
+            setup.privacyWarnings().forEach(warning -> System.err.println("warning: " + warning));
             Simulation<?> loop = measured.simulation();
             Observer observer = new Observer(plan, terms, measured);
             String title = plan.task().clients() + " peers";

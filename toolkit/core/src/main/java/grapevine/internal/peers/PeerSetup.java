@@ -79,6 +79,9 @@ public interface PeerSetup {
     /** Lines that name the words, extremes and statistics of the sample that a plan holds; empty for tasks and public data. */
     List<String> carried();
 
+    /** For peers on this machine: the simulation's warning about steps from the data that epsilon does not cover. */
+    List<String> privacyWarnings();
+
     /** For the author of a plan: warnings about words and classes that few examples of the sample have. */
     List<String> rareWords();
 

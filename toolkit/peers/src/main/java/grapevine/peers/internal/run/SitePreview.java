@@ -70,6 +70,8 @@ public final class SitePreview {
                     + ledger.privacy().orElseThrow().delta() + ", after " + forecast.gradients()
                     + (ledger.epsilon() > 0 ? " more" : "") + " gradients with the sampling rate "
                     + number(forecast.samplingRate()) + ".");
+        if (plan.ownData())
+            lines.add("Epsilon is for adding or removing one row or image, unless that was also in the plan's sample.");
         return lines;
     }
 
