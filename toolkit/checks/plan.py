@@ -18,7 +18,7 @@ PYTHON_TESTS = {
     "browser": ["jupyterlab"],
     "homework": ["test_grading", "homework"],
     "site": ["test_site"],
-    "commands": ["lab_commands", "pip_commands", "edited_cells"],
+    "commands": ["lab_commands", "pip_commands", "edited_cells", "maven_downloads"],
 }
 LONG_PYTHON_TESTS = {"peers": ["peer_network"]}
 DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb", "papers/kl-*.ipynb"]

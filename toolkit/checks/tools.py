@@ -5,12 +5,13 @@ from __future__ import annotations
 import fcntl
 import os
 import subprocess
+import sys
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 FIRST_COMPILER = ["-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"]
 SHORT_JVM = [*FIRST_COMPILER, "-XX:+UseSerialGC"]  # for programs that end before Java's second compiler pays off
-MAVEN = ["mvn", "-B", "-ntp", "--strict-checksums"]
+MAVEN = [sys.executable, str(HERE.parent / "kernel/src/wheel/maven_monitor.py"), "mvn", "--strict-checksums"]
 
 
 class Unavailable(Exception):

@@ -40,6 +40,15 @@ find_java() { # sets java, java_build and java_version
 
 find_maven() { has mvn; }
 
+monitored_mvn() { # mvn, whose downloads are shown on descriptor 3 and given up after a silence
+  if python3 -c 'import sys; sys.exit(sys.version_info < (3, 9))' 2>/dev/null; then
+    python3 "$root/toolkit/kernel/src/wheel/maven_monitor.py" mvn "$@" 2>&3 3>&-
+  else # the limit then counts for each file
+    millis=${GRAPEVINE_MAVEN_TIMEOUT:-60}000
+    mvn -B -ntp "-Dmaven.wagon.rto=$millis" "-Daether.connector.requestTimeout=$millis" "$@" </dev/null
+  fi
+}
+
 find_jupyter() { # sets jupyter: that of build/python or, after pip has had its turn, any that works; and interpreter, its Python
   ! installed jupyter || { jupyter=$build/python/bin/jupyter interpreter=$build/python/bin/python; return; }
   [ -n "$pip_tried" ] || return 1

@@ -6,11 +6,11 @@ import hashlib
 import io
 import os
 import shutil
-import subprocess
 import sys
 import tarfile
 from pathlib import Path
 
+import maven_monitor
 import requests  # type: ignore[import-untyped]
 from grapevine_kernel.jdk import find_java
 
@@ -24,7 +24,7 @@ def run(project: Path, *arguments: str) -> None:
     java, _ = find_java()
     installed = shutil.which("mvn")
     command = [installed] if installed else _without_shell(java, fetch(project / "maven"), project)
-    if subprocess.call([*command, "-B", "-q", "--strict-checksums", *arguments], cwd=project, stdin=subprocess.DEVNULL):
+    if maven_monitor.call([*command, "-q", "--strict-checksums", *arguments], project):
         sys.exit("Maven could not build Grapevine; its messages are above")
 
 
@@ -45,8 +45,9 @@ def fetch(folder: Path) -> Path:
     repository = (os.environ.get("MVNW_REPOURL") or CENTRAL).rstrip("/")
     url = f"{repository}/org/apache/maven/apache-maven/{VERSION}/apache-maven-{VERSION}-bin.tar.gz"
     remedy = "install Maven, or let MVNW_REPOURL name a mirror of Maven Central"
+    print(f"fetching Maven {VERSION} (9 MB)", file=sys.stderr, flush=True)
     try:
-        response = requests.get(url, timeout=60)
+        response = requests.get(url, timeout=(15, maven_monitor.limit()))
         response.raise_for_status()
     except requests.RequestException as error:
         sys.exit(f"Grapevine's build needs Maven, got no download of {url}: {error}; {remedy}")

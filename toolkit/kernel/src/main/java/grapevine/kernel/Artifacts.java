@@ -37,16 +37,22 @@ final class Artifacts {
      * @param coordinates {@code group:artifact[:type[:classifier]]:version}
      * @param repositories URLs to search after those in the user's settings
      * @throws IllegalArgumentException saying what could not be found
+     * @throws java.util.concurrent.CancellationException if the thread is interrupted
      */
-    static synchronized Map<String, Path> resolve(List<String> coordinates, List<String> repositories) {
-        if (resolver == null) resolver = load();
+    static Map<String, Path> resolve(List<String> coordinates, List<String> repositories) {
+        var loaded = resolver();
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        Thread.currentThread().setContextClassLoader(resolver.getClass().getClassLoader());
+        Thread.currentThread().setContextClassLoader(loaded.getClass().getClassLoader());
         try {
-            return resolver.apply(coordinates, repositories);
+            return loaded.apply(coordinates, repositories);
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
+    }
+
+    private static synchronized BiFunction<List<String>, List<String>, Map<String, Path>> resolver() {
+        if (resolver == null) resolver = load();
+        return resolver;
     }
 
     @SuppressWarnings("unchecked") // the class implements this type, and only java.* types cross the loaders

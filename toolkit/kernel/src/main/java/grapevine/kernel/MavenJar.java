@@ -13,6 +13,7 @@ public final class MavenJar {
      *
      * @param coordinates {@code group:artifact[:type[:classifier]]:version}
      * @throws IllegalArgumentException saying what could not be found
+     * @throws java.util.concurrent.CancellationException if the thread is interrupted
      */
     public static Path fetch(String coordinates) {
         return Artifacts.resolve(List.of(coordinates), List.of()).values().stream()

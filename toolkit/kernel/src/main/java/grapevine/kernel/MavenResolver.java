@@ -3,6 +3,7 @@ package grapevine.kernel;
 import eu.maveniverse.maven.mima.context.Context;
 import eu.maveniverse.maven.mima.context.ContextOverrides;
 import eu.maveniverse.maven.mima.context.Runtimes;
+import grapevine.kernel.internal.maven.DownloadMonitor;
 import grapevine.kernel.internal.maven.Proxies;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,18 +23,13 @@ import org.eclipse.aether.repository.RemoteRepository;
 import org.eclipse.aether.resolution.ArtifactResult;
 import org.eclipse.aether.resolution.DependencyRequest;
 import org.eclipse.aether.resolution.DependencyResolutionException;
-import org.eclipse.aether.transfer.AbstractTransferListener;
 import org.eclipse.aether.transfer.ArtifactNotFoundException;
 import org.eclipse.aether.transfer.ArtifactTransferException;
 import org.eclipse.aether.transfer.ChecksumFailureException;
-import org.eclipse.aether.transfer.TransferEvent;
-import org.eclipse.aether.transfer.TransferResource;
 import org.eclipse.aether.util.repository.DefaultMirrorSelector;
 
 /** Resolves artifacts with the settings of the user's Maven; {@link Artifacts} loads it in a separate class loader. */
 public final class MavenResolver implements BiFunction<List<String>, List<String>, Map<String, Path>> {
-
-    private static final long MEGABYTE = 1_000_000, LARGE = 10 * MEGABYTE, REPORT_NANOS = 2_000_000_000L;
 
     /** Creates the resolver; the kernel calls this by reflection. */
     public MavenResolver() {}
@@ -47,13 +43,19 @@ public final class MavenResolver implements BiFunction<List<String>, List<String
      */
     @Override
     public Map<String, Path> apply(List<String> coordinates, List<String> repositories) {
+        DownloadMonitor monitor = new DownloadMonitor();
+        return monitor.await(() -> resolve(coordinates, repositories, monitor));
+    }
+
+    private static Map<String, Path> resolve(
+            List<String> coordinates, List<String> repositories, DownloadMonitor monitor) {
         ContextOverrides settings = ContextOverrides.create()
                 .withUserSettings(true)
                 .checksumPolicy(ContextOverrides.ChecksumPolicy.FAIL)
                 .build();
         try (Context context = Runtimes.INSTANCE.getRuntime().create(settings)) {
             RepositorySystemSession session =
-                    Proxies.add(reporting(withoutPlainHttp(context.repositorySystemSession())));
+                    Proxies.add(monitor.watch(withoutPlainHttp(context.repositorySystemSession())));
             List<RemoteRepository> searched = searched(context, session, repositories);
             CollectRequest request = new CollectRequest();
             request.setRepositories(searched);
@@ -76,23 +78,6 @@ public final class MavenResolver implements BiFunction<List<String>, List<String
         return new DefaultRepositorySystemSession(session).setMirrorSelector(repository -> {
             RemoteRepository mirror = chosen.getMirror(repository);
             return mirror != null ? mirror : blocked.getMirror(repository);
-        });
-    }
-
-    /** Prints the progress of large downloads, such as an engine's native library. */
-    private static RepositorySystemSession reporting(RepositorySystemSession session) {
-        return new DefaultRepositorySystemSession(session).setTransferListener(new AbstractTransferListener() {
-            private long reported = System.nanoTime();
-
-            @Override
-            public void transferProgressed(TransferEvent event) {
-                TransferResource file = event.getResource();
-                if (System.nanoTime() - reported < REPORT_NANOS || file.getContentLength() < LARGE) return;
-                reported = System.nanoTime();
-                String name = file.getResourceName().replaceFirst(".*/", "");
-                System.out.println("fetching " + name + ": " + event.getTransferredBytes() / MEGABYTE + " of "
-                        + file.getContentLength() / MEGABYTE + " MB");
-            }
         });
     }
 

@@ -33,6 +33,7 @@ class LabTest {
     void copyLab() throws IOException {
         for (String file : List.of(
                 "lab",
+                "toolkit/kernel/src/wheel/maven_monitor.py",
                 "toolkit/kernel/src/lab/java.args",
                 "toolkit/kernel/src/lab/kernel.sh",
                 "toolkit/kernel/src/lab/tools.sh")) Files.copy(ROOT.resolve(file), file(file));
@@ -57,6 +58,7 @@ class LabTest {
         Path said = folder.resolve("said");
         ProcessBuilder lab = new ProcessBuilder("sh", folder.resolve("lab").toString(), "exec", "-");
         lab.environment().merge("PATH", folder.resolve("bin") + ":", (path, bin) -> bin + path);
+        lab.environment().put("GRAPEVINE_MAVEN_TIMEOUT", "1");
         lab.environment().remove("LD_PRELOAD");
         lab.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
         lab.redirectErrorStream(true).redirectOutput(said.toFile()).start().waitFor();
@@ -68,6 +70,15 @@ class LabTest {
         program("mvn", maven + "\nexit 1");
         List<String> lines = lab();
         return lines.get(lines.size() - 1);
+    }
+
+    @Test
+    @Timeout(TestKernels.PATIENCE)
+    void aStalledDownloadEndsTheBuildAndFreesTheLock() throws Exception {
+        program("mvn", "echo 'Downloading from test: file:/a.pom'; exec sleep 600");
+        String said = String.join("\n", lab());
+        assertTrue(said.matches("(?s).*fetching a.pom.*got nothing for 1 s while fetching file:/a.pom.*"), said);
+        assertFalse(Files.exists(folder.resolve("build/lock.pid")));
     }
 
     @Test

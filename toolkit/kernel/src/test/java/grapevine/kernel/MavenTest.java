@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import grapevine.kernel.StallingRepository.Fault;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.InetAddress;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs scripts as a user does, with a home, Maven settings and a repository of the test's own: no network is used. */
@@ -278,5 +280,91 @@ class MavenTest {
                         "added 1 jar\nnothing new; already in use and kept: inner-1.0.jar (not inner-2.0.jar)\ninner\n",
                         ""),
                 ended);
+    }
+
+    private static String limit(int seconds) {
+        return "{ System.setProperty(\"GRAPEVINE_MAVEN_TIMEOUT\", \"" + seconds + "\"); }\n";
+    }
+
+    /** The second try is made in the same process, while the first one's connection is still open. */
+    private void assertGivenUpOnce(String ending, Fault fault, String file) throws Exception {
+        try (StallingRepository server = new StallingRepository(repository, ending, fault)) {
+            mirror(server.url());
+            Ended ended = exec(limit(4)
+                    + "try { grapevine.kernel.MavenJar.fetch(\"test:outer:1.0\"); }"
+                    + " catch (IllegalArgumentException e) { System.err.print(e.getMessage()); }\n"
+                    + limit(60) + "%maven test:outer:1.0");
+            assertEquals(
+                    "%maven needs repositories that answer, got nothing for 4 s while fetching " + file + " from "
+                            + server.url()
+                            + "; check the network and try again, or allow more seconds with GRAPEVINE_MAVEN_TIMEOUT",
+                    ended.err());
+            assertTrue(ended.out().matches("(?s).*fetching " + file + ".*added 2 jars\n"), ended.out());
+        }
+    }
+
+    @Tag("long")
+    @Test
+    @Timeout(TestKernels.PATIENCE)
+    void aStalledPomIsGivenUpAndTheNextTryWorks() throws Exception {
+        assertGivenUpOnce("inner-1.0.pom", Fault.NO_ANSWER, "inner-1.0.pom");
+    }
+
+    @Tag("long")
+    @Test
+    @Timeout(TestKernels.PATIENCE)
+    void aStalledJarIsGivenUpAndTheNextTryWorks() throws Exception {
+        assertGivenUpOnce("inner-1.0.jar", Fault.HALF, "inner-1.0.jar");
+    }
+
+    @Tag("long")
+    @Test
+    @Timeout(TestKernels.PATIENCE)
+    void aStalledChecksumIsGivenUpAndTheNextTryWorks() throws Exception {
+        assertGivenUpOnce("outer-1.0.jar.sha1", Fault.NO_ANSWER, "outer-1.0.jar");
+    }
+
+    @Test
+    @Timeout(TestKernels.PATIENCE)
+    void aSilenceEndsTheSearchOfAllRepositories() throws Exception {
+        try (StallingRepository server = new StallingRepository(repository, ".pom", Fault.NO_ANSWER)) {
+            mirrorOnlyCentral();
+            Ended ended = exec(
+                    limit(1) + "%maven --repo " + server.url() + " --repo " + server.url() + "other test:inner:1.0");
+            assertTrue(ended.out().startsWith("fetching inner-1.0.pom: 0 kB\n"), ended.out());
+            assertTrue(ended.err().contains("got nothing for 1 s while fetching inner-1.0.pom"), ended.err());
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void aSlowDownloadGoesOn() throws Exception {
+        try (StallingRepository server = new StallingRepository(repository, ".jar", Fault.SLOW)) {
+            mirror(server.url());
+            Ended ended = exec(limit(4) + "%maven test:inner:1.0");
+            assertTrue(ended.out().matches("(?s).*fetching inner-1.0.jar.*added 1 jar\n"), ended.toString());
+        }
+    }
+
+    @Test
+    @Timeout(TestKernels.PATIENCE)
+    void anInterruptEndsAStalledFetchAndTheNextTryWorks() throws Exception {
+        try (StallingRepository server = new StallingRepository(repository, ".jar", Fault.HALF)) {
+            mirror(server.url());
+            Ended ended = exec(
+                    """
+                    var fetch = new Thread(() -> {
+                        try { grapevine.kernel.MavenJar.fetch("test:inner:1.0"); }
+                        catch (java.util.concurrent.CancellationException e) { System.out.println(Thread.interrupted()); }
+                    });
+                    fetch.start();
+                    while (!new java.io.File("%s").exists()) Thread.sleep(10);
+                    fetch.interrupt();
+                    fetch.join();
+                    %%maven test:inner:1.0
+                    """
+                            .formatted(server.begun()));
+            assertEquals("true\nadded 1 jar\n", ended.out().replaceAll("fetching .*\n", ""), ended.err());
+        }
     }
 }

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -82,6 +83,7 @@ final class NativeJars {
                     .getMethod("fetch", String.class)
                     .invoke(null, jar.toString()));
         } catch (ReflectiveOperationException e) {
+            if (e.getCause() instanceof CancellationException interrupted) throw interrupted;
             String why =
                     e instanceof InvocationTargetException ? " (" + e.getCause().getMessage() + ")" : "";
             System.err.println("Runs on this engine will fail: the workers need " + local + ", got none" + why
