@@ -32,6 +32,7 @@ import grapevine.internal.code.Text;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.simulation.Plan;
 import grapevine.tasks.internal.ModelTask;
+import grapevine.training.ClassWeights;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -101,6 +102,14 @@ final class PeerSetups implements PeerSetup.Factory {
         else if (value instanceof List<?> list) parts = list.stream();
         else if (value instanceof Record made) parts = Records.components(made).values().stream();
         return Stream.concat(Stream.ofNullable(value), parts.flatMap(PeerSetups::within));
+    }
+
+    /** Balanced weights pass the checks of a run if its classes happen to be equally large, which one row changes. */
+    private static void requireFitForSites(Setup setup, FromData from) {
+        require(
+                !setup.training().trainWith().contains(new ClassWeights()),
+                "sites with their own data need class weights that each knows, got new ClassWeights(), which counts the classes; give the weights as numbers");
+        requireNoHoldOut(from);
     }
 
     /** Refuses what would choose the test or validation rows of the sample, and not those of a site. */
@@ -240,7 +249,7 @@ final class PeerSetups implements PeerSetup.Factory {
                         from.model() instanceof FromData.Own ? from.model() : new FromData.Named(from.modelName());
                 boolean anywhere = isPublic(from);
                 if (anywhere) sizes = sizes(from.shares(setup.topology().clients(), false, setup.streams()));
-                else requireNoHoldOut(from);
+                else requireFitForSites(setup, from);
                 FromData learning = anywhere
                         ? Records.with(Records.with(from, "model", model), "startFrom", null)
                         : new FromData(new Digits(), new Iid(), null, null, model, null, from.localStatistics(), 0);
@@ -306,7 +315,7 @@ final class PeerSetups implements PeerSetup.Factory {
                 int client, List<Integer> sizes, Path table, Path test, Source source, boolean splitByPosition) {
             require(known != null, "data(...) needs a plan that learns from data, got one with a task; leave it out");
             FromData from = (FromData) setup.learning();
-            requireNoHoldOut(from);
+            requireFitForSites(setup, from);
             boolean promised = setup.training().trainWith().stream().anyMatch(GradientPrivacy.class::isInstance);
             Privacy privacy = !promised ? Privacy.NONE : splitByPosition ? Privacy.REPORTED : Privacy.ENFORCED;
             int planned = sizes.get(client);

@@ -20,6 +20,7 @@ import grapevine.peers.PeersTest.Dying;
 import grapevine.peers.internal.run.PlanFile;
 import grapevine.privacy.DpSgd;
 import grapevine.tasks.Agreement;
+import grapevine.training.ClassWeights;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -249,6 +250,17 @@ class PeerPlanTest {
             refused(
                     "their own test rows, got holdOut",
                     () -> plan(Experiment.ring(3).data(held), 5, 80));
+    }
+
+    @Test
+    void balancedClassWeightsAreRefusedAlsoIfTheSampleIsBalanced() throws IOException {
+        StringBuilder rows = new StringBuilder("sugar,ripe\n");
+        for (int k = 0; k < 60; k++) rows.append(Math.sin(k)).append(k % 2 == 0 ? ",yes\n" : ",no\n");
+        Path even = Files.writeString(folder.resolve("even.csv"), rows);
+        Experiment weighted = Experiment.ring(3)
+                .data(new Csv(even, "ripe").test(table("test", 10, 10, 30)))
+                .trainWith(new DpSgd(1, 1), new ClassWeights());
+        refused("give the weights as numbers", () -> plan(weighted, 2, 80));
     }
 
     @Test

@@ -81,7 +81,8 @@ public final class Packet {
         if (rows.size() > MOST_PARTS || size > Integer.MAX_VALUE / 4)
             throw new IllegalArgumentException("real peers need messages of at most " + MOST_PARTS
                     + " arrays and 500 MB, got " + rows.size() + " with " + size + " bytes");
-        ByteBuffer bytes = head((int) size, plan, kind, round, call).put((byte) rows.size());
+        ByteBuffer bytes = ByteBuffer.allocate((int) size);
+        head(bytes, plan, kind, round, call).put((byte) rows.size());
         for (NDArray row : rows) {
             bytes.put((byte) TYPES.indexOf(row.getDataType())).putInt((int) row.size());
             switch (row.getDataType()) {
@@ -96,9 +97,9 @@ public final class Packet {
         return bytes.array();
     }
 
-    private static ByteBuffer head(int size, long plan, Kind kind, int round, int call) {
-        ByteBuffer bytes = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
-        return bytes.putInt(MAGIC)
+    private static ByteBuffer head(ByteBuffer bytes, long plan, Kind kind, int round, int call) {
+        return bytes.order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(MAGIC)
                 .putLong(plan)
                 .put((byte) KINDS.indexOf(kind))
                 .putInt(round)
@@ -106,8 +107,11 @@ public final class Packet {
     }
 
     static byte[] report(long plan, int round, long[] numbers) {
-        ByteBuffer bytes = head(HEAD + PART_HEAD + numbers.length * Long.BYTES, plan, Kind.REPORT, round, -1);
-        bytes.put((byte) 1).put((byte) TYPES.indexOf(DataType.INT64)).putInt(numbers.length);
+        ByteBuffer bytes = ByteBuffer.allocate(HEAD + PART_HEAD + numbers.length * Long.BYTES);
+        head(bytes, plan, Kind.REPORT, round, -1)
+                .put((byte) 1)
+                .put((byte) TYPES.indexOf(DataType.INT64))
+                .putInt(numbers.length);
         bytes.asLongBuffer().put(numbers);
         return bytes.array();
     }

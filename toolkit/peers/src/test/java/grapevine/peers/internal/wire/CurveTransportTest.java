@@ -34,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.zeromq.SocketType;
 import org.zeromq.ZContext;
 import org.zeromq.ZMQ;
@@ -362,6 +364,7 @@ class CurveTransportTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.MAC, disabledReason = "it needs the address 127.0.0.2")
     void aNameIsResolvedAgainAndASlowOneHoldsUpNoOtherLink() throws Exception {
         Map<String, String> hosts = new ConcurrentHashMap<>();
         CompletableFuture<Void> answered = new CompletableFuture<>();
