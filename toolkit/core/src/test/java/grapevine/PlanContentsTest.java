@@ -95,7 +95,7 @@ class PlanContentsTest {
                     .of(study(sample))
                     .carried()
                     .get(0)
-                    .matches("word: 40 words, .* and 28 more; .*"));
+                    .matches("word: 40 words, (\"Patient \\d+\"[,;] ){40}the most .*"));
         }
     }
 

@@ -191,7 +191,7 @@ public final class Peer {
         Optional<PeerStopped> stop = Optional.empty();
         if (preview.atLimit())
             stop = Optional.of(tell(new PeerStopped(PeerStopped.Reason.EPSILON_LIMIT, List.of()), peer, notices));
-        else if (!peer.participation().unconfirmed().isEmpty())
+        else if (!peer.participation().settled())
             stop = train(peer, notices, round -> PeerRun.show(live, name(), loop, rounds));
         List<String> shortfalls = notices.shortfalls(stop);
         return PeerRun.finished(
@@ -292,12 +292,12 @@ public final class Peer {
         Observation own = new Observation(whole.observation().evaluateEvery(), List.of(new ClientScores()), null);
         PeerLoop peer = new PeerLoop(
                 setup, Records.with(whole, "observation", own), plan.contents().terms(), plan.id(), client, files());
-        if (Double.isFinite(choices.epsilonLimit) && peer.ledger().privacy().isEmpty()) {
+        try {
+            peer.ledger().limit(choices.epsilonLimit);
+        } catch (IllegalArgumentException refused) {
             peer.close();
-            throw new IllegalArgumentException(
-                    "epsilonLimit(epsilon) needs a plan with DpSgd, got one whose messages get no noise; ask its author to add trainWith(new DpSgd(...))");
+            throw refused;
         }
-        peer.ledger().limit(choices.epsilonLimit);
         return peer;
     }
 

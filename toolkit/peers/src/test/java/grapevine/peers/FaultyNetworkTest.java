@@ -19,6 +19,7 @@ import grapevine.peers.internal.command.PeerCommand;
 import grapevine.peers.internal.wire.Relay;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -186,7 +187,9 @@ class FaultyNetworkTest {
 
     private Relay relay(int site) throws IOException {
         int port = sites.ports.get(site);
-        Relay relay = new Relay(new InetSocketAddress("127.0.0.1", port), new InetSocketAddress(BEHIND_RELAY, port));
+        Relay relay = new Relay(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                new InetSocketAddress(BEHIND_RELAY, port));
         relay.delay(Duration.ofMillis(40));
         return relay;
     }

@@ -59,7 +59,7 @@ public final class SampleContents {
 
     private String words(ColumnEncoding column) {
         List<String> words = column.words();
-        return words.size() + (words.size() == 1 ? " word, " : " words, ") + listed(words) + "; the most frequent is "
+        return words.size() + (words.size() == 1 ? " word, " : " words, ") + all(words) + "; the most frequent is "
                 + quoted(words.get((int) column.fill()))
                 + (input.scales().isEmpty() ? "" : "; the share of the rows that have each");
     }
@@ -83,7 +83,7 @@ public final class SampleContents {
     private void addLabels(String name, OutputEncoding output) {
         Scaling scaling = output.targetScale();
         if (!output.classes().isEmpty())
-            lines.add(name + ": " + output.classes().size() + " classes, " + listed(output.classes()));
+            lines.add(name + ": " + output.classes().size() + " classes, " + all(output.classes()));
         else if (!scaling.equals(Scaling.NONE))
             lines.add(name + ": mean " + FeatureRanges.rounded(scaling.mean()) + ", standard deviation "
                     + FeatureRanges.rounded(scaling.deviation()));
@@ -101,12 +101,16 @@ public final class SampleContents {
     }
 
     private void add(String what, List<String> words) {
-        if (!words.isEmpty()) lines.add(what + ": " + listed(words));
+        if (!words.isEmpty()) lines.add(what + ": " + all(words));
+    }
+
+    private static String all(List<String> words) {
+        return words.stream().map(SampleContents::quoted).collect(Collectors.joining(", "));
     }
 
     /** The first few in quotes, and how many more there are. */
     static String listed(List<String> words) {
-        return words.stream().limit(MOST_WORDS).map(SampleContents::quoted).collect(Collectors.joining(", "))
+        return all(words.stream().limit(MOST_WORDS).toList())
                 + (words.size() > MOST_WORDS ? " and " + (words.size() - MOST_WORDS) + " more" : "");
     }
 

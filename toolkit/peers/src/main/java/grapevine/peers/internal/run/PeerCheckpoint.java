@@ -42,7 +42,7 @@ public record PeerCheckpoint(Checkpoint run, Header header) {
             @Added PlanLedger privacy,
             @Added("false") boolean splitByPosition) {}
 
-    /** Empty unless this client has finished a round of the plan, so until then its data may change. */
+    /** Empty unless this client has begun a round of the plan, so until then its data may change. */
     public static Optional<PeerCheckpoint> read(Path file, long plan, int client) {
         if (!Files.exists(file)) return Optional.empty();
         try {
@@ -51,7 +51,9 @@ public record PeerCheckpoint(Checkpoint run, Header header) {
             require(
                     header.peerOfPlan == plan && header.client == client && header.counts != null,
                     "a peer needs its own checkpoint of this plan, got another one in " + file + "; move it away");
-            return run.round() == 0 ? Optional.empty() : Optional.of(new PeerCheckpoint(run, header));
+            return run.round() == 0 && header.participation == null
+                    ? Optional.empty()
+                    : Optional.of(new PeerCheckpoint(run, header));
         } catch (IOException e) {
             throw new UncheckedIOException("a peer needs a checkpoint that can be read, got " + file + ": " + e, e);
         }
@@ -95,6 +97,7 @@ public record PeerCheckpoint(Checkpoint run, Header header) {
                         : List.of(new Absence(header.client, Absence.UNNAMED, missed, 0, run.round() - 1, 0)),
                 run.round() < rounds
                         ? List.of()
-                        : IntStream.range(0, sites).boxed().toList());
+                        : IntStream.range(0, sites).boxed().toList(),
+                run.round() >= rounds);
     }
 }

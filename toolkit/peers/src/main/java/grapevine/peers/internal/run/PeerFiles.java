@@ -1,11 +1,14 @@
 package grapevine.peers.internal.run;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Where a peer keeps what outlasts its process.
@@ -23,8 +26,17 @@ public record PeerFiles(Path checkpoint, Path ledger, String sameKey) {
                 prefix = "privacy-" + site.publicKey().substring(0, DIGITS);
         return new PeerFiles(
                 key.resolveSibling(site.name() + "-" + plan + CHECKPOINT),
-                key.resolveSibling(prefix + "-" + plan + (ownData ? "" : "-public") + ".ledger"),
+                target(key).resolveSibling(prefix + "-" + plan + (ownData ? "" : "-public") + ".ledger"),
                 ownData ? prefix + "-????????.ledger" : null);
+    }
+
+    /** A link to a key leads to the ledgers of that key. */
+    private static Path target(Path key) {
+        try {
+            return Files.isSymbolicLink(key) ? key.toRealPath() : key;
+        } catch (IOException e) {
+            throw new UncheckedIOException("a peer needs its key, got " + key + ": " + e, e);
+        }
     }
 
     Path outbox() {
@@ -49,15 +61,21 @@ public record PeerFiles(Path checkpoint, Path ledger, String sameKey) {
         return others(sameKey, ledger);
     }
 
-    /** The counts of release 0.4.0 for other plans of a site with this name, unless a ledger has taken them over. */
-    List<Path> otherEarlierCounts() throws IOException {
+    /** A checkpoint or count for each other plan that has no ledger, under any name, since a site may be renamed. */
+    List<Path> uncountedPlans() throws IOException {
         if (sameKey == null) return List.of();
-        String name = checkpoint.getFileName().toString();
-        int plan = name.length() - CHECKPOINT.length() - DIGITS;
-        return others(name.substring(0, plan) + "????????" + CHECKPOINT + COUNT, earlierCount()).stream()
-                .filter(count -> !Files.exists(count.resolveSibling(sameKey.replace(
-                        "????????", count.getFileName().toString().substring(plan, plan + DIGITS)))))
-                .toList();
+        Map<String, Path> byPlan = new TreeMap<>();
+        for (Path file : others("*-" + "[0-9a-f]".repeat(DIGITS) + CHECKPOINT + "{," + COUNT + "}", checkpoint))
+            if (!plan(file).equals(plan(checkpoint))
+                    && others("privacy-*-" + plan(file) + "*.ledger", ledger).isEmpty())
+                byPlan.putIfAbsent(plan(file), file);
+        return List.copyOf(byPlan.values());
+    }
+
+    private static String plan(Path file) {
+        String name = file.getFileName().toString();
+        int end = name.lastIndexOf(CHECKPOINT);
+        return name.substring(end - DIGITS, end);
     }
 
     private static List<Path> others(String glob, Path own) throws IOException {

@@ -62,6 +62,9 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
     private final RandomGenerator secret = new SecretRandom();
     private List<Outbox.Message> savedOutbox = List.of();
     private boolean splitByPosition;
+    private boolean joined; // from then on, its data must not change
+    private long lastSaving; // how long it took
+
     private Neighbourhood neighbours;
     private long nextSaving = System.nanoTime();
 
@@ -111,6 +114,7 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
                 ? task.realSamples(client)
                 : plan.task().samples(client);
         double rate = Math.min(1, (double) plan.training().batch() / examples); // that of release 0.4.0
+        if (saved.earlier()) ledger.restoreUnprotected();
         if (!saved.earlier()) ledger.restore(saved.header().privacy());
         else
             ledger.importCount(
@@ -152,6 +156,8 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
         savedOutbox = List.of();
         try {
             if (done < terms.rounds()) goOnAt(neighbours.join(done));
+            joined = true;
+            if (done == 0) saveDespiteInterrupt();
             simulation().run(terms.rounds() - simulation().round(), round -> {
                 afterRound.accept(round);
                 if (terms.allRequired() || round == terms.rounds() || System.nanoTime() - nextSaving > 0) save();
@@ -193,12 +199,13 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
     private void save() {
         long begun = System.nanoTime();
         ledger.write();
-        if (simulation().round() == 0) return;
+        if (simulation().round() == 0 && !joined) return;
         var header = new PeerCheckpoint.Header(
                 id, client, data, tally.toArray(), participation.save(), ledger.own(), splitByPosition);
         PeerCheckpoint.write(files, simulation(), header, neighbours.outbox());
         long now = System.nanoTime();
-        nextSaving = now + Math.max(SAVE_EVERY, ROUNDS_PER_SAVING * (now - begun));
+        nextSaving = now + Math.max(SAVE_EVERY, ROUNDS_PER_SAVING * Math.min(lastSaving, now - begun));
+        lastSaving = now - begun;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package grapevine.peers.internal.run;
 
+import static grapevine.core.Records.require;
+
 import grapevine.core.GradientPrivacy;
 import grapevine.peers.internal.wire.PeerStopped;
 import grapevine.privacy.internal.accounting.RenyiAccountant;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
 
 /**
  * The epsilon of a real peer, over all plans that its key has run on its own data. The ledger is written before anything
@@ -20,6 +23,7 @@ public final class SiteLedger {
     private final GradientPrivacy privacy;
     private final RenyiAccountant accountant;
     private final PlanLedger caveats; // of this process, which count once it has trained
+    private final List<Path> uncounted;
     private PlanLedger own, written, others;
     private double limit = Double.POSITIVE_INFINITY;
 
@@ -36,9 +40,11 @@ public final class SiteLedger {
         caveats = PlanLedger.uncovered(
                 privacy != null || files.sameKey() == null
                         ? notCovered
-                        : List.of("Epsilon does not cover what this key has sent without DpSgd, as "
-                                + files.ledger().getFileName()
-                                + " records; if those were other people's data, delete that file."));
+                        : List.of(
+                                "Epsilon does not cover what this key has sent without DpSgd, as "
+                                        + files.ledger().getFileName()
+                                        + " records; if those were other people's data, delete that file and the plan's checkpoint."));
+        uncounted = files.uncountedPlans();
         own = written = PlanLedger.read(files.ledger());
         readOthers();
     }
@@ -47,10 +53,6 @@ public final class SiteLedger {
         PlanLedger sum = PlanLedger.NOTHING;
         if (privacy != null) {
             for (Path file : files.otherLedgers()) sum = sum.plus(PlanLedger.read(file));
-            for (Path file : files.otherEarlierCounts())
-                sum = sum.plus(PlanLedger.uncovered(List.of("Epsilon does not cover the gradients of another plan in "
-                        + file.getFileName() + ", since release 0.4.0 did not record their noise; start that plan once"
-                        + " more to count them.")));
         }
         others = sum;
     }
@@ -70,7 +72,9 @@ public final class SiteLedger {
         long more = Math.max(inCheckpoint, PlanLedger.readCount(files.earlierCount())) - own.imported();
         if (privacy == null || more <= 0) return;
         String priced = "Release 0.4.0 counted " + more + " gradients without their sampling rate, so epsilon takes "
-                + (rate.isPresent() ? "that of the checkpoint's data." : "the rate 1, and is probably too large.");
+                + (rate.isPresent()
+                        ? "that of the checkpoint's data, and is too small if some came from a smaller file."
+                        : "the rate 1, and is probably too large.");
         String unit =
                 " For these gradients, it treats the number of rows as public, and holds for a row of the file only if --test was given.";
         own = own.plus(PlanLedger.of(privacy.noiseMultiplier(), rate.orElse(1), more)
@@ -80,7 +84,19 @@ public final class SiteLedger {
 
     /** From now on, refuses gradients that would take epsilon above this. */
     public void limit(double epsilon) {
+        if (epsilon == Double.POSITIVE_INFINITY) return;
+        require(
+                privacy != null,
+                "epsilonLimit(epsilon) needs a plan with DpSgd, got one whose messages get no noise; ask its author to add trainWith(new DpSgd(...))");
+        if (!uncounted.isEmpty())
+            throw new IllegalArgumentException(
+                    "epsilonLimit(epsilon) needs to know all that was spent, got " + withoutLedger(uncounted.get(0)));
         limit = epsilon;
+    }
+
+    private static String withoutLedger(Path file) {
+        return "another plan in " + file.getFileName()
+                + ", which has no ledger; start that plan once more to count it, or move its files away if it had other data";
     }
 
     /** Whether so many more gradients stay within the limit. */
@@ -94,6 +110,7 @@ public final class SiteLedger {
      * @throws PeerStopped if it would exceed the limit
      */
     void charge(double rate) {
+        if (limit < Double.POSITIVE_INFINITY) rereadOthers();
         if (!allows(rate, 1)) throw new PeerStopped(PeerStopped.Reason.EPSILON_LIMIT, List.of());
         own = own.plus(PlanLedger.of(privacy.noiseMultiplier(), rate, 1)).plus(caveats);
     }
@@ -102,6 +119,22 @@ public final class SiteLedger {
     void beforeMessage() {
         own = own.plus(caveats);
         write();
+        if (!allows(1, 0))
+            throw new PeerStopped(PeerStopped.Reason.EPSILON_LIMIT, List.of()); // another plan was faster
+    }
+
+    /** Records that rounds without noise were done, which release 0.4.0 did not. */
+    void restoreUnprotected() {
+        if (privacy == null) own = own.plus(caveats);
+    }
+
+    private void rereadOthers() {
+        try {
+            readOthers();
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "a peer needs to read the ledgers beside " + files.ledger() + ", got " + e, e);
+        }
     }
 
     /** Writes what is new, and looks at plans that run at the same time. */
@@ -145,6 +178,10 @@ public final class SiteLedger {
 
     /** Sentences on what epsilon does not cover, now or from earlier runs. */
     public List<String> notCovered() {
-        return privacy == null ? List.of() : caveats.plus(own).plus(others).notCovered();
+        if (privacy == null) return List.of();
+        return Stream.concat(
+                        caveats.plus(own).plus(others).notCovered().stream(),
+                        uncounted.stream().map(file -> "Epsilon does not cover " + withoutLedger(file) + "."))
+                .toList();
     }
 }

@@ -66,8 +66,8 @@ public final class SiteNotices {
                                 ? "\nThey may not have started, or have finished without it. Otherwise check their plans and addresses, the firewalls and --listen."
                                 : "\nStart it again to go on with them; if they have finished, this model is its result.");
             case REQUIRED_SITE ->
-                own + " has waited for " + others + waited + problems(stop)
-                        + "\nThe plan requires all sites. Start them all again to go on.";
+                own + " has waited for " + others + " in vain" + ends + "." + problems(stop)
+                        + "\nThe plan requires all sites. Start them all again to go on; if one has lost its checkpoint, all delete theirs.";
             case REQUIRED_MESSAGE ->
                 own + " cannot get a usable message of round " + (round + 1) + " from " + others + ends
                         + ". Either a model has diverged, or a checkpoint was deleted or replaced. The plan requires all sites, so"

@@ -25,7 +25,8 @@ public final class SitePreview {
         List<String> carried = setup.carried();
         if (carried.isEmpty()) return carried;
         return Stream.concat(
-                        Stream.of("The plan and every site's model file reveal this of the sample, without noise:"),
+                        Stream.of(
+                                "The plan and every site's model file reveal this of the sample, without noise. The order of the words can give away its first rows."),
                         carried.stream().map("  "::concat))
                 .toList();
     }

@@ -7,7 +7,7 @@ enum LinkProblem {
     NOBODY_LISTENS("neither it nor this site accepts connections"),
     UNRESOLVED("its name does not resolve"),
     NO_ANSWER("nothing answers at its address"),
-    NO_PEER("what answers at its address is no peer with its key"),
+    NO_PEER("what answers at its address is no peer with its key, such as a tunnel to a site that is down"),
     UNFINISHED("what answers at its address does not finish the handshake, and may still be starting"),
     REFUSED("it does not accept this site's key, so it may run another plan"),
     OLD_RELEASE("it runs release 0.4.0, and has to update Grapevine"),

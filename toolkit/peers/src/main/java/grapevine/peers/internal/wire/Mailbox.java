@@ -51,6 +51,9 @@ final class Mailbox {
         Neighbour from = neighbours.get(sender);
         from.silent = from.otherPlan = false;
         if (packet.kind.isStatus()) from.status = packet.kind;
+        // A neighbour that has restarted computes these again, perhaps from corrected data.
+        if (packet.kind == Kind.JOINING && (settings.allRequired() || packet.round == 0))
+            discard(from, from.kept.tailMap(packet.position(), false));
         if (packet.kind.isStatus() || packet.position() > from.sentUpTo) { // after a restart, a status goes back
             from.sentUpTo = packet.position();
             from.round = packet.round;
@@ -69,6 +72,11 @@ final class Mailbox {
             from.kept.put(position, packet);
             from.bytes += packet.size + OVERHEAD;
         }
+    }
+
+    private static void discard(Neighbour from, Map<Long, Packet> some) {
+        some.values().forEach(packet -> from.bytes -= packet.size + OVERHEAD);
+        some.clear();
     }
 
     /** The last message of this neighbour was of another plan. */
@@ -149,11 +157,7 @@ final class Mailbox {
             from.used = position;
         }
         passed = position;
-        for (Neighbour from : neighbours.values()) {
-            Map<Long, Packet> old = from.kept.headMap(position, true);
-            old.values().forEach(packet -> from.bytes -= packet.size + OVERHEAD);
-            old.clear();
-        }
+        for (Neighbour from : neighbours.values()) discard(from, from.kept.headMap(position, true));
         return arrived;
     }
 }

@@ -109,7 +109,7 @@ public final class Neighbourhood implements AutoCloseable {
         if (!neighbours.contains(site)) return Optional.empty();
         if (mailbox.runsOtherPlan(site)) return Optional.of("it runs another plan, so compare the fingerprints");
         return linked(site)
-                ? Optional.of("it is connected, but is slow or waits for another site")
+                ? Optional.of("it is connected, and its message has not arrived yet")
                 : transport.problem(site);
     }
 
@@ -257,7 +257,9 @@ public final class Neighbourhood implements AutoCloseable {
         save.run();
         outbox.done();
         outbox.flush();
-        mailbox.until(() -> neighbours.stream().allMatch(one -> mailbox.status(one) == Kind.DONE), settings.timeout());
+        if (mailbox.until(
+                () -> neighbours.stream().allMatch(one -> mailbox.status(one) == Kind.DONE), settings.timeout()))
+            participation.settle();
         outbox.flush();
     }
 

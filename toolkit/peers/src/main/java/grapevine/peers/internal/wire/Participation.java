@@ -16,14 +16,16 @@ public final class Participation {
      * What a checkpoint keeps.
      *
      * @param finished the sites that have reported their last round
+     * @param settled whether all neighbours are known to have all reports
      */
     @Persistent("checkpoints of peers")
-    public record Saved(List<Absence> absences, List<Integer> finished) {}
+    public record Saved(List<Absence> absences, List<Integer> finished, boolean settled) {}
 
     private final int client, sites;
     private final Set<Integer> connected;
     private final Map<Integer, Map<Integer, Absence>> absences = new TreeMap<>(); // by witness and site
     private final Set<Integer> finished = new LinkedHashSet<>();
+    private boolean settled;
 
     /**
      * Knows of no absence yet.
@@ -39,6 +41,7 @@ public final class Participation {
     public synchronized void restore(Saved saved) {
         saved.absences.forEach(this::add);
         finished.addAll(saved.finished);
+        settled = saved.settled;
     }
 
     public synchronized Saved save() {
@@ -46,7 +49,8 @@ public final class Participation {
                 absences.values().stream()
                         .flatMap(seen -> seen.values().stream())
                         .toList(),
-                finished());
+                finished(),
+                settled);
     }
 
     private void add(Absence absence) {
@@ -80,6 +84,15 @@ public final class Participation {
         if (witness != client && credible.test(witness) && finished.add(witness))
             seen.get().forEach(this::add);
         return true;
+    }
+
+    synchronized void settle() {
+        settled = true;
+    }
+
+    /** Whether no neighbour needs anything more from this site. */
+    public synchronized boolean settled() {
+        return settled;
     }
 
     /** What a site has seen, as numbers. */

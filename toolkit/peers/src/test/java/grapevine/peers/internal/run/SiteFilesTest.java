@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.peers.internal.wire.Outbox;
+import grapevine.peers.internal.wire.PeerStopped;
 import grapevine.privacy.DpSgd;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,6 +67,23 @@ class SiteFilesTest {
             Files.writeString(files(0).earlierCount(), damaged);
             assertThrows(IllegalArgumentException.class, () -> open(0));
         }
+    }
+
+    @Test
+    void aLimitCountsWhatAnotherPlanHasSpentMeanwhile() throws IOException {
+        SiteLedger waiting = open(0), running = open(1);
+        waiting.limit(PRIVACY.epsilon(0.1, 1));
+        waiting.charge(0.1);
+        running.charge(0.1);
+        running.beforeMessage();
+        assertThrows(PeerStopped.class, waiting::beforeMessage);
+    }
+
+    @Test
+    void aCheckpointWithoutALedgerIsNamedUnderAnyNameAndAllowsNoLimit() throws IOException {
+        Files.createFile(folder.resolve("Renamed-0123abcd.checkpoint"));
+        assertTrue(open(0).notCovered().get(0).contains("Renamed-0123abcd.checkpoint, which has no ledger"));
+        assertThrows(IllegalArgumentException.class, () -> open(0).limit(3));
     }
 
     @Test

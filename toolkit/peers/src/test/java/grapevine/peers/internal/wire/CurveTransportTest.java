@@ -322,7 +322,7 @@ class CurveTransportTest {
         closedLater(web.accept())
                 .getOutputStream()
                 .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-        south.expectProblem(0, "what answers at its address is no peer with its key");
+        south.expectProblem(0, LinkProblem.NO_PEER.clause);
         web.close();
         south.expectProblem(0, "nothing answers at its address");
         northIsFoundAt(web.getLocalPort());
@@ -343,7 +343,7 @@ class CurveTransportTest {
         Site east = new Site(2, LOOPBACK, 0);
         east.connect(1, 0);
         south.connect(0, east.port());
-        south.expectProblem(0, "what answers at its address is no peer with its key");
+        south.expectProblem(0, LinkProblem.NO_PEER.clause);
         east.transport.close();
         northIsFoundAt(east.port());
     }

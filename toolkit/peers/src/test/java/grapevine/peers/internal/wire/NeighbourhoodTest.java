@@ -210,6 +210,17 @@ class NeighbourhoodTest {
     }
 
     @Test
+    void aNeighbourThatBeginsAgainReplacesItsUnusedMessage() throws InterruptedException {
+        Neighbourhood peer = joined(FOR_EVER);
+        one.send(Kind.DATA, 0, 1);
+        one.send(Kind.JOINING, 0);
+        one.send(Kind.DATA, 0, 2);
+        one.send(new byte[3]);
+        counted(Count.MALFORMED, 1);
+        assertEquals(Map.of(1, 2.0), exchange(peer, 0, FIRST));
+    }
+
+    @Test
     void aRestartedPeerSendsWhatItsCheckpointKept() throws InterruptedException {
         saved = Stream.of(2, 3)
                 .map(round -> new Outbox.Message(round, 0, Set.of(1), Packet.encode(PLAN, Kind.DATA, round, 0, row(7))))
@@ -315,9 +326,10 @@ class NeighbourhoodTest {
         two.report(2);
         one.send(Kind.DONE, ROUNDS);
         two.next(Kind.DONE);
-        assertFalse(ended.isDone());
+        assertFalse(ended.isDone() || participation.settled());
         two.send(Kind.DONE, ROUNDS);
         ended.get();
+        assertTrue(participation.save().settled());
         assertEquals(List.of(far), participation.save().absences());
     }
 }
