@@ -14,6 +14,7 @@ import grapevine.graph.Topology;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -128,7 +129,7 @@ class SiteParticipationTest {
         Future<PeerRun> north = sites.start(sites.peer(0), round -> {});
         Path checkpoint = sites.files("east*.checkpoint").get(0), away = Files.move(checkpoint, folder.resolve("away"));
         assertSays("a checkpoint was deleted", assertThrows(IllegalStateException.class, sites.peer(2)::run));
-        Files.move(away, checkpoint);
+        Files.move(away, checkpoint, StandardCopyOption.REPLACE_EXISTING);
 
         PeerRun east = sites.peer(2).run();
         assertArrayEquals(three.run(10).models()[2], east.models()[0], 1e-12);
