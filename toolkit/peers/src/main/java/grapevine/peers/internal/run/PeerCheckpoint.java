@@ -4,8 +4,6 @@ import static grapevine.core.Records.require;
 
 import com.google.gson.Gson;
 import grapevine.checkpoint.Checkpoint;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import grapevine.peers.internal.wire.Absence;
 import grapevine.peers.internal.wire.Outbox;
 import grapevine.peers.internal.wire.Participation;
@@ -21,37 +19,19 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The checkpoint of a peer: a saved run that has a header of its own instead of an experiment. */
-public record PeerCheckpoint(Checkpoint run, Header header) {
+public record PeerCheckpoint(Checkpoint run, PeerLoop.Owner header) {
     private static final Gson GSON = new Gson();
-
-    /**
-     * Whose it is, and what the peer has counted. Release 0.4.0 wrote neither participation nor privacy.
-     *
-     * @param data their checksum
-     * @param counts of the tally
-     * @param splitByPosition whether the plan was begun with the test rows that release 0.4.0 chose
-     */
-    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-    @Persistent("checkpoints of peers")
-    record Header(
-            long peerOfPlan,
-            int client,
-            String data,
-            long[] counts,
-            @Added Participation.Saved participation,
-            @Added PlanLedger privacy,
-            @Added("false") boolean splitByPosition) {}
 
     /** Empty unless this client has begun a round of the plan, so until then its data may change. */
     public static Optional<PeerCheckpoint> read(Path file, long plan, int client) {
         if (!Files.exists(file)) return Optional.empty();
         try {
             Checkpoint run = Checkpoint.read(file);
-            Header header = GSON.fromJson(run.experiment(), Header.class);
+            PeerLoop.Owner header = GSON.fromJson(run.experiment(), PeerLoop.Owner.class);
             require(
-                    header.peerOfPlan == plan && header.client == client && header.counts != null,
+                    header.peerOfPlan() == plan && header.client() == client && header.counts() != null,
                     "a peer needs its own checkpoint of this plan, got another one in " + file + "; move it away");
-            return run.round() == 0 && header.participation == null
+            return run.round() == 0 && header.participation() == null
                     ? Optional.empty()
                     : Optional.of(new PeerCheckpoint(run, header));
         } catch (IOException e) {
@@ -60,7 +40,7 @@ public record PeerCheckpoint(Checkpoint run, Header header) {
     }
 
     /** The messages go first, since the checkpoint says that they need not be computed again. */
-    static void write(PeerFiles files, Simulation<?> simulation, Header header, List<Outbox.Message> outbox) {
+    static void write(PeerFiles files, Simulation<?> simulation, PeerLoop.Owner header, List<Outbox.Message> outbox) {
         try {
             OutboxFile.write(files.outbox(), outbox);
             simulation.checkpoint(GSON.toJsonTree(header)).write(files.checkpoint());
@@ -72,12 +52,12 @@ public record PeerCheckpoint(Checkpoint run, Header header) {
 
     /** Whether release 0.4.0 wrote it. */
     boolean earlier() {
-        return header.participation == null;
+        return header.participation() == null;
     }
 
     /** Whether the site has to keep the test rows of release 0.4.0. */
     public boolean splitByPosition() {
-        return earlier() || header.splitByPosition;
+        return earlier() || header.splitByPosition();
     }
 
     /** Whether nothing was spent before this checkpoint's first round, so that all gradients came from its data. */
@@ -89,12 +69,12 @@ public record PeerCheckpoint(Checkpoint run, Header header) {
 
     /** Of an earlier checkpoint, only the site's own count of missed messages is known. */
     Participation.Saved participation(int sites, int rounds) {
-        if (!earlier()) return header.participation;
-        int missed = Math.toIntExact(new Tally().addAll(header.counts).get(Count.MISSED));
+        if (!earlier()) return header.participation();
+        int missed = Math.toIntExact(new Tally().addAll(header.counts()).get(Count.MISSED));
         return new Participation.Saved(
                 missed == 0
                         ? List.of()
-                        : List.of(new Absence(header.client, Absence.UNNAMED, missed, 0, run.round() - 1, 0)),
+                        : List.of(new Absence(header.client(), Absence.UNNAMED, missed, 0, run.round() - 1, 0)),
                 run.round() < rounds
                         ? List.of()
                         : IntStream.range(0, sites).boxed().toList(),

@@ -8,6 +8,8 @@ import grapevine.core.Measurement;
 import grapevine.core.Records;
 import grapevine.core.internal.gradients.ClippedGradients;
 import grapevine.internal.peers.PeerSetup;
+import grapevine.internal.stored.Added;
+import grapevine.internal.stored.Persistent;
 import grapevine.peers.internal.wire.Contact;
 import grapevine.peers.internal.wire.CurveTransport;
 import grapevine.peers.internal.wire.Neighbourhood;
@@ -67,6 +69,24 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
 
     private Neighbourhood neighbours;
     private long nextSaving = System.nanoTime();
+
+    /**
+     * Whose a checkpoint is, and what the peer has counted. Release 0.4.0 wrote neither participation nor privacy.
+     *
+     * @param data their checksum
+     * @param counts of the tally
+     * @param splitByPosition whether the plan was begun with the test rows that release 0.4.0 chose
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
+    @Persistent("checkpoints of peers")
+    record Owner(
+            long peerOfPlan,
+            int client,
+            String data,
+            long[] counts,
+            @Added Participation.Saved participation,
+            @Added PlanLedger privacy,
+            @Added("false") boolean splitByPosition) {}
 
     /**
      * Builds the model, and reads the checkpoint and the ledger. It writes nothing.
@@ -200,8 +220,7 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
         long begun = System.nanoTime();
         ledger.write();
         if (simulation().round() == 0 && !joined) return;
-        var header = new PeerCheckpoint.Header(
-                id, client, data, tally.toArray(), participation.save(), ledger.own(), splitByPosition);
+        var header = new Owner(id, client, data, tally.toArray(), participation.save(), ledger.own(), splitByPosition);
         PeerCheckpoint.write(files, simulation(), header, neighbours.outbox());
         long now = System.nanoTime();
         nextSaving = now + Math.max(SAVE_EVERY, ROUNDS_PER_SAVING * Math.min(lastSaving, now - begun));
