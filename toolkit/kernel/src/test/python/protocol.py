@@ -170,6 +170,34 @@ def comms(driver):
         'data.addProperty("n", 2);\ncomm.close();\nSystem.out.println("last");'))
 
 
+def controls(driver):
+    """The function of interact displays its number that many times."""
+    def cell(code, **options):
+        request = driver.client.execute(code, **options)
+        return {"reply": driver.reply(request), "outputs": driver.outputs(request)}
+
+    def move(slider, index):
+        """The outputs belong to the cell, not to this request."""
+        request = driver.send("comm_msg", {"comm_id": slider, "data": {"method": "update", "state": {"index": index}}})
+        found = []
+        while True:
+            message = driver.client.get_iopub_msg(timeout=PATIENCE)
+            if message["parent_header"].get("msg_id") == request and message["content"].get("execution_state") == "idle":
+                return {"outputs": found}
+            found.append({"type": message["msg_type"], **message["content"]})
+
+    code = ('interact("<n>", List.of(2, 3, 0, 1), n -> { System.out.println("of " + n); int first = 6 / n;\n'
+            'for (int k = 1; k < n; k++) display(n); return first; });')
+    show("interact for nobody", cell(code, allow_stdin=False))
+    show("interact fails for nobody", cell('interact("n", List.of(0), n -> 6 / n);', allow_stdin=False))
+    opened = cell(code, allow_stdin=True)
+    show("interact", opened)
+    slider = next(o["comm_id"] for o in opened["outputs"] if "_options_labels" in o.get("data", {}).get("state", {}))
+    for index in 1, 2, 3:
+        show(f"interact at {index}", move(slider, index))
+    show("interact again", cell(code, allow_stdin=True))
+
+
 def early(_):
     """A comm and a cell arrive at another kernel, whose startup script runs until it is interrupted. Then it is restarted."""
     with tempfile.NamedTemporaryFile() as begun:
@@ -281,7 +309,7 @@ def lifecycle(driver):
 def main():
     driver = Driver(*sys.argv[1:3], key=b"a secret key")
     driver.ready()
-    for part in execution, history, malformed, comms, output, stdin, lifecycle, early:  # history counts the cells before it
+    for part in execution, history, malformed, comms, controls, output, stdin, lifecycle, early:  # history counts cells
         part(driver)
     driver.control("shutdown_request", restart=False)
     assert driver.process.wait(timeout=PATIENCE) == 0

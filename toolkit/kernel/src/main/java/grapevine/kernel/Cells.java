@@ -95,6 +95,7 @@ final class Cells {
         if (run.request.isSilent()) return;
         shown.incrementAndGet();
         kernel.getCommManager().setMessageContext(message);
+        kernel.panels().beginCell(message);
         run.reply.publish(new PublishExecuteInput(run.request.getCode(), run.count));
         publisher.begin(message);
         io.attach(run.reply);

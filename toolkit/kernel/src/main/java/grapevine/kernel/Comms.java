@@ -48,6 +48,7 @@ final class Comms {
         Publisher.Text before = publisher.begin(message);
         CellReply attached = io.attach(reply);
         kernel.getCommManager().setMessageContext(message);
+        kernel.panels().beginComm(message);
         try {
             Optional<Failure> failure = evaluator.run(() -> handler.handle(reply, message));
             failure.ifPresent(f -> System.err.println(f.plain()));

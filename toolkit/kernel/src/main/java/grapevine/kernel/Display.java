@@ -3,7 +3,9 @@ package grapevine.kernel;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.dflib.jjava.jupyter.kernel.BaseKernel;
 import org.dflib.jjava.jupyter.kernel.comm.CommManager;
 import org.dflib.jjava.jupyter.kernel.display.DisplayData;
@@ -93,15 +95,25 @@ public final class Display {
      * @param values the slider's positions; it starts at the first
      */
     public static <T> void interact(String name, List<T> values, Function<? super T, ?> show) {
-        if (values.isEmpty()) throw new IllegalArgumentException("interact needs at least one value, got []");
-        String result = UUID.randomUUID().toString();
-        List<String> labels = values.stream().map(String::valueOf).toList();
-        Slider slider =
-                Slider.open(comms(), name, labels, index -> updateDisplay(result, show.apply(values.get(index))));
-        display(slider.view(name + ": " + labels.get(0)));
-        DisplayData first = new DisplayData(render(show.apply(values.get(0))));
-        first.setDisplayId(result);
-        display(first);
+        interact(Control.slider(name, values), show);
+    }
+
+    /**
+     * Shows a control, and below it what a function makes of the chosen value. What the function prints, displays or
+     * throws is replaced at each change too.
+     */
+    public static <T> void interact(Control<T> control, Function<? super T, ?> show) {
+        interact(List.of(control), () -> show.apply(control.value()));
+    }
+
+    /** The same with two controls. */
+    public static <A, B> void interact(Control<A> first, Control<B> second, BiFunction<? super A, ? super B, ?> show) {
+        interact(List.of(first, second), () -> show.apply(first.value(), second.value()));
+    }
+
+    /** The same with any number of controls, which the function asks for their {@link Control#value}. */
+    public static void interact(List<? extends Control<?>> controls, Supplier<?> show) {
+        Interaction.start((GrapevineKernel) kernel, List.copyOf(controls), show);
     }
 
     /** Removes what the cell has shown so far. */

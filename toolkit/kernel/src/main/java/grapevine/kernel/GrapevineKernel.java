@@ -5,8 +5,11 @@ import grapevine.kernel.internal.jshell.UnresolvedMagics;
 import grapevine.kernel.internal.protocol.CellIO;
 import grapevine.kernel.internal.protocol.Channels;
 import grapevine.kernel.internal.protocol.KernelVersion;
+import grapevine.kernel.internal.protocol.Publisher;
+import grapevine.kernel.internal.widgets.ControlPanel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.ServiceLoader;
@@ -19,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.dflib.jjava.jupyter.channels.JupyterConnection;
 import org.dflib.jjava.jupyter.channels.ShellReplyEnvironment;
 import org.dflib.jjava.jupyter.kernel.BaseKernel;
@@ -47,10 +51,15 @@ import org.slf4j.LoggerFactory;
  * {@link IntSupplier}, they can also ask which cell is running. As an {@link Executor} it runs their tasks when
  * that cell ends, and as a {@link Function} it tells them the cell and line of a stack frame. As a {@link Consumer} it
  * takes the types whose values are shown even if a statement in the middle of a cell throws them away. As a
- * {@link LongSupplier} it counts how often outputs were cleared.
+ * {@link LongSupplier} it counts how often outputs were cleared. As a {@link Supplier} it gives them controls.
  */
 public final class GrapevineKernel extends BaseKernel
-        implements IntSupplier, LongSupplier, Executor, Function<StackTraceElement, String>, Consumer<Class<?>> {
+        implements IntSupplier,
+                LongSupplier,
+                Executor,
+                Function<StackTraceElement, String>,
+                Consumer<Class<?>>,
+                Supplier<Optional<Consumer<Map<String, Object>>>> {
     private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
     /** The oldest version of Java that runs notebooks. */
@@ -64,6 +73,8 @@ public final class GrapevineKernel extends BaseKernel
     private final Queue<Runnable> afterCell = new ConcurrentLinkedQueue<>();
     private final Queue<Class<?>> alwaysShown = new ConcurrentLinkedQueue<>();
     private final AtomicLong clears = new AtomicLong();
+    private final Panels panels = new Panels();
+    private Publisher publisher;
     private Cells cells;
     private Assistant assistant;
     private boolean replacesStreams = true;
@@ -118,6 +129,32 @@ public final class GrapevineKernel extends BaseKernel
     @Override
     public void accept(Class<?> type) {
         alwaysShown.add(type);
+    }
+
+    /**
+     * A new panel of controls below the running cell; empty if nobody could use it, as in a script. Its protocol is
+     * internal to this toolkit.
+     *
+     * <p>The panel accepts descriptions of its state: {@code rows} of items, and the {@code label} that is saved with
+     * the notebook. One without rows closes it. The first also has the {@code listener}, the number of outputs that are
+     * {@code replaced} by the controls, and what to run when they are {@code closed}.
+     */
+    @Override
+    public Optional<Consumer<Map<String, Object>>> get() {
+        return panels.somebodyIsThere() ? Optional.of(panels.described(this)) : Optional.empty();
+    }
+
+    Panels panels() {
+        return panels;
+    }
+
+    Publisher publisher() {
+        return publisher;
+    }
+
+    /** Tells extensions that what was shown before can no longer be updated. */
+    void countClear() {
+        clears.incrementAndGet();
     }
 
     List<Class<?>> shownWhenDiscarded() {
@@ -185,11 +222,13 @@ public final class GrapevineKernel extends BaseKernel
     public void becomeHandlerForConnection(JupyterConnection connection) {
         super.becomeHandlerForConnection(connection);
         Channels channels = (Channels) connection;
+        publisher = channels.publisher();
         cells = new Cells(this, io, channels, executionCount);
         connection.setHandler(MessageType.EXECUTE_REQUEST, cells::execute);
         connection.setHandler(MessageType.HISTORY_REQUEST, cells::history);
         getCommManager().setIOPubChannel(channels.outbox());
         new Comms(this, io, channels.publisher()).handle(connection);
+        channels.frequent(message -> ControlPanel.asksForFrame(getCommManager(), message));
         connection.setHandler(MessageType.COMPLETE_REQUEST, this::complete);
         io.replaceSystemStreams(channels.publisher());
     }
@@ -212,7 +251,7 @@ public final class GrapevineKernel extends BaseKernel
      * @param wait whether to wait for the next output, which avoids flicker
      */
     public void clearOutput(boolean wait) {
-        clears.incrementAndGet();
+        countClear();
         io.clear(wait);
     }
 

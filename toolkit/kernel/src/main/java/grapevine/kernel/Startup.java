@@ -43,6 +43,7 @@ final class Startup {
         Display.use(kernel);
         List<Failure> failures = new ArrayList<>(settings.failures());
         StringBuilder imports = new StringBuilder("import static " + Display.class.getName() + ".*;\n");
+        imports.append("import ").append(Control.class.getName()).append(";\n");
         for (String name : PACKAGES) imports.append("import ").append(name).append(".*;\n");
         run("default imports", imports.toString(), failures);
         for (URL url : resources()) run(url.toString(), read(url), failures);

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.dflib.jjava.jupyter.channels.JupyterConnection;
 import org.dflib.jjava.jupyter.channels.JupyterSocket;
 import org.dflib.jjava.jupyter.channels.ShellChannel;
@@ -38,6 +39,7 @@ public final class Channels extends JupyterConnection {
     private final Outbox outbox;
     private final Deque<Message<?>> waiting = new ArrayDeque<>();
     private final CountDownLatch end = new CountDownLatch(1);
+    private volatile Predicate<Message<?>> frequent = message -> false;
 
     public Channels(KernelConnectionProperties address) throws GeneralSecurityException {
         super(address);
@@ -59,6 +61,11 @@ public final class Channels extends JupyterConnection {
     /** The socket to which the library's comms send their messages. */
     public JupyterSocket outbox() {
         return outbox;
+    }
+
+    /** Sets which requests come many times a second. They do not mark the kernel as busy, which would flicker. */
+    public void frequent(Predicate<Message<?>> requests) {
+        frequent = requests;
     }
 
     /** Opens the sockets and starts to answer requests; the handlers must be set. */
@@ -202,7 +209,7 @@ public final class Channels extends JupyterConnection {
     /** Marks a request as busy while it is answered, even one that has no answer. */
     private void answer(ShellChannel channel, Message<?> message, Consumer<CellReply> answer) {
         CellReply reply = prepareReplyEnv(channel, message);
-        reply.setStatusBusy();
+        if (!frequent.test(message)) reply.setStatusBusy();
         try {
             answer.accept(reply);
         } catch (RuntimeException | Error e) {

@@ -1,5 +1,6 @@
 package grapevine.kernel.internal.protocol;
 
+import com.google.gson.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -7,7 +8,9 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -46,6 +49,8 @@ public final class Publisher {
     private final JupyterSocket socket;
     private final Deque<Entry> queue = new ArrayDeque<>();
     private final Set<MessageContext> placeholders = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Map<String, String> aliases = new HashMap<>(); // the slots of display ids
+    private OutputSlots diverted; // null: outputs go to the cell
     private Text text;
     private Message<?> latest;
     private BooleanSupplier muted = () -> false;
@@ -124,6 +129,10 @@ public final class Publisher {
         if (isMuted()) return true;
         if (text == null) return false;
         byte[] whole = text.characters.get(type).whole(bytes, offset, length);
+        if (diverted != null) {
+            diverted.write(type, whole);
+            return true;
+        }
         int room = text.tail.isEmpty() ? (int) Math.min(whole.length, LIMIT - text.written) : 0;
         if (room < whole.length) room = Characters.start(whole, room);
         if (room > 0) append(type, whole, room);
@@ -137,6 +146,33 @@ public final class Publisher {
     /** Adds a message other than text; waits if too many are still to be sent. */
     synchronized void message(Message<?> message) {
         while (taken - sent > WAITING && pause(0)) {}
+        if (diverted != null && diverted.take(message)) return;
+        if (message.getHeader().getType() == MessageType.PUBLISH_UPDATE_DISPLAY_DATA
+                && message.getContent() instanceof JsonObject content) {
+            String slot = aliases.get(OutputSlots.displayId(content));
+            if (slot != null) OutputSlots.withDisplayId(content, slot);
+        }
+        send(message);
+    }
+
+    /** Sends text and outputs to these slots from now on, or with null to the cell; returns where they went before. */
+    synchronized OutputSlots divert(OutputSlots slots) {
+        OutputSlots before = diverted;
+        diverted = slots;
+        return before;
+    }
+
+    /** Sends the updates of a display id to a slot. */
+    synchronized void alias(String id, String slot) {
+        aliases.put(id, slot);
+    }
+
+    synchronized void forgetAliases(List<String> slots) {
+        aliases.values().removeAll(slots);
+    }
+
+    /** Adds a message as it is. */
+    synchronized void send(Message<?> message) {
         if (message.getHeader().getType() == MessageType.PUBLISH_CLEAR_OUTPUT && text != null) text.clear();
         if (isDisplay(message)) latest = message;
         add(new Entry(message));
