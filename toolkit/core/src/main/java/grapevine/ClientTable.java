@@ -34,7 +34,7 @@ final class ClientTable {
 
     /** The clients behind the numbers of a metric: the honest ones, or those of them that are tested. */
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-    private record Measured(int[] honest, int[] tested) {
+    record Measured(int[] honest, int[] tested) {
         static Measured of(Snapshot now) {
             return new Measured(
                     IntStream.range(0, (int) now.models().size(0))
@@ -46,6 +46,15 @@ final class ClientTable {
         /** Null if so many numbers are not those of clients. */
         int[] clients(int numbers) {
             return numbers == honest.length ? honest : numbers == tested.length ? tested : null;
+        }
+
+        /** The numbers of clients at their places among all n; the others have NaN. */
+        double[] spread(double[] values, int n) {
+            int[] clients = clients(values.length);
+            double[] column = new double[n];
+            Arrays.fill(column, Double.NaN);
+            for (int k = 0; k < clients.length; k++) column[clients[k]] = values[k];
+            return column;
         }
     }
 
@@ -90,13 +99,18 @@ final class ClientTable {
 
     private Map<String, double[]> look(Snapshot now) {
         measured = Measured.of(now);
+        distances = distances(now);
+        return Map.of();
+    }
+
+    /** Of each honest client's model from their mean. */
+    static double[] distances(Snapshot now) {
         NDArray apart = now.models().sub(now.meanModel());
-        distances = apart.square()
+        return apart.square()
                 .sum(new int[] {1})
                 .sqrt()
                 .toType(DataType.FLOAT64, false)
                 .toDoubleArray();
-        return Map.of();
     }
 
     private void addSites() {
@@ -132,11 +146,7 @@ final class ClientTable {
 
     /** Leaves out a metric of the whole network. Attackers, and clients that are not tested, have no number. */
     private void addMetric(String name, double[] values) {
-        int[] clients = measured.clients(values.length);
-        if (clients == null || table.containsColumn(name)) return;
-        double[] column = new double[n];
-        Arrays.fill(column, Double.NaN);
-        for (int k = 0; k < clients.length; k++) column[clients[k]] = values[k];
-        table.addColumns(DoubleColumn.create(name, column));
+        if (measured.clients(values.length) == null || table.containsColumn(name)) return;
+        table.addColumns(DoubleColumn.create(name, measured.spread(values, n)));
     }
 }

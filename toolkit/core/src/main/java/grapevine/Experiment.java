@@ -199,7 +199,7 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
 
     /**
      * A data set by name: {@code digits, digit-pairs, mnist, fashion-mnist, cifar-10, cifar-100, tiny-imagenet, magic,
-     * showers, mhealth, activities, spambase}; with masks {@code polyps, kvasir-seg}; with numeric targets {@code sine,
+     * showers, mhealth, activities, spambase}; points in the plane {@code blobs, moons, rings, spirals}; with masks {@code polyps, kvasir-seg}; with numeric targets {@code sine,
      * least-squares}.
      */
     public Experiment data(String name) {
@@ -360,6 +360,16 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
         return with("attack", new Attackers(clients, attack));
     }
 
+    /** Takes {@link #attack} back: all clients are honest. */
+    public Experiment withoutAttack() {
+        return with("attack", null);
+    }
+
+    /** Takes {@link #consensus} back: clients average the models they receive. */
+    public Experiment withoutConsensus() {
+        return with("consensus", null);
+    }
+
     /**
      * Changes the learning rate, > 0, of the algorithm chosen so far. An algorithm chosen later, also by {@code compare}
      * or a sweep, uses its own rate, and a warning says so. A call that names a rate, such as {@code klAdam(0.01)},
@@ -464,6 +474,14 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
      */
     public Run run(int rounds) {
         return Run.of(this, rounds > 0).announced().run(rounds);
+    }
+
+    /**
+     * Shows the experiment with controls to play it, and to change it while it trains; see {@link Playground}. On {@code
+     * data("spirals")} and other points in the plane, each client shows its examples and its decision regions.
+     */
+    public Playground play() {
+        return new Playground(this);
     }
 
     /** Runs until this virtual time, >= 0, and finishes the round in which it is reached. */

@@ -42,10 +42,21 @@ final class ForkText {
         return rest;
     }
 
-    /** Such as {@code .learningRate(0.03)}; empty if a choice is taken back, which no call does. */
+    /** Such as {@code .learningRate(0.03)}; empty if nothing changes, or a choice is dropped that no call takes back. */
     Optional<String> calls() {
-        if (!dropped.isEmpty() || added.isEmpty()) return Optional.empty();
-        return Optional.of(added.stream().map(this::call).collect(Collectors.joining()));
+        List<Optional<String>> back = dropped.stream().map(ForkText::takeBack).toList();
+        if (back.contains(Optional.<String>empty()) || (added.isEmpty() && back.isEmpty())) return Optional.empty();
+        return Optional.of(
+                Stream.concat(back.stream().map(Optional::get), added.stream().map(this::call))
+                        .collect(Collectors.joining()));
+    }
+
+    private static Optional<String> takeBack(Choice choice) {
+        if (choice.axis().equals("attack")) return Optional.of(".withoutAttack()");
+        if (choice.axis().equals("consensus")) return Optional.of(".withoutConsensus()");
+        return choice.takesChanges() || choice.axis().equals("partition")
+                ? Optional.of("." + choice.axis() + "(" + Text.of(choice.usual()) + ")")
+                : Optional.empty();
     }
 
     /** Such as {@code learningRate(0.03)}; empty if only measurements change. */

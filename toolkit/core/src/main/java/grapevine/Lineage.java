@@ -81,12 +81,17 @@ record Lineage(List<Fork> forks) {
 
     /** The calls that make the run, whose experiment is now the last. */
     String code(Object last, int rounds) {
-        StringBuilder code = new StringBuilder(firstCall(last));
+        return firstCall(last) + calls(rounds, "");
+    }
+
+    /** The calls after that of the first experiment, with this text before each fork. */
+    String calls(int rounds, String beforeFork) {
+        StringBuilder code = new StringBuilder();
         int done = isEmpty() ? rounds : forks.get(0).round();
         code.append(run(done));
         for (Fork fork : forks) {
             if (fork.round() > done) code.append(run(fork.round() - done));
-            code.append(".fork(").append(fork.code()).append(')');
+            code.append(beforeFork).append(".fork(").append(fork.code()).append(')');
             done = fork.round();
         }
         return code + (rounds > done ? run(rounds - done) : "");

@@ -8,6 +8,7 @@ import grapevine.simulation.internal.AlgorithmUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -86,6 +87,11 @@ final class OptionWarnings {
 
     /** Prints each warning once. */
     static void print(Stream<String> warnings) {
-        warnings.distinct().forEach(warning -> System.err.println("warning: " + warning));
+        print(warnings, System.err::println);
+    }
+
+    /** The same to another place. */
+    static void print(Stream<String> warnings, Consumer<String> lines) {
+        warnings.distinct().forEach(warning -> lines.accept("warning: " + warning));
     }
 }

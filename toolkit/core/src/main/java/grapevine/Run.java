@@ -208,7 +208,7 @@ public final class Run implements AutoCloseable, Drawable {
      * run is repeated up to it.
      */
     public synchronized Run best() {
-        return continuing(stopping.best(), unsaved(), lineage, false);
+        return continuing(stopping.best(), unsaved(), lineage, false, UserNotes::print);
     }
 
     /**
@@ -222,6 +222,11 @@ public final class Run implements AutoCloseable, Drawable {
      * @throws IllegalArgumentException if the run cannot go on with the change
      */
     public synchronized Run fork(UnaryOperator<Experiment> change) {
+        return fork(change, UserNotes::print, System.err::println);
+    }
+
+    /** The same, with places for what it has to say. */
+    synchronized Run fork(UnaryOperator<Experiment> change, Consumer<String> notes, Consumer<String> warnings) {
         Experiment next = Arguments.required("fork", change).apply(unsaved());
         require(next != null, "fork(change) needs a change that gives an experiment, got null");
         ForkRules.check(experiment.setup(), next.setup());
@@ -229,12 +234,16 @@ public final class Run implements AutoCloseable, Drawable {
         Setup before = experiment.setup().unsaved(), after = next.setup().unsaved();
         boolean changed = !before.equals(after);
         Run fork = continuing(
-                loop, next, changed ? lineage.then(Saved.fork(rounds(), before, code, after)) : lineage, changed);
+                loop,
+                next,
+                changed ? lineage.then(Saved.fork(rounds(), before, code, after)) : lineage,
+                changed,
+                notes);
         fork.begunInFormat3 = begunInFormat3;
-        if (changed) OptionWarnings.print(OptionWarnings.ofFork(before, loop, after, fork.loop).stream());
+        if (changed) OptionWarnings.print(OptionWarnings.ofFork(before, loop, after, fork.loop).stream(), warnings);
         Schedule schedule = after.training().schedule();
         if (!schedule.equals(before.training().schedule()) && schedule.factor(rounds()) == 0)
-            System.err.println(Text.of(schedule) + " gives the learning rate 0 in round " + rounds()
+            warnings.accept(Text.of(schedule) + " gives the learning rate 0 in round " + rounds()
                     + ", since it counts from the start of the first run.");
         return fork;
     }
@@ -244,12 +253,13 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     /** A new run that goes on from a simulation, and says what it cannot carry over. */
-    private static Run continuing(Simulation<?> from, Experiment next, Lineage lineage, boolean changed) {
+    private static Run continuing(
+            Simulation<?> from, Experiment next, Lineage lineage, boolean changed, Consumer<String> notes) {
         Run run = new Run(next, lineage, null, false);
         try {
             List<String> lost = run.loop.continueFrom(from);
             if (changed) run.loop.markFork(from);
-            lost.forEach(UserNotes::print);
+            lost.forEach(notes);
             return run;
         } catch (RuntimeException | Error refused) {
             run.close();
@@ -263,7 +273,7 @@ public final class Run implements AutoCloseable, Drawable {
         Lineage lineage = stored.lineage();
         try (Simulation<?> past = Simulations.repeatShown(
                 "before the last fork", lineage, stored.experiment().setup(), lineage.lastRound())) {
-            return continuing(past, stored.experiment(), lineage, false);
+            return continuing(past, stored.experiment(), lineage, false, UserNotes::print);
         }
     }
 
@@ -288,6 +298,20 @@ public final class Run implements AutoCloseable, Drawable {
 
     Lineage lineage() {
         return lineage;
+    }
+
+    Simulation<?> simulation() {
+        return loop;
+    }
+
+    /** Does a round without showing it. If that fails, {@link #failed()} stays the run that it was. */
+    synchronized void stepUnnoticed() {
+        Run earlier = FAILED.get();
+        try {
+            run(1, round -> {});
+        } finally {
+            FAILED.compareAndSet(this, earlier);
+        }
     }
 
     private Run shown(Live live, int end, Consumer<IntConsumer> running) {

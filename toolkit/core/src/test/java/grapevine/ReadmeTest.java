@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.fixtures.PageExamples;
+import grapevine.fixtures.PlaygroundAnimation;
 import grapevine.fixtures.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ReadmeTest {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
-    private static final int LARGEST_PICTURE = 100_000; // bytes
+    private static final int LARGEST_PICTURE = 100_000, LARGEST_ANIMATION = 1_000_000; // bytes
 
     /** {@code ManualTest} compiles all pages, so only the long run runs more than the README. */
     static List<String> pages() {
@@ -42,6 +43,7 @@ class ReadmeTest {
                 "docs/privacy.md",
                 "docs/leakage.md",
                 "docs/exploring.md",
+                "docs/playground.md",
                 "docs/training.md",
                 "docs/scores.md",
                 "docs/trained-models.md",
@@ -96,6 +98,10 @@ class ReadmeTest {
             if (Boolean.getBoolean("grapevine.record")) Files.write(docs.resolve(image), drawn);
             assertTrue(Files.exists(docs.resolve(image)), image + " is missing; run ./lab pictures " + name);
         }
+        if (!name.equals("playground")) return;
+        byte[] animation = PlaygroundAnimation.gif(folder); // the README opens with it
+        assertTrue(animation.length < LARGEST_ANIMATION, "the animation has " + animation.length + " bytes");
+        if (Boolean.getBoolean("grapevine.record")) Files.write(docs.resolve("images/playground.gif"), animation);
     }
 
     @Tag("long")

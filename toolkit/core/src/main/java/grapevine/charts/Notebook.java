@@ -1,5 +1,7 @@
 package grapevine.charts;
 
+import grapevine.charts.internal.play.PlayHost;
+import grapevine.charts.internal.play.PlayScreen;
 import grapevine.internal.notes.UserNotes;
 import java.lang.reflect.Field;
 import java.util.Base64;
@@ -39,8 +41,12 @@ public final class Notebook implements Extension {
     @Override
     public void install(BaseKernel kernel) {
         String still = System.getProperty("grapevine.charts", System.getenv("GRAPEVINE_CHARTS"));
-        Session session = new Session(outlet(kernel), "static".equals(still));
+        Outlet outlet = outlet(kernel);
+        Session session = new Session(outlet, "static".equals(still));
         boolean none = "none".equals(still);
+        PlayHost playgrounds = new PlayHost(kernel, outlet::cell, none || "static".equals(still));
+        PlayScreen.showIn(playgrounds);
+        session.leaveOut(playgrounds::isShowing);
         if (!none) register(kernel.getRenderer(), session);
         if (!none) showWhenDiscarded(kernel);
         CheckReport.install(kernel);

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +29,7 @@ final class Session {
     private final boolean still;
     private final Map<String, Bundle> ended =
             new LinkedHashMap<>(); // outputs of this cell's runs, and what they shrink to
+    private Predicate<Object> shown = drawing -> false;
     private int cell = Outlet.UNKNOWN;
     private String library; // the output that includes plotly.js; null if there is none
 
@@ -41,8 +43,14 @@ final class Session {
         this.still = still;
     }
 
+    /** Sets which drawings the running cell shows already, in a way of their own. */
+    synchronized void leaveOut(Predicate<Object> drawings) {
+        shown = drawings;
+    }
+
     /** The forms of a drawing that a cell shows. */
     synchronized Bundle result(Drawable drawing) {
+        if (shown.test(drawing)) return Bundle.text("");
         if (!drawing.hasChart()) return Bundle.text(drawing.toString());
         Chart chart = drawing.chart();
         collapse();

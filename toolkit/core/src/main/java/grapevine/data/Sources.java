@@ -26,6 +26,10 @@ public final class Sources {
             Map.entry("tiny-imagenet", new TinyImageNet()),
             Map.entry("showers", new Showers()),
             Map.entry("activities", new Activities()),
+            Map.entry("blobs", new Points2d("blobs")),
+            Map.entry("moons", new Points2d("moons")),
+            Map.entry("rings", new Points2d("rings")),
+            Map.entry("spirals", new Points2d("spirals")),
             Map.entry("sine", new Sine()),
             Map.entry("least-squares", new LeastSquares())));
 

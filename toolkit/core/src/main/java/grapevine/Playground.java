@@ -1,0 +1,211 @@
+package grapevine;
+
+import static grapevine.core.Records.require;
+
+import grapevine.charts.Chart;
+import grapevine.charts.Drawable;
+import grapevine.charts.internal.play.PlayScreen;
+import grapevine.charts.internal.play.Playable.Setting;
+import grapevine.charts.internal.render.Paper;
+import grapevine.internal.Arguments;
+import grapevine.internal.names.FileNames;
+import grapevine.internal.notes.UserNotes;
+import grapevine.simulation.Simulation;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * An experiment to play with. In a notebook it shows the clients beside a growing curve, with controls that change the
+ * run while it trains, and below them the code that repeats what was played.
+ *
+ * <pre>{@code
+ *   var playground = Experiment.ring(8).data("spirals").play();
+ *   Run run = playground.run();          // in a later cell: what was played, to chart, save or continue
+ * }</pre>
+ *
+ * <p>Code can play too: {@code playground.step(100).choose("attack", "SignFlip").step(50)}. A change of the graph, the
+ * learning rate, the network, the attack or the defence is a {@linkplain Run#fork fork}. Another algorithm or label skew
+ * starts a new curve. Scripts, and notebooks that a program runs, get a still picture.
+ */
+public final class Playground implements AutoCloseable, Drawable {
+    private final PlaySession<Run> session;
+    private final PlayScreen screen;
+
+    Playground(Experiment experiment) {
+        Setup own = experiment.setup().unsaved();
+        session = new PlaySession<>(new Played(Run.of(Experiment.of(own), true).announced(), own));
+        screen = PlayScreen.open(
+                this, session, () -> new PlaySession<>(new Played(Run.of(Experiment.of(own), true), own)));
+    }
+
+    /** A run, and the settings of the experiment whose playground it is. */
+    private record Played(Run run, Setup own) implements PlayedRun<Run> {
+        @Override
+        public Setup setup() {
+            return run.experiment().setup();
+        }
+
+        @Override
+        public Simulation<?> simulation() {
+            return run.simulation();
+        }
+
+        @Override
+        public void step() {
+            run.stepUnnoticed();
+        }
+
+        @Override
+        public Played restart(Setup setup, Consumer<String> notes) {
+            Run start = Run.of(Experiment.of(setup), true);
+            List<String> known = run.optionWarnings().toList();
+            start.optionWarnings().filter(warning -> !known.contains(warning)).forEach(notes);
+            return new Played(start, own);
+        }
+
+        @Override
+        public Played fork(Setup setup, Consumer<String> notes) {
+            return new Played(run.fork(e -> Experiment.of(setup), notes, notes), own);
+        }
+
+        @Override
+        public String code() {
+            Lineage lineage = run.lineage();
+            Setup first = lineage.isEmpty()
+                    ? setup()
+                    : lineage.forks().get(0).before().get();
+            String start = PlayCode.isWritable(own)
+                    ? lineage.firstCall(run.experiment())
+                    : PlayCode.VARIABLE
+                            + new ForkText(own, first, ExperimentText::call)
+                                    .calls()
+                                    .orElse("");
+            return start + lineage.calls(run.rounds(), "\n    ");
+        }
+
+        @Override
+        public void close() {
+            run.close();
+        }
+    }
+
+    /**
+     * What was played since the last reset or new curve, as a run that goes on by itself. The playground stays as it is.
+     *
+     * @throws IllegalStateException if the playground is closed, or its cell has run again
+     */
+    public Run run() {
+        return session.run().fork(e -> e);
+    }
+
+    /** The lines of Java that repeat what was played, bit for bit: {@code run} is the last curve. */
+    public String code() {
+        return session.code();
+    }
+
+    /**
+     * Plays this many rounds, >= 0.
+     *
+     * @throws IllegalStateException if the run diverges; the playground is then back before its last change
+     */
+    public Playground step(int rounds) {
+        require(rounds >= 0, "step(rounds) needs rounds >= 0, got " + rounds);
+        session.advance(rounds, Long.MAX_VALUE);
+        if (session.failure().isEmpty()) return Thread.currentThread().isInterrupted() ? this : refreshed();
+        screen.refresh();
+        throw new IllegalStateException(session.message(), session.failure().get());
+    }
+
+    /**
+     * Sets a control to one of its options, both as the playground writes them: {@code choose("graph", "star")}, {@code
+     * choose("learning rate", 0.3)}.
+     *
+     * @throws IllegalArgumentException if there is no such control or option, or the run cannot go on with it
+     */
+    public Playground choose(String control, Object option) {
+        List<String> names = session.settings().stream().map(Setting::name).toList();
+        require(
+                names.contains(Arguments.required("choose", control)),
+                "choose(control, option) needs one of the controls " + String.join(", ", names) + ", got " + control);
+        Setting setting = session.settings().get(names.indexOf(control));
+        require(setting.index() >= 0, "choose(control, option) needs a control that applies now, got " + control);
+        int index = setting.labels().indexOf(label(Arguments.required("choose", option)));
+        require(
+                index >= 0,
+                "choose(control, option) needs one of " + String.join(", ", setting.labels()) + " for " + control
+                        + ", got " + option);
+        session.choose(control, index);
+        refreshed();
+        if (session.failure().isPresent())
+            throw new IllegalArgumentException(
+                    session.message(), session.failure().get());
+        session.message().lines().forEach(UserNotes::print);
+        return this;
+    }
+
+    private static String label(Object option) {
+        return option instanceof Number number && Double.isFinite(number.doubleValue())
+                ? new BigDecimal(number.toString()).stripTrailingZeros().toPlainString()
+                : option.toString();
+    }
+
+    /** Goes back to round 0 with the controls as they are, and removes the earlier curves. */
+    public Playground reset() {
+        session.reset();
+        return refreshed();
+    }
+
+    PlaySession<Run> session() {
+        return session;
+    }
+
+    private Playground refreshed() {
+        screen.refresh();
+        return this;
+    }
+
+    /** The chart of the {@link #run()}, for a figure. */
+    @Override
+    public Chart chart() {
+        return session.run().chart();
+    }
+
+    @Override
+    public boolean hasChart() {
+        return session.isOpen();
+    }
+
+    /**
+     * Writes the playground's picture as it is now, completely or not at all.
+     *
+     * @param file a name that ends in {@code .png}
+     * @return the file
+     */
+    public Path save(Path file) {
+        require(
+                Arguments.required("save", file).toString().endsWith(".png"),
+                "save(file) needs a name that ends in .png, got " + file
+                        + "; chart().save(file) writes the curve as PDF or SVG");
+        return Paper.save("save(file) needs", file, session.frame().png());
+    }
+
+    /** As {@link #save(Path)}, by the file's name: {@code save("playground.png")}. */
+    public Path save(String file) {
+        return save(FileNames.path("save(file)", file));
+    }
+
+    /** Removes the controls and frees the memory, as running its cell again does. Runs that it has given stay. */
+    @Override
+    public void close() {
+        screen.close();
+        session.close();
+    }
+
+    /** The {@link #code()}. */
+    @Override
+    public String toString() {
+        return code();
+    }
+}

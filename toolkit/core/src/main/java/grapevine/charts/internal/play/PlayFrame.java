@@ -1,0 +1,67 @@
+package grapevine.charts.internal.play;
+
+import grapevine.charts.internal.render.Palette;
+import grapevine.charts.internal.render.Png;
+import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.NumberText;
+import java.util.List;
+
+/**
+ * One picture of a playground: the network beside the curves.
+ *
+ * @param curves the oldest first; the last is that of the run that plays
+ */
+public record PlayFrame(NetworkState network, String metric, List<Curve> curves) {
+    static final int WIDTH = 980, HEIGHT = 400;
+    private static final int DOTS = 2, PIXELS_PER_INCH = 96;
+
+    /**
+     * A curve with its name in the legend.
+     *
+     * @param number chooses its colour
+     * @param diverged whether its last numbers are too large to set the range of the axis
+     */
+    public record Curve(String name, int number, PlayedCurve measured, boolean diverged) {}
+
+    /** The picture for a page, in the colours of its theme, but for its {@link #overlay}. */
+    public String svg() {
+        SvgCanvas canvas = new SvgCanvas(WIDTH, HEIGHT, description());
+        draw(canvas);
+        return canvas.finish();
+    }
+
+    /** The part of the picture that seldom changes, and is then not sent again. */
+    public String overlay() {
+        SvgCanvas canvas = new SvgCanvas(WIDTH, HEIGHT, "");
+        NetworkDrawing.drawOverlay(canvas, network);
+        return canvas.finish();
+    }
+
+    /** The whole picture for a file or a saved notebook, with two dots per pixel. */
+    public byte[] png() {
+        ImageCanvas canvas = new ImageCanvas(WIDTH, HEIGHT, DOTS);
+        draw(canvas);
+        NetworkDrawing.drawOverlay(canvas, network);
+        return Png.of(Palette.reduce(canvas.finish()), DOTS * PIXELS_PER_INCH, "");
+    }
+
+    private void draw(Canvas canvas) {
+        NetworkDrawing.drawModels(canvas, network);
+        CurveDrawing.draw(canvas, this);
+    }
+
+    Curve current() {
+        return curves.get(curves.size() - 1);
+    }
+
+    /** Such as {@code accuracy 0.9312}. */
+    String score() {
+        return MetricTable.of(metric).label() + " "
+                + NumberText.of(current().measured().last().of(metric).mean());
+    }
+
+    /** What the picture shows, in words. */
+    public String description() {
+        return "Round " + current().measured().last().round() + ": " + score() + "; " + network.description();
+    }
+}
