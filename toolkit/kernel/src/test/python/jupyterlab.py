@@ -1,7 +1,7 @@
 """What a reader sees in JupyterLab, in a real browser.
 
-LAB_BROWSER names the browser's program. Pictures go into build/notebooks. The tests share a page and a kernel, except with
-LAB_LONG=yes.
+LAB_BROWSER names the browser's program, and LAB_SERVER another Python with JupyterLab. Pictures go into build/notebooks.
+The tests share a page and a kernel, except with LAB_LONG=yes.
 """
 import os
 import pathlib
@@ -19,6 +19,7 @@ import urllib.request
 import nbformat
 from playwright.sync_api import sync_playwright
 
+from controls import ControlTests
 from effort import LONG, PATIENCE, load_tests, long  # noqa: F401
 
 ROOT = pathlib.Path(__file__).resolve().parents[5]
@@ -94,7 +95,7 @@ SHADES = """async png => {
 }"""
 
 
-class JupyterLab(unittest.TestCase):
+class JupyterLab(ControlTests, unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.folder = pathlib.Path(tempfile.mkdtemp())
@@ -122,7 +123,7 @@ class JupyterLab(unittest.TestCase):
         (settings / "manager.jupyterlab-settings").write_text(f'{{"providerTimeout": {1000 * PATIENCE}}}')
         cls.address, cls.token = f"http://127.0.0.1:{port}", secrets.token_hex()
         server = subprocess.Popen(
-            [sys.executable, "-m", "jupyterlab", "--no-browser", "--allow-root", "--ip=127.0.0.1", f"--port={port}",
+            [os.environ.get("LAB_SERVER", sys.executable), "-m", "jupyterlab", "--no-browser", "--allow-root", "--ip=127.0.0.1", f"--port={port}",
              f"--notebook-dir={cls.folder}", f"--IdentityProvider.token={cls.token}",
              "--LabApp.expose_app_in_browser=True"],
             env=dict(os.environ, JUPYTERLAB_SETTINGS_DIR=str(cls.folder / ".settings"), GRAPEVINE_SCALE="notebook"),
@@ -441,16 +442,6 @@ class JupyterLab(unittest.TestCase):
         self.picture("reloaded")
         self.until(f"Number({line}) > {round}")
         self.page.evaluate(INTERRUPT)
-
-    def test_a_slider_changes_what_is_shown_below_it(self):
-        self.open_cells('interact("clients", List.of(4, 6, 8), n -> Experiment.ring(n).gossipSgd().run(5))')
-        self.run_cells(1)
-        self.page.wait_for_selector("text=ring(4)")
-        self.page.locator(".jp-CodeCell .noUi-handle").focus()
-        self.page.keyboard.press("ArrowRight")
-        self.page.wait_for_selector("text=ring(6)")
-        self.assert_live(1)
-        self.picture("slider")
 
 
 if __name__ == "__main__":

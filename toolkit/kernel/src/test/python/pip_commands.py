@@ -270,6 +270,16 @@ class FromWheel(Installed):
         self.assertEqual([], list(home.rglob("mxnet-native*")))
         self.run_ten_lines()
         self.assertIn("-m pip install nbgrader", self.grapevine("grade", ".", status=1))
+        self.play_in_a_browser()
+
+    def play_in_a_browser(self):
+        """With the wheel's own kernel and widgets."""
+        python = self.command[0].with_name("python")
+        subprocess.run([python, "-m", "pip", "install", "-q", "jupyterlab"], env=self.shared, check=True)
+        environment = {**self.environment, "LAB_SERVER": str(python), "LAB_BROWSER": os.environ["LAB_BROWSER"]}
+        environment.pop("JUPYTER_PATH", None)
+        test = "JupyterLab.test_an_attacker_enters_a_defence_repels_it_and_the_printed_code_repeats_that"
+        subprocess.run([sys.executable, Path(__file__).with_name("jupyterlab.py"), test], env=environment, check=True)
 
 
 @long

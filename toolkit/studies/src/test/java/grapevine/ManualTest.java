@@ -119,7 +119,9 @@ class ManualTest {
     }
 
     private static List<String> cells(Path page) throws IOException {
-        return matches("(?s)```java\n(.*?)```", page);
+        return matches("(?s)```java\n(.*?)```", page).stream()
+                .filter(block -> !block.contains("interact(")) // they need the kernel: controls.py runs them
+                .toList();
     }
 
     private static List<String> anchors(Path page) throws IOException {

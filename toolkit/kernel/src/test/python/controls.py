@@ -1,0 +1,198 @@
+"""The tests of the playground and of interact. They are part of jupyterlab.py, whose page and kernel they share."""
+import json
+import pathlib
+import re
+import statistics
+import time
+
+from effort import long
+
+PICTURE = "document.querySelector('.grapevine-animation svg')"
+SAYS = f"({PICTURE}?.ariaLabel ?? '')"
+ROUND = rf"Number({SAYS}.match(/Round (\d+)/)?.[1])"
+ACCURACY = rf"Number({SAYS}.match(/accuracy ([\d.]+)/)?.[1])"
+BLOBS = 'var playground = Experiment.ring(8).data("blobs").play();'
+NUMBERS = "var playground = Experiment.ring(8).consensusOnly().play();"
+
+# Frames that are drawn in so many seconds.
+FRAMES = """async seconds => {
+  let frames = 0;
+  const counter = new MutationObserver(() => frames++);
+  counter.observe(document.querySelector('.grapevine-animation .widget-html-content'), {childList: true});
+  await new Promise(done => setTimeout(done, 1000 * seconds));
+  counter.disconnect();
+  return frames;
+}"""
+
+# Milliseconds from a choice in the menu of attacks to the first drawn frame that has so many attackers.
+LATENCY = f"""async attackers => {{
+  const menu = [...document.querySelectorAll('.grapevine-menu')].find(m => m.firstChild.textContent == 'attack').lastChild;
+  const start = performance.now();
+  menu.selectedIndex = attackers;
+  menu.dispatchEvent(new Event('change', {{bubbles: true}}));
+  do await new Promise(requestAnimationFrame); while (!{SAYS}.endsWith(attackers + ' attacking'));
+  return performance.now() - start;
+}}"""
+
+MEGABYTES = """System.gc();
+System.out.println((Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()) / 1e6 + " "
+        + Files.readString(Path.of("/proc/self/status")).replaceAll("(?s).*VmRSS:\\\\s*(\\\\d+).*", "$1e-3"));"""
+
+
+class ControlTests:
+    def press(self, button):
+        self.page.get_by_role("button", name=button, exact=True).click()
+
+    def choose(self, menu, option):
+        self.page.get_by_label(menu, exact=True).select_option(option)
+
+    def start_playing(self, *cells):
+        self.open_cells(*cells)
+        self.run_cell(0)
+        self.press("Play")
+        self.until(f"{ROUND} > 0")
+
+    def pause(self):
+        self.press("Pause")
+        self.page.get_by_role("button", name="Play", exact=True).wait_for()
+
+    def saved_outputs(self, index=0):
+        self.page.evaluate("window.jupyterapp.shell.currentWidget.context.save()")
+        notebook = json.loads((self.folder / f"{self._testMethodName}.ipynb").read_text("utf-8"))
+        return [output["data"] for output in notebook["cells"][index]["outputs"]]
+
+    def test_an_attacker_enters_a_defence_repels_it_and_the_printed_code_repeats_that(self):
+        requests = []
+
+        def note(request):
+            requests.append(request.url)
+
+        self.page.on("request", note)
+        self.addCleanup(self.page.remove_listener, "request", note)
+        self.start_playing(BLOBS, "6 * 7", "")
+        self.until(f"{ACCURACY} > 0.95")
+        self.assertRegex(self.run_cell(1), "42$")  # while it plays
+        self.choose("attack", "GaussianNoise")
+        self.until(f"{ACCURACY} < 0.7")
+        self.choose("defence", "Krum")
+        self.page.get_by_role("alert").filter(has_text="defence stays none: Krum").wait_for()
+        self.assertEqual("none", self.page.get_by_label("defence", exact=True).input_value())
+        self.choose("defence", "CoordinateMedian")
+        self.until(f"{ACCURACY} > 0.95 && {PICTURE}.textContent.includes('defence: CoordinateMedian')")
+        self.pause()
+        self.picture("playground")
+        code = self.page.inner_text(".grapevine-code")
+        self.assertRegex(code, r"(?s)attack\(1, new GaussianNoise\(\)\).*consensus\(new CoordinateMedian\(\)\)")
+        same = self.run_cell(2, code + '\n"same models: " + Arrays.deepEquals(run.models(), playground.run().models())')
+        self.assertIn("same models: true", same)
+        _, label, still = self.saved_outputs()
+        self.assertEqual(code, "".join(label["text/plain"]))
+        self.assertEqual(self.page.evaluate(SAYS), "".join(still["text/plain"]))
+        self.assertIn("image/png", still)
+        self.assertEqual([], [url for url in requests if not url.startswith((self.address, "data:", "blob:"))])
+
+    def test_the_keyboard_plays_and_a_playground_out_of_sight_or_run_again_rests(self):
+        self.open_cells(NUMBERS, "var old = playground;" + "\n" * 120, "old.run()")
+        self.run_cell(0)
+        self.page.get_by_role("button", name="Step", exact=True).press("Enter")
+        self.until(f"{ROUND} == 1")
+        self.page.get_by_role("slider", name="dropped messages").press("ArrowRight")
+        self.page.wait_for_selector(".grapevine-code:has-text('c.drop(0.1)')")
+        self.page.get_by_role("button", name="Play", exact=True).press("Space")
+        self.until(f"{ROUND} > 3")
+        self.page.locator(".jp-CodeCell").nth(2).evaluate("cell => cell.scrollIntoView()")
+        self.assertLessEqual(self.page.evaluate(FRAMES, 1.5), 2, "but for those on their way")
+        rested = self.page.evaluate(ROUND)
+        self.page.locator(".jp-CodeCell").nth(0).evaluate("cell => cell.scrollIntoView()")
+        self.until(f"{ROUND} > {rested + 2}")
+        self.run_cell(1)
+        self.run_cell(0)
+        self.until(f"{ROUND} == 0")
+        self.assertIn("a playground needs to be open", self.run_cell(2))
+
+    def test_a_slider_changes_what_is_shown_below_it(self):
+        self.open_cells('interact("clients", List.of(4, 6, -1), n -> Experiment.ring(n).gossipSgd().run(n))')
+        self.run_cells(1)
+        self.page.wait_for_selector("text=ring(4)")
+        slider = self.page.get_by_role("slider", name="clients")
+        slider.press("ArrowRight")
+        self.page.wait_for_selector("text=ring(6)")
+        self.assert_live(1)
+        self.assertEqual(["6"], re.findall(r"round (\d+)/", self.page.inner_text(".jp-OutputArea")))
+        self.assertEqual("clients: 6", "".join(self.saved_outputs()[1]["text/plain"]))
+        self.picture("slider")
+        self.page.keyboard.press("ArrowRight")
+        self.page.wait_for_selector("text=needs at least 3 clients, got -1")
+        self.assertNotRegex(self.page.inner_text(".jp-OutputArea"), r"round \d|ring\(6\)")
+
+    @long
+    def test_the_manuals_examples_of_interact_draw_their_charts(self):
+        page = (pathlib.Path(__file__).resolve().parents[5] / "docs/notebooks.md").read_text("utf-8")
+        blocks = [block for block in re.findall(r"(?s)```java\n(.*?)```", page) if "interact(" in block]
+        self.open_cells(*blocks)
+        self.run_cells(len(blocks))
+        self.assert_live(3)
+        self.picture("controls")
+
+    @long
+    def test_a_menu_and_a_switch_make_a_new_playground_and_free_the_last(self):
+        self.open_cells(
+            "var all = new ArrayList<Playground>();\n"
+            'interact(Control.menu("data", List.of("blobs", "moons")), Control.toggle("skew"),\n'
+            "        (data, skew) -> all.add(Experiment.ring(4).data(data).dirichlet(skew ? 0.1 : 10).play()) ? null : null)",
+            "all.stream().map(Playground::hasChart).toList()")
+        self.run_cell(0)
+        self.choose("data", "moons")
+        self.page.get_by_label("skew", exact=True).press("Space")
+        self.page.wait_for_selector(""".grapevine-code:has-text('"moons")).dirichlet(0.1)')""")
+        self.press("Step")
+        self.until(f"{ROUND} == 1")
+        self.assertIn("[false, false, true]", self.run_cell(1))
+
+    @long
+    def test_after_a_reload_a_playground_plays_on_and_without_its_kernel_it_is_a_picture(self):
+        self.start_playing(NUMBERS, 'interact("n", List.of(1, 2), n -> "result " + n)')
+        self.run_cell(1)
+        self.pause()
+        self.saved_outputs()
+        played = self.page.evaluate(ROUND)
+        self.page.reload()
+        self.press("Play")
+        self.until(f"{ROUND} > {played}")
+        self.pause()
+        self.page.get_by_role("slider", name="n", exact=True).press("ArrowRight")
+        self.page.wait_for_selector("text=This page was reloaded")
+        self.saved_outputs()
+        self.end_kernel()
+        self.page.reload()
+        self.page.locator(".jp-OutputArea .jp-RenderedImage img").wait_for()
+        self.page.wait_for_selector(f"pre:has-text('.run({played});')")
+        time.sleep(5)  # in which JupyterLab gives up looking for the widgets
+        self.assertNotRegex(self.page.inner_text(".jp-Notebook"), "Error displaying|Loading widget")
+        self.picture("playground-saved")
+
+    @long
+    def test_ten_minutes_of_play_leak_no_memory(self):
+        """Also prints the frames per second, and how long a change takes to be seen."""
+        self.start_playing(BLOBS.replace("blobs", "spirals"), MEGABYTES)
+        browser = self.page.context.new_cdp_session(self.page)
+
+        def memory():
+            heap, resident = map(float, self.run_cell(1).split())
+            browser.send("HeapProfiler.collectGarbage")
+            return heap, resident, browser.send("Runtime.getHeapUsage")["usedSize"] / 1e6
+
+        def play(seconds):
+            rate = self.page.evaluate(FRAMES, seconds) / seconds
+            waits = [self.page.evaluate(LATENCY, attackers) for attackers in (1, 0) * 3]
+            print(f"{rate:.1f} frames a second; a change takes {statistics.median(waits):.0f} ms, at most {max(waits):.0f}")
+
+        play(10)
+        play(50)
+        before = memory()
+        for _ in range(10):
+            play(60)
+        after = memory()
+        print("MB of the kernel's heap, of its process and of the page's heap:", before, after)
+        for first, last, allowed in zip(before, after, (15, 100, 15)):  # the run's history has about 1 kB in ten rounds
+            self.assertLess(last - first, allowed)
