@@ -118,7 +118,8 @@ public class PlaygroundTest {
                         .run(3)) {
             playground.step(7).choose("attack", "SignFlip").choose("attack", "GaussianNoise");
             playground.step(4).choose("defence", "CoordinateMedian").choose("learning rate", 0.3);
-            playground.step(1).choose("graph", "complete").choose("graph", "ring").step(2);
+            playground.step(1).choose("graph", "complete");
+            playground.choose("graph", "ring").step(2);
             assertArrayEquals(typed.models(), playground.run().models());
             assertEquals(
                     "var run = " + POINTS + ".run(7)\n    .fork(e -> e.attack(1, new GaussianNoise())).run(4)\n"

@@ -2,6 +2,7 @@ package grapevine.kernel;
 
 import grapevine.kernel.internal.widgets.PanelItem;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,7 +20,7 @@ import java.util.stream.IntStream;
  * @param <T> the type of its values
  */
 public final class Control<T> {
-    private static final int MOST = 10_000; // values
+    private static final int MOST = 10_000; // values of a range
 
     private final PanelItem.Kind kind;
     private final String name;
@@ -28,9 +29,8 @@ public final class Control<T> {
     private int index;
 
     private Control(PanelItem.Kind kind, String name, List<T> values, int index) {
-        require(name != null && !name.isBlank(), "a control needs a name, got " + (name == null ? null : "none"));
+        require(name != null, "a control needs a name, got null");
         require(values != null && !values.isEmpty(), "interact needs at least one value, got " + values);
-        requireFew(BigDecimal.valueOf(values.size()));
         this.kind = kind;
         this.name = name;
         this.values = Collections.unmodifiableList(new ArrayList<>(values)); // null may be one of them
@@ -128,7 +128,7 @@ public final class Control<T> {
     private static void requireFew(BigDecimal values) {
         require(
                 values.compareTo(BigDecimal.valueOf(MOST)) <= 0,
-                "a control needs at most " + MOST + " values, got " + values);
+                "a range needs at most " + MOST + " values, got " + values.round(new MathContext(10)));
     }
 
     private static void require(boolean condition, String message) {

@@ -4,6 +4,7 @@ import grapevine.kernel.internal.protocol.OutputSlots;
 import grapevine.kernel.internal.widgets.ControlPanel;
 import grapevine.kernel.internal.widgets.PanelItem;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,6 +18,7 @@ final class Interaction {
     private final GrapevineKernel kernel;
     private final List<Control<?>> controls;
     private final int[] chosen; // a control may also be part of another call
+    private final String noteName = UUID.randomUUID().toString(); // unlike any name of a control
     private final Supplier<?> function;
     private final Message<?> cell;
     private final ControlPanel panel;
@@ -70,7 +72,7 @@ final class Interaction {
 
     private void showControls(String html) {
         for (int i = 0; i < chosen.length; i++) controls.get(i).choose(chosen[i]);
-        PanelItem note = new PanelItem(PanelItem.Kind.HTML, "", List.of(), 0, html, false);
+        PanelItem note = new PanelItem(PanelItem.Kind.HTML, noteName, List.of(), 0, html, false);
         panel.show(List.of(controls.stream().map(Control::item).toList(), List.of(note)), label(controls));
     }
 

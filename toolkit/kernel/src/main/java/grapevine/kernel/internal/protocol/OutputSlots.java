@@ -65,9 +65,12 @@ public final class OutputSlots {
     /** Takes a message if it displays something or clears the output. */
     boolean take(Message<?> message) {
         MessageType<?> type = message.getHeader().getType();
-        if (type == MessageType.PUBLISH_CLEAR_OUTPUT) clear();
-        if (type != MessageType.PUBLISH_DISPLAY_DATA || !(message.getContent() instanceof JsonObject content))
-            return type == MessageType.PUBLISH_CLEAR_OUTPUT;
+        if (type.equals(MessageType.PUBLISH_CLEAR_OUTPUT)) {
+            clear();
+            return true;
+        }
+        if (!type.equals(MessageType.PUBLISH_DISPLAY_DATA) || !(message.getContent() instanceof JsonObject content))
+            return false;
         endText();
         String own = displayId(content);
         fill(used++, content);
