@@ -194,18 +194,18 @@ public final class Peer {
         else if (!peer.participation().settled())
             stop = train(peer, notices, round -> PeerRun.show(live, name(), loop, rounds));
         List<String> shortfalls = notices.shortfalls(stop);
-        return PeerRun.finished(
-                live,
-                name(),
-                () -> new PeerRun.Ending(
-                        peer.history(),
-                        loop.round() == rounds,
-                        shortfalls,
-                        new double[][] {loop.models()[client]},
-                        model(setup, peer),
-                        List.of(name()),
-                        List.of(peer.tally()),
-                        List.of()));
+        return PeerRun.finished(live, name(), () -> {
+            peer.ledger().write(); // another plan of this key may have gone on
+            return new PeerRun.Ending(
+                    peer.history(),
+                    loop.round() == rounds,
+                    shortfalls,
+                    new double[][] {loop.models()[client]},
+                    model(setup, peer),
+                    List.of(name()),
+                    List.of(peer.tally()),
+                    List.of());
+        });
     }
 
     /** Returns why it has stopped early, unless that was an interrupt. */
@@ -221,7 +221,7 @@ public final class Peer {
                 peer.tally())) {
             Optional<PeerStopped> stop = peer.run(
                     transport, contacts, new Waiting(choices.patience, false, notices::waitingFor), afterRound);
-            if (stop.isEmpty() || stop.get().reason() == PeerStopped.Reason.EPSILON_LIMIT) peer.finish();
+            if (stop.isEmpty() || stop.get().byLimit()) peer.finish();
             return stop.map(why -> tell(why, peer, notices));
         }
     }

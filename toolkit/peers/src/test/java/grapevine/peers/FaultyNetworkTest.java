@@ -15,7 +15,6 @@ import grapevine.core.Algorithm;
 import grapevine.core.Round;
 import grapevine.data.Csv;
 import grapevine.inference.TrainedModel;
-import grapevine.peers.internal.command.PeerCommand;
 import grapevine.peers.internal.wire.Relay;
 import java.io.IOException;
 import java.io.InputStream;
@@ -196,17 +195,12 @@ class FaultyNetworkTest {
 
     private void start(int site) throws IOException {
         List<Object> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java"), PeerCommand.class.getName(), "grapevine"));
-        words.addAll(List.of(
                 sites.plan(), "--key", sites.key(site), "--data", data(site), "--test", data(3), "--out", folder));
         if (site < 2) words.addAll(List.of("--listen", BEHIND_RELAY));
-        ProcessBuilder builder = new ProcessBuilder(
-                        words.stream().map(Object::toString).toList())
-                .redirectErrorStream(true)
+        processes[site] = TestSites.command(words.toArray())
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        folder.resolve(site + ".log").toFile()));
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-        processes[site] = builder.start();
+                        folder.resolve(site + ".log").toFile()))
+                .start();
     }
 
     private void awaitRound(int round) throws Exception {

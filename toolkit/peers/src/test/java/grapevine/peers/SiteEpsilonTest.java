@@ -2,14 +2,20 @@ package grapevine.peers;
 
 import static grapevine.peers.TestSites.assertSays;
 import static grapevine.peers.TestSites.stopAfter;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ai.djl.ndarray.NDArray;
 import grapevine.Experiment;
 import grapevine.algorithms.DFedSam;
+import grapevine.algorithms.GossipSgd;
+import grapevine.core.Algorithm;
+import grapevine.core.Round;
 import grapevine.data.Csv;
+import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
 import grapevine.privacy.DpSgd;
 import java.io.ByteArrayOutputStream;
@@ -22,13 +28,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.IntConsumer;
 import org.apache.commons.math3.util.MathArrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a site knows of its privacy before, during and after a plan. */
@@ -36,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class SiteEpsilonTest {
     private static final DpSgd PRIVACY = new DpSgd(1, 1);
+    private static final double LONGER_THAN_A_TEST = 600; // seconds
 
     @TempDir
     Path folder;
@@ -141,8 +151,160 @@ class SiteEpsilonTest {
             assertSays("north would exceed its limit of epsilon in round 7", run);
         }
 
-        assertEquals(PRIVACY.epsilon(0.4, 10), north.run().value("epsilon"));
-        assertTrue(south.get().complete());
+        assertSays("south has missed north since round 7 of 10, and has stopped", south.get());
+
+        List<PeerRun> resumed = sites.run((i, peer) -> peer.data(part));
+        assertEquals(PRIVACY.epsilon(0.4, 10), resumed.get(0).value("epsilon"));
+        assertTrue(resumed.get(1).complete());
+    }
+
+    /** Takes twenty gradients before its one message; a test can act after so many of them. */
+    record TwentySteps(int actAfter) implements Algorithm<GossipSgd.State> {
+        @Override
+        public GossipSgd.State init(NDArray X0) {
+            return new GossipSgd.State(X0);
+        }
+
+        @Override
+        public GossipSgd.State step(GossipSgd.State state, Round round) {
+            NDArray X = state.models();
+            for (int k = 0; k < 20; k++) {
+                if (k == actAfter) TestSites.act(round);
+                X = X.sub(round.gradients(X).mul(0.01));
+            }
+            return init(round.mix(X));
+        }
+    }
+
+    /** Acts in north's round 1, but not in the trials before it, during which it has no checkpoint. */
+    private IntConsumer inFirstRealRound(Executable action) {
+        return round -> assertDoesNotThrow(() -> {
+            if (round == 0 && !sites.files("north*.checkpoint").isEmpty()) action.execute();
+        });
+    }
+
+    @Tag("long")
+    @Test
+    void aSiteThatAnotherPlanStopsInItsFirstRoundSaysWhatItHasSpent() throws Exception {
+        Experiment busy = study.algorithm(new TwentySteps(0));
+        sites.save(Peers.plan(busy, 5).timeout(LONGER_THAN_A_TEST), 2, 80);
+        Peer north = sites.peer(0).data(part).epsilonLimit(PRIVACY.epsilon(0.4, 39) + 1e-9);
+        Future<PeerRun> south = sites.start(sites.peer(1).data(part), round -> {});
+        sites.save(Peers.plan(busy, 1), 2, 80);
+
+        Future<PeerRun> stopped = sites.start(north, inFirstRealRound(() -> north(part)));
+
+        assertEquals(
+                "north has no room for a round within its limit of epsilon, and stops before the end of round 1. This plan"
+                        + " has cost it 19 private gradients, and its epsilon with all plans of its key is 19.4. Only a"
+                        + " higher limit lets it go on.",
+                assertThrows(ExecutionException.class, stopped::get).getCause().getMessage());
+        assertSays(
+                "south cannot go on without north, which a limit of epsilon has stopped, and stops before the end of round 1.",
+                assertThrows(ExecutionException.class, south::get).getCause());
+    }
+
+    /** The second plan runs while the first has taken 15 gradients, and has sent nothing. */
+    @Tag("long")
+    @Test
+    void twoPlansAtOnceStayWithinTheLimitAlsoBetweenTheirMessages() throws Exception {
+        List<Peer> north = new ArrayList<>();
+        for (int rounds = 2; rounds <= 3; rounds++) {
+            sites.save(Peers.plan(study.algorithm(new TwentySteps(15)), rounds), 2, 80);
+            sites.start(sites.peer(1).data(part), round -> {});
+            north.add(sites.peer(0).data(part).epsilonLimit(PRIVACY.epsilon(0.4, 30) + 1e-9));
+        }
+        Future<PeerRun> first = sites.start(north.get(0), inFirstRealRound(() -> {
+            Future<PeerRun> second = sites.start(north.get(1), round -> {});
+            assertSays("north has no room for a round", assertThrows(ExecutionException.class, second::get));
+        }));
+
+        assertEquals(PRIVACY.epsilon(0.4, 30), first.get().value("epsilon"));
+    }
+
+    @Tag("long")
+    @Test
+    void theLastEpsilonIncludesWhatAnotherPlanHasSpentSinceTheLastMessage() throws Exception {
+        sites.save(Peers.plan(study.algorithm(new TestSites.Scripted()), 10), 2, 80);
+        Peer north = sites.peer(0).data(part);
+        sites.start(sites.peer(1).data(part), round -> {});
+        sites.save(Peers.plan(study, 3), 2, 80);
+
+        PeerRun run = sites.start(north, round -> {
+                    if (round == 4) assertDoesNotThrow(() -> sites.run((i, peer) -> peer.data(part)));
+                    stopAfter(4).accept(round);
+                })
+                .get();
+
+        assertEquals(PRIVACY.epsilon(0.4, 7), run.value("epsilon"));
+        assertEquals(OptionalDouble.of(PRIVACY.epsilon(0.4, 7)), run.model().epsilon());
+    }
+
+    private List<PeerRun> withNorthLimitedToSixRounds() throws Exception {
+        return sites.run(
+                (i, peer) -> i == 0 ? peer.data(part).epsilonLimit(PRIVACY.epsilon(0.4, 7) - 1e-9) : peer.data(part));
+    }
+
+    @Tag("long")
+    @Test
+    void neighboursFinishWithoutWaitingForASiteAtItsLimit() throws Exception {
+        sites.save(Peers.plan(study.topology(Topology.complete(3)), 10).timeout(LONGER_THAN_A_TEST), 3, 80);
+        for (PeerRun other : withNorthLimitedToSixRounds().subList(1, 3)) {
+            assertEquals(10, other.history().last().round());
+            assertSays("east missed north in 4 rounds from round 7 to 10", other);
+            assertSays("north has not confirmed that it finished", other);
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void aLimitStopsAllRequiredSitesWithoutAWaitAlsoThoseFurtherAway() throws Exception {
+        sites.save(
+                Peers.plan(study.topology(Topology.ring(5)), 10)
+                        .timeout(LONGER_THAN_A_TEST)
+                        .requireAllSites(),
+                5,
+                80);
+        assertEquals(
+                List.of(6, 6, 7, 7, 6),
+                withNorthLimitedToSixRounds().stream()
+                        .map(run -> run.history().last().round())
+                        .toList());
+        assertTrue(sites.run((i, peer) -> peer.data(part)).stream().allMatch(PeerRun::complete));
+    }
+
+    @Tag("long")
+    @Test
+    void requiredSitesThatHaveFinishedDoNotWaitForTheReportOfASiteAtItsLimit() throws Exception {
+        sites.save(
+                Peers.plan(study.topology(Topology.grid(1, 4)), 7)
+                        .timeout(LONGER_THAN_A_TEST)
+                        .requireAllSites(),
+                4,
+                80);
+        List<PeerRun> runs = withNorthLimitedToSixRounds();
+        assertEquals(7, runs.get(3).history().last().round());
+        assertSays("north has not confirmed that it finished", runs.get(3));
+        assertTrue(sites.run((i, peer) -> peer.data(part)).stream().allMatch(PeerRun::complete));
+    }
+
+    @Tag("long")
+    @Test
+    void theCommandSaysOnceThatARunIsNotComplete() throws Exception {
+        sites.save(Peers.plan(study, 10), 2, 80);
+        sites.start(sites.peer(1).data(part), round -> {});
+        Process north = TestSites.command(
+                        sites.plan(), "--key", sites.key(0), "--data", part, "--epsilon-limit", 9, "--out", folder)
+                .start();
+        try {
+            String printed = new String(north.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertEquals(1, north.waitFor(), printed);
+            for (String once : List.of("The run is not complete", "would exceed its limit", "rounds: accuracy"))
+                assertEquals(
+                        1, printed.lines().filter(line -> line.contains(once)).count(), printed);
+        } finally {
+            north.destroyForcibly().waitFor();
+        }
     }
 
     @Test

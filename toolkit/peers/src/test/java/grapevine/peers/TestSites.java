@@ -3,15 +3,18 @@ package grapevine.peers;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
+import com.google.common.util.concurrent.Uninterruptibles;
 import grapevine.algorithms.GossipSgd;
 import grapevine.core.Algorithm;
 import grapevine.core.Round;
+import grapevine.peers.internal.command.PeerCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -115,6 +118,18 @@ final class TestSites implements AutoCloseable {
         return run(choices, site -> round -> {});
     }
 
+    /** {@code grapevine peer} in a process of its own, with both streams joined as in a terminal. */
+    static ProcessBuilder command(Object... arguments) {
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                PeerCommand.class.getName(),
+                "grapevine"));
+        for (Object argument : arguments) words.add(argument.toString());
+        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        return builder;
+    }
+
     List<Path> files(String glob) throws IOException {
         List<Path> found = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, glob)) {
@@ -146,5 +161,7 @@ final class TestSites implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
+        assertTrue( // a site saves its checkpoint as it ends
+                Uninterruptibles.awaitTerminationUninterruptibly(threads, Duration.ofMinutes(1)), "a site still runs");
     }
 }

@@ -132,11 +132,12 @@ public final class PeerCommand {
     }
 
     private boolean save(String site, PeerRun run) {
+        String result = run.toString().lines().findFirst().orElseThrow(); // the run has warned of the rest
         if (Thread.interrupted()) {
-            System.err.println(run + "\nIt was stopped; the same command goes on from here.");
+            System.err.println(result + "\nIt was stopped; the same command goes on from here.");
             return false;
         }
-        System.out.println(run + "\n" + run.messages().printAll());
+        System.out.println(result + "\n" + run.messages().printAll());
         System.out.println(Tables.save(run.table(), path("--out").resolve(site + "-history.csv")));
         if (run.hasModel()) System.out.println(run.model().save(path("--out").resolve(site + ".safetensors")));
         return run.complete();

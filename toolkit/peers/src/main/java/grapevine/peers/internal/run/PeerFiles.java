@@ -47,6 +47,12 @@ public record PeerFiles(Path checkpoint, Path ledger, String sameKey) {
         return beside(".lock");
     }
 
+    /** The same for all plans whose ledgers add up. */
+    Path keyLock() {
+        String name = ledger.getFileName().toString();
+        return ledger.resolveSibling(name.substring(0, name.lastIndexOf('-')) + ".lock");
+    }
+
     /** The ledger of release 0.4.0, which is only a number of gradients. */
     Path earlierCount() {
         return beside(COUNT);

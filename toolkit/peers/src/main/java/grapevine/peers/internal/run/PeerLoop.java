@@ -197,12 +197,15 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
         if (round > simulation().round()) peer.skipTo(round);
     }
 
-    /** After {@link #run}, waits until its last messages are acknowledged and, at the plan's end, all sites have reported. */
+    /**
+     * After {@link #run} has reached the plan's end or a limit of epsilon, waits until its last messages are acknowledged
+     * and, at the plan's end, all sites have reported.
+     */
     public void finish() {
         if (Thread.currentThread().isInterrupted()) return;
         try {
             if (simulation().round() == terms.rounds()) neighbours.finish(this::saveDespiteInterrupt);
-            else neighbours.awaitAcknowledgements();
+            else neighbours.stopAtLimit();
         } catch (CancellationException interrupted) {
             Thread.currentThread().interrupt();
         } finally {
@@ -253,6 +256,11 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
     @Override
     public long bytesSent() {
         return tally.get(Count.BYTES);
+    }
+
+    /** Whether it has begun a round of this plan, now or before, or has spent privacy on one. */
+    boolean begun() {
+        return joined || simulation().round() > 0 || ledger.own().gradients() > 0;
     }
 
     /** Why a site is not heard, as a clause, if that is known. */

@@ -105,22 +105,30 @@ public final class SiteLedger {
     }
 
     /**
-     * Counts a gradient before it is taken.
+     * Counts a gradient before it is taken. Under a limit, it goes into the file at once, where other plans see it.
      *
      * @throws PeerStopped if it would exceed the limit
      */
     void charge(double rate) {
-        if (limit < Double.POSITIVE_INFINITY) rereadOthers();
-        if (!allows(rate, 1)) throw new PeerStopped(PeerStopped.Reason.EPSILON_LIMIT, List.of());
-        own = own.plus(PlanLedger.of(privacy.noiseMultiplier(), rate, 1)).plus(caveats);
+        if (limit == Double.POSITIVE_INFINITY) own = withGradient(rate);
+        else
+            withFiles(() -> KeyLock.holding(files.keyLock(), () -> {
+                readOthers();
+                if (!allows(rate, 1)) throw new PeerStopped(PeerStopped.Reason.EPSILON_LIMIT, List.of());
+                keep(withGradient(rate));
+            }));
+    }
+
+    private PlanLedger withGradient(double rate) {
+        return own.plus(PlanLedger.of(privacy.noiseMultiplier(), rate, 1)).plus(caveats);
     }
 
     /** Makes sure that the file covers a message that is about to be sent. */
     void beforeMessage() {
         own = own.plus(caveats);
         write();
-        if (!allows(1, 0))
-            throw new PeerStopped(PeerStopped.Reason.EPSILON_LIMIT, List.of()); // another plan was faster
+        // A plan with a higher limit, or with none, may have gone past this one.
+        if (!allows(1, 0)) throw new PeerStopped(PeerStopped.Reason.EPSILON_LIMIT, List.of());
     }
 
     /** Records that rounds without noise were done, which release 0.4.0 did not. */
@@ -128,25 +136,26 @@ public final class SiteLedger {
         if (privacy == null) own = own.plus(caveats);
     }
 
-    private void rereadOthers() {
-        try {
-            readOthers();
-        } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "a peer needs to read the ledgers beside " + files.ledger() + ", got " + e, e);
-        }
-    }
-
     /** Writes what is new, and looks at plans that run at the same time. */
     public void write() {
-        if (own.equals(written)) return;
-        try {
-            own.write(files.ledger());
-            written = own;
+        withFiles(() -> {
+            keep(own);
             readOthers();
+        });
+    }
+
+    private void keep(PlanLedger spent) throws IOException {
+        if (!spent.equals(written)) spent.write(files.ledger());
+        own = written = spent;
+    }
+
+    private void withFiles(KeyLock.Action action) {
+        try {
+            action.run();
         } catch (IOException e) {
             if (Thread.currentThread().isInterrupted()) throw new CancellationException();
-            throw new UncheckedIOException("a peer needs to write " + files.ledger() + ", got " + e, e);
+            throw new UncheckedIOException(
+                    "a peer needs to write " + files.ledger() + " and to read the ledgers beside it, got " + e, e);
         }
     }
 

@@ -55,10 +55,7 @@ public final class SiteNotices {
     public String stopped(PeerStopped stop, Duration patience) {
         int round = peer.simulation().round();
         String own = name(peer.client()), others = plan.names(stop.neighbours());
-        String ends = round == 0
-                ? ", and has not trained"
-                : ", and stops after " + round + " of " + plan.terms().rounds() + " rounds";
-        String waited = " for " + patience.toSeconds() + " seconds" + ends + ".";
+        String ends = ending(), waited = " for " + patience.toSeconds() + " seconds" + ends;
         return switch (stop.reason()) {
             case ALONE ->
                 own + " has heard from no neighbour" + waited + problems(stop)
@@ -66,16 +63,34 @@ public final class SiteNotices {
                                 ? "\nThey may not have started, or have finished without it. Otherwise check their plans and addresses, the firewalls and --listen."
                                 : "\nStart it again to go on with them; if they have finished, this model is its result.");
             case REQUIRED_SITE ->
-                own + " has waited for " + others + " in vain" + ends + "." + problems(stop)
+                own + " has waited for " + others + " in vain" + ends + problems(stop)
                         + "\nThe plan requires all sites. Start them all again to go on; if one has lost its checkpoint, all delete theirs.";
             case REQUIRED_MESSAGE ->
                 own + " cannot get a usable message of round " + (round + 1) + " from " + others + ends
-                        + ". Either a model has diverged, or a checkpoint was deleted or replaced. The plan requires all sites, so"
+                        + " Either a model has diverged, or a checkpoint was deleted or replaced. The plan requires all sites, so"
                         + " to begin again, every site deletes its checkpoint.";
             case EPSILON_LIMIT ->
                 own + " has no room for a round within its limit of epsilon" + ends
-                        + ". Only a higher limit lets it go on.";
+                        + " Only a higher limit lets it go on.";
+            case NEIGHBOUR_AT_LIMIT ->
+                own + " cannot go on without " + others + ", which a limit of epsilon has stopped" + ends
+                        + " To go on, start all sites again, with a higher limit at the site that has reached its own.";
         };
+    }
+
+    /** Where it stops. Without a whole round there is no result, so this names what it has spent. */
+    private String ending() {
+        int round = peer.simulation().round();
+        if (round > 0)
+            return ", and stops after " + round + " of " + plan.terms().rounds() + " rounds.";
+        if (!peer.begun()) return ", and has not trained.";
+        long gradients = peer.ledger().own().gradients();
+        return ", and stops before the end of round 1."
+                + (gradients == 0
+                        ? ""
+                        : " This plan has cost it " + gradients + " private gradient" + (gradients == 1 ? "" : "s")
+                                + ", and its epsilon with all plans of its key is "
+                                + SitePreview.number(peer.ledger().epsilon()) + ".");
     }
 
     private String problems(PeerStopped stop) {

@@ -50,7 +50,8 @@ public final class SitePreview {
                     + (forecast == null
                             ? "They get no noise, and can reveal its examples."
                             : "They are computed from clipped gradients with noise."));
-        lines.add("  to its neighbours: its network address, and when it does each round or stops.");
+        lines.add(
+                "  to its neighbours: its network address, when it does each round or stops, and whether a limit of epsilon has stopped it.");
         lines.add("  to all sites, at the end: whom it missed, and which rounds it skipped.");
         lines.add("Its files, its scores and its secret key stay here"
                 + (plan.ownCode().isEmpty() ? "." : ", unless the plan's code sends them."));
@@ -86,7 +87,7 @@ public final class SitePreview {
         return lines.stream().map("warning: "::concat).toList();
     }
 
-    private static String number(double value) {
+    static String number(double value) {
         return String.format(Locale.ROOT, "%.3g", value);
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.IntPredicate;
  * Keeps the neighbours' messages until their round, and knows how far each neighbour is.
  *
  * <p>Nothing that a neighbour sends extends the timeout. One that has missed it is silent, and is not waited for again until
- * something arrives from it. Nor is one that has gone past the message.
+ * something arrives from it. Nor is one that has gone past the message, or has said that it stops.
  */
 final class Mailbox {
     private static final long OVERHEAD = 256; // bytes that a kept message takes besides
@@ -93,6 +93,11 @@ final class Mailbox {
         return runsOtherPlan(neighbour) ? null : neighbours.get(neighbour).status;
     }
 
+    /** Whether a site is a neighbour that a limit of epsilon has stopped. */
+    synchronized boolean stopped(int site) {
+        return neighbours.containsKey(site) && status(site) == Kind.STOPPED;
+    }
+
     /** Makes exactly these neighbours silent. */
     synchronized void giveUpOn(Collection<Integer> absent) {
         neighbours.forEach((client, neighbour) -> neighbour.silent = absent.contains(client));
@@ -126,6 +131,7 @@ final class Mailbox {
         until(
                 () -> pending(position, senders).stream()
                         .allMatch(sender -> neighbours.get(sender).silent
+                                || stopped(sender)
                                 || (System.nanoTime() - withoutLink > 0 && !linked.test(sender))),
                 settings.timeout());
         pending(position, senders).forEach(sender -> neighbours.get(sender).silent = true);

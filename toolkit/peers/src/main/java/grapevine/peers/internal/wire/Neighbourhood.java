@@ -100,13 +100,14 @@ public final class Neighbourhood implements AutoCloseable {
 
     private List<Integer> unanswered() {
         return neighbours.stream()
-                .filter(one -> mailbox.status(one) == null || !linked(one))
+                .filter(one -> mailbox.status(one) == null || !(linked(one) || mailbox.stopped(one)))
                 .toList();
     }
 
     /** Why a site is not heard, as a clause, if that is known. */
     public Optional<String> problem(int site) {
         if (!neighbours.contains(site)) return Optional.empty();
+        if (mailbox.stopped(site)) return Optional.of("a limit of epsilon has stopped it");
         if (mailbox.runsOtherPlan(site)) return Optional.of("it runs another plan, so compare the fingerprints");
         return linked(site)
                 ? Optional.of("it is connected, and its message has not arrived yet")
@@ -183,8 +184,19 @@ public final class Neighbourhood implements AutoCloseable {
     }
 
     private void awaitRequired(Supplier<List<Integer>> awaited) {
-        List<Integer> missing = awaitNone(awaited, settings.timeout().plus(waiting.patience), settings.timeout());
+        List<Integer> missing = awaitNone(
+                () -> requireNoneStopped(awaited.get()), settings.timeout().plus(waiting.patience), settings.timeout());
         if (!missing.isEmpty()) throw new PeerStopped(PeerStopped.Reason.REQUIRED_SITE, missing);
+    }
+
+    private List<Integer> requireNoneStopped(List<Integer> needed) {
+        List<Integer> stopped = needed.stream().filter(mailbox::stopped).toList();
+        if (!stopped.isEmpty()) throw new PeerStopped(PeerStopped.Reason.NEIGHBOUR_AT_LIMIT, stopped);
+        return needed;
+    }
+
+    private List<Integer> withoutStopped(List<Integer> sites) {
+        return sites.stream().filter(site -> !mailbox.stopped(site)).toList();
     }
 
     /** A peer whose sources are all silent stays in its round, so it loses nothing if they have only paused. */
@@ -193,6 +205,8 @@ public final class Neighbourhood implements AutoCloseable {
         long end = System.nanoTime() + waiting.patience.toNanos();
         while (mailbox.cutOff() && !waiting.goesOnAlone) {
             List<Integer> sources = settings.sources().stream().sorted().toList();
+            if (withoutStopped(sources).isEmpty())
+                throw new PeerStopped(PeerStopped.Reason.NEIGHBOUR_AT_LIMIT, sources);
             Duration left = Duration.ofNanos(end - System.nanoTime());
             if (left.isNegative()
                     || !awaitNone(() -> mailbox.cutOff() ? sources : List.of(), left, Duration.ZERO)
@@ -227,9 +241,13 @@ public final class Neighbourhood implements AutoCloseable {
         return done;
     }
 
-    /** Before an early end, waits until the neighbours have acknowledged the last round, for the timeout at most. */
-    public void awaitAcknowledgements() {
-        awaitNone(outbox::unacknowledged, settings.timeout(), settings.timeout());
+    /**
+     * Tells the neighbours not to wait, since a limit of epsilon has stopped this peer. It stays until they have
+     * acknowledged its last round, for the timeout at most.
+     */
+    public void stopAtLimit() {
+        outbox.stopped();
+        awaitNone(() -> withoutStopped(outbox.unacknowledged()), settings.timeout(), settings.timeout());
     }
 
     /**
@@ -249,11 +267,14 @@ public final class Neighbourhood implements AutoCloseable {
             passedOn = known.size();
             outbox.flush();
             awaitNone(
-                    () -> participation.finished().size() > known.size() ? List.of() : participation.unconfirmed(),
+                    () -> participation.finished().size() > known.size() ? List.of() : awaitedReports(),
                     longest,
                     Duration.ZERO);
         }
-        if (!participation.unconfirmed().isEmpty()) return;
+        if (!participation.unconfirmed().isEmpty()) {
+            if (planHasStopped()) stopAtLimit();
+            return;
+        }
         save.run();
         outbox.done();
         outbox.flush();
@@ -261,6 +282,15 @@ public final class Neighbourhood implements AutoCloseable {
                 () -> neighbours.stream().allMatch(one -> mailbox.status(one) == Kind.DONE), settings.timeout()))
             participation.settle();
         outbox.flush();
+    }
+
+    private List<Integer> awaitedReports() {
+        return planHasStopped() ? List.of() : withoutStopped(participation.unconfirmed());
+    }
+
+    /** Whether a required site is at its limit, so that the plan cannot end before all start again. */
+    private boolean planHasStopped() {
+        return settings.allRequired() && neighbours.stream().anyMatch(mailbox::stopped);
     }
 
     /** The messages that neighbours may still need, which a checkpoint has to keep. */

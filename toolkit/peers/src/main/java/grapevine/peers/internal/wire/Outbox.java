@@ -86,6 +86,11 @@ public final class Outbox {
         status = Kind.DONE;
     }
 
+    /** The peer sends nothing beyond what it has. */
+    synchronized void stopped() {
+        status = Kind.STOPPED;
+    }
+
     /** A neighbour has done so many rounds. */
     synchronized void acknowledged(int neighbour, int done) {
         Link link = links.get(neighbour);
@@ -125,13 +130,14 @@ public final class Outbox {
                 .toList();
     }
 
-    /** The receivers that have not acknowledged a message of the rounds that the peer has done. */
+    /** The neighbours that still lack the peer's status, or have not acknowledged a message of the rounds that it has done. */
     synchronized List<Integer> unacknowledged() {
         return links.keySet().stream()
-                .filter(neighbour -> kept.values().stream()
-                        .anyMatch(message -> message.round < round
-                                && message.round >= links.get(neighbour).round
-                                && message.receivers.contains(neighbour)))
+                .filter(neighbour -> links.get(neighbour).toldStatus != status
+                        || kept.values().stream()
+                                .anyMatch(message -> message.round < round
+                                        && message.round >= links.get(neighbour).round
+                                        && message.receivers.contains(neighbour)))
                 .toList();
     }
 

@@ -23,7 +23,8 @@ public final class Packet {
 
     static final int MOST_PARTS = Byte.MAX_VALUE;
     private static final int MAGIC = 0x31505647, MOST_CALLS = 1 << 20;
-    private static final List<Kind> KINDS = List.of(Kind.DATA, Kind.JOINING, Kind.RUNNING, Kind.REPORT, Kind.DONE);
+    private static final List<Kind> KINDS =
+            List.of(Kind.DATA, Kind.JOINING, Kind.RUNNING, Kind.REPORT, Kind.DONE, Kind.STOPPED);
     private static final List<DataType> TYPES =
             List.of(DataType.FLOAT32, DataType.FLOAT64, DataType.INT32, DataType.INT64);
 
@@ -38,7 +39,9 @@ public final class Packet {
         /** A site has done its last round; the one part is that of {@link Absence#encode}. */
         REPORT,
         /** A peer has the reports of all sites. */
-        DONE;
+        DONE,
+        /** A limit of epsilon, its own or another site's, has stopped a peer. It sends nothing more until it joins again. */
+        STOPPED;
 
         /** Whether it has no parts, and only says what its sender is doing. */
         boolean isStatus() {

@@ -17,7 +17,9 @@ public final class PeerStopped extends RuntimeException {
         /** The plan requires a message that a neighbour no longer has, or that cannot be used. */
         REQUIRED_MESSAGE,
         /** The next private gradient would exceed the site's limit. */
-        EPSILON_LIMIT
+        EPSILON_LIMIT,
+        /** It needs neighbours that a limit of epsilon has stopped. */
+        NEIGHBOUR_AT_LIMIT
     }
 
     private final Reason reason;
@@ -33,6 +35,11 @@ public final class PeerStopped extends RuntimeException {
 
     public Reason reason() {
         return reason;
+    }
+
+    /** Whether waiting would not help, so that the neighbours should be told. */
+    public boolean byLimit() {
+        return reason == Reason.EPSILON_LIMIT || reason == Reason.NEIGHBOUR_AT_LIMIT;
     }
 
     public List<Integer> neighbours() {

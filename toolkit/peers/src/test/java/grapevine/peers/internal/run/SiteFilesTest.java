@@ -11,11 +11,16 @@ import grapevine.privacy.DpSgd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +82,26 @@ class SiteFilesTest {
         running.charge(0.1);
         running.beforeMessage();
         assertThrows(PeerStopped.class, waiting::beforeMessage);
+    }
+
+    @Test
+    void plansThatTakeGradientsAtTheSameMomentFillTheirLimitExactly() throws Exception {
+        double limit = PRIVACY.epsilon(0.1, 6);
+        List<Callable<PeerStopped>> plans = new ArrayList<>();
+        for (SiteLedger ledger : List.of(open(0), open(1), open(2))) {
+            ledger.limit(limit);
+            plans.add(() -> {
+                PeerStopped stop = assertThrows(PeerStopped.class, () -> {
+                    while (true) ledger.charge(0.1);
+                });
+                ledger.write();
+                return stop;
+            });
+        }
+        ExecutorService threads = Executors.newCachedThreadPool();
+        for (Future<PeerStopped> plan : threads.invokeAll(plans)) plan.get();
+        threads.shutdown();
+        assertEquals(limit, open(0).epsilon());
     }
 
     @Test
