@@ -26,6 +26,7 @@ import grapevine.inference.internal.RareWords;
 import grapevine.inference.internal.SampleContents;
 import grapevine.inference.internal.SiteExamples;
 import grapevine.inference.internal.SiteExamples.Privacy;
+import grapevine.inference.internal.SortedCategories;
 import grapevine.inference.internal.SpentPrivacy;
 import grapevine.inference.internal.WarmStart;
 import grapevine.internal.code.Text;
@@ -173,25 +174,35 @@ final class PeerSetups implements PeerSetup.Factory {
 
         @Override
         public Optional<TrainedModel> model(Task task, float[] row, OptionalInt client) {
-            return model(task, row, client, null);
+            return predictor(task, row, client, null).map(TrainedModel::new);
         }
 
         @Override
         public Optional<TrainedModel> model(
                 Task task, float[] row, OptionalInt client, double epsilon, double delta, List<String> notCovered) {
-            return model(task, row, client, new SpentPrivacy(Double.toString(epsilon), delta, notCovered));
+            var privacy = new SpentPrivacy(Double.toString(epsilon), delta, notCovered, client.isEmpty());
+            return predictor(task, row, client, privacy).map(TrainedModel::new);
         }
 
-        private Optional<TrainedModel> model(Task task, float[] row, OptionalInt client, SpentPrivacy privacy) {
+        @Override
+        public Optional<TrainedModel> startModel(Task task, float[] row) {
+            if (!(setup.learning() instanceof FromData from) || isPublic(from))
+                return model(task, row, OptionalInt.of(0)); // each site encodes public data as the simulation does
+            return predictor(task, row, OptionalInt.of(0), null)
+                    .map(model -> new TrainedModel(
+                            new SortedCategories(model.description()).apply(model, from.startFrom() != null)));
+        }
+
+        private Optional<Predictor> predictor(Task task, float[] row, OptionalInt client, SpentPrivacy privacy) {
             if (!(setup.learning() instanceof FromData from)) return Optional.empty();
             ModelDescription description = known != null
                     ? known.description()
                     : from.description(setup.seed()).get();
-            return Optional.of(new TrainedModel(Predictor.of(
+            return Optional.of(Predictor.of(
                     Records.with(description, "privacy", privacy),
                     known != null ? known.block() : from.blocks(description),
                     ((ModelTask) task).whole(row, client),
-                    setup.runsOn())));
+                    setup.runsOn()));
         }
 
         @Override
@@ -271,8 +282,8 @@ final class PeerSetups implements PeerSetup.Factory {
             if (!(setup.learning() instanceof FromData from)) return List.of();
             if (known != null) return hasSample(from) ? SampleContents.of(known.description()) : List.of();
             if (isPublic(from)) return List.of();
-            List<String> lines = new ArrayList<>(
-                    SampleContents.of(from.description(setup.seed()).get()));
+            List<String> lines = new ArrayList<>(SampleContents.of(
+                    new SortedCategories(from.description(setup.seed()).get()).description()));
             if (from.startFrom() != null)
                 lines.add(
                         "start weights: those of startFrom, with whatever they reveal of the data that they were trained on");

@@ -1,6 +1,7 @@
 package grapevine;
 
 import static grapevine.RecordedSite.SIZES;
+import static grapevine.RecordedSite.earlierPlanOf;
 import static grapevine.RecordedSite.patients;
 import static grapevine.RecordedSite.planOf;
 import static grapevine.RecordedSite.study;
@@ -8,6 +9,7 @@ import static grapevine.RecordedSite.table;
 import static grapevine.RecordedSite.with;
 import static grapevine.RecordedSite.write;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.data.Csv;
 import grapevine.data.Source;
 import grapevine.data.Standardised;
+import grapevine.data.Window;
 import grapevine.inference.TrainedModel;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.simulation.PeerSimulation;
@@ -74,6 +77,50 @@ class PlanContentsTest {
                 "corrections in ward: \"Ost\", \"east\"");
         assertEquals(expected, PeerSetup.factory().of(study).carried());
         assertEquals(expected, planOf(study, folder).carried());
+    }
+
+    private Csv wards() {
+        return sample(60, k -> List.of("west", "east", "west", "north").get(k % 4));
+    }
+
+    @Test
+    void aPlanListsItsWordsSorted() {
+        for (PeerSetup setup :
+                List.of(planOf(study(wards()), folder), PeerSetup.factory().of(study(wards()))))
+            assertEquals(
+                    "word: 3 words, \"east\", \"north\", \"west\"; the most frequent is \"west\"",
+                    setup.carried().get(0));
+    }
+
+    @Test
+    void aPlanOfAnOwnBlockOrOfRelease040KeepsTheOrderOfTheWordsAndSaysSo() {
+        Experiment own = study(wards()).model(new Experts(2, 4, 2));
+        for (PeerSetup setup :
+                List.of(planOf(own, folder), PeerSetup.factory().of(own), earlierPlanOf(study(wards()), folder)))
+            assertEquals(
+                    "word: 3 words, \"west\", \"east\", \"north\"; the most frequent is \"west\"; their order can give"
+                            + " away the sample's first rows",
+                    setup.carried().get(0));
+    }
+
+    @Test
+    void trainedWeightsFollowTheirWordsIntoAPlanAndBack() {
+        Csv wards = wards();
+        for (Source sample : List.of(wards, new Standardised(wards), wards.window(new Window(2)))) {
+            Experiment study = Experiment.complete(2).data(sample).model("mlp(4)");
+            try (Run earlier = study.run(2)) {
+                Experiment warm = study.startFrom(earlier.model().save(folder.resolve("earlier.safetensors")));
+                assertTrue(planOf(warm, folder).carried().get(0).startsWith("word: 3 words, \"east\""));
+                Path sorted = folder.resolve("start.safetensors");
+                float[][] expected = earlier.model().predict(wards.file()).outputs();
+                try (Run back = study.startFrom(sorted).run(0)) {
+                    for (TrainedModel model : List.of(TrainedModel.load(sorted), back.model())) {
+                        float[][] outputs = model.predict(wards.file()).outputs();
+                        for (int k = 0; k < expected.length; k++) assertArrayEquals(expected[k], outputs[k], 1e-6f);
+                    }
+                }
+            }
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package grapevine;
 
 import ai.djl.ndarray.NDList;
+import grapevine.core.Task;
 import grapevine.data.Source;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.privacy.DpSgd;
@@ -50,10 +51,20 @@ final class RecordedSite implements RealPeer {
 
     /** The experiment as a site reads it from a plan. */
     static PeerSetup planOf(Experiment experiment, Path folder) {
+        return planOf(experiment, folder, true);
+    }
+
+    /** As release 0.4.0 saved it, with the categories in the order of the sample. */
+    static PeerSetup earlierPlanOf(Experiment experiment, Path folder) {
+        return planOf(experiment, folder, false);
+    }
+
+    private static PeerSetup planOf(Experiment experiment, Path folder, boolean sorted) {
         PeerSetup author = PeerSetup.factory().of(experiment);
         try (PeerSimulation start = PeerSimulation.of(author.plan(), author.start(), null)) {
-            Path weights = author.model(
-                            start.simulation().task(), start.simulation().model(0), OptionalInt.of(0))
+            Task task = start.simulation().task();
+            float[] row = start.simulation().model(0);
+            Path weights = (sorted ? author.startModel(task, row) : author.model(task, row, OptionalInt.of(0)))
                     .map(made -> made.save(folder.resolve("start.safetensors")))
                     .orElse(null);
             PeerSetup.Portable sent = author.portable();

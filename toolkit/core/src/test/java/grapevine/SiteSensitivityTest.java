@@ -2,6 +2,7 @@ package grapevine;
 
 import static grapevine.RecordedSite.CLIP;
 import static grapevine.RecordedSite.SIZES;
+import static grapevine.RecordedSite.earlierPlanOf;
 import static grapevine.RecordedSite.patients;
 import static grapevine.RecordedSite.planOf;
 import static grapevine.RecordedSite.study;
@@ -112,8 +113,8 @@ class SiteSensitivityTest {
     /** Release 0.4.0 computed the expected checksums. */
     @Test
     void earlierChecksumsStay() {
-        PeerSetup plan = planOf(study(sample()), folder),
-                open = planOf(Experiment.complete(2).data(sample()), folder);
+        PeerSetup plan = earlierPlanOf(study(sample()), folder),
+                open = earlierPlanOf(Experiment.complete(2).data(sample()), folder);
         Path rows = write(folder, ROWS), test = write(folder, patients(20, 3));
         assertEquals("6067daea", plan.atSite(0, SIZES, rows, null, null, true).checksum());
         assertEquals("6067daea", site(open, ROWS, null).checksum());

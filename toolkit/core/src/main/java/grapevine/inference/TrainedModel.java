@@ -258,7 +258,8 @@ public final class TrainedModel {
 
     /**
      * The epsilon that a real site had spent on its own examples when it made this model; infinite without noise. Other
-     * sites have their own. {@link #toString} gives its delta, and what it does not cover.
+     * sites have their own. For peers on one machine, it is the largest of theirs. {@link #toString} gives its delta, and
+     * what it does not cover.
      *
      * @return empty without privacy, and for a simulation, whose noise follows from its seed
      */

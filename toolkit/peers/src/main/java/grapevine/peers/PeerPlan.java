@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -34,7 +33,7 @@ import java.util.stream.Stream;
  *       .save(Path.of("study.plan"));
  * }</pre>
  *
- * <p>If the experiment reads a file, that file is only a sample. The plan gets its columns, categories, classes and
+ * <p>If the experiment reads a file, that file is only a sample. The plan gets its columns, sorted categories, classes and
  * statistics, but none of its rows, and each site brings its own. A data set that all can load by name, such as MNIST, is
  * split as in the simulation.
  */
@@ -141,7 +140,7 @@ public final class PeerPlan {
         try (PeerSimulation start = PeerSimulation.of(plan, setup.start(), null)) {
             PeerSetup.Portable portable = setup.portable();
             Simulation<?> loop = start.simulation();
-            Optional<TrainedModel> model = setup.model(loop.task(), loop.model(0), OptionalInt.of(0));
+            Optional<TrainedModel> model = setup.startModel(loop.task(), loop.model(0));
             boolean ownData = model.isPresent() && portable.sizes().isEmpty();
             require(
                     !ownData || plan.task().statistics().sent() == 0,

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.Experiment;
 import grapevine.charts.Live;
+import grapevine.inference.TrainedModel;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.peers.internal.run.Observer;
 import grapevine.peers.internal.run.Terms;
@@ -13,6 +14,7 @@ import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
@@ -72,7 +74,8 @@ public final class Peers {
         Plan plan = setup.plan();
         try (PeerSimulation measured = PeerSimulation.of(plan, setup.start(), null)) {
             Terms terms = Terms.rehearsed(setup, plan, rounds, timeout);
-            setup.privacyWarnings().forEach(warning -> System.err.println("warning: " + warning));
+            List<String> notCovered = setup.privacyWarnings();
+            notCovered.forEach(warning -> System.err.println("warning: " + warning));
             Simulation<?> loop = measured.simulation();
             Observer observer = new Observer(plan, terms, measured);
             String title = plan.task().clients() + " peers";
@@ -87,12 +90,24 @@ public final class Peers {
                         loop.round() == rounds,
                         observer.absences(),
                         loop.models(),
-                        setup.model(loop.task(), loop.meanModel(), OptionalInt.empty()),
+                        meanModel(setup, measured, notCovered),
                         names,
                         observer.tallies(),
                         observer.restarts());
             });
         }
+    }
+
+    private static Optional<TrainedModel> meanModel(PeerSetup setup, PeerSimulation measured, List<String> notCovered) {
+        Simulation<?> loop = measured.simulation();
+        if (measured.privacy() == null) return setup.model(loop.task(), loop.meanModel(), OptionalInt.empty());
+        return setup.model(
+                loop.task(),
+                loop.meanModel(),
+                OptionalInt.empty(),
+                loop.history().last().mean("maxEpsilon"),
+                measured.privacy().delta(),
+                notCovered);
     }
 
     /**

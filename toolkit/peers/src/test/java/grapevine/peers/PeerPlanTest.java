@@ -241,6 +241,25 @@ class PeerPlanTest {
                 shown);
     }
 
+    /** Also the start weights are the same: anyone can draw them from the seed, and would see how they were moved. */
+    @Test
+    void aPlanIsTheSameFileInWhicheverOrderItsSampleShowsTheCategories() throws IOException {
+        List<byte[]> plans = new ArrayList<>();
+        for (List<String> soils : List.of(List.of("sand", "clay", "loam"), List.of("loam", "sand", "clay"))) {
+            List<String> rows = new ArrayList<>(List.of("sugar,soil,ripe"));
+            for (int k = 0; k < 40; k++)
+                rows.add(k % 7 + "," + (k < 30 ? soils.get(k % 3) : "sand") + "," + (k % 4 == 0 ? "yes" : "no"));
+            Path sample = Files.write(folder.resolve("sample.csv"), rows);
+            Path file = folder.resolve("ordered.plan");
+            Peers.plan(Experiment.complete(2).data(new Csv(sample, "ripe").test(sample)), 1)
+                    .site("north", "127.0.0.1:7001", Peers.newKey(key(0)), 40)
+                    .site("south", "127.0.0.1:7002", Peers.newKey(key(1)), 40)
+                    .save(file);
+            plans.add(Files.readAllBytes(file));
+        }
+        assertArrayEquals(plans.get(0), plans.get(1));
+    }
+
     @Test
     void choicesOfTestRowsThatSitesWouldIgnoreAreRefused() throws IOException {
         refused("their own test rows, got validation", () -> plan(fruit("ripe").validation(0.2), 5, 80));

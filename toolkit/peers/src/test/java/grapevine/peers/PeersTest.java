@@ -19,8 +19,10 @@ import grapevine.core.Measurement;
 import grapevine.core.Metric;
 import grapevine.core.Round;
 import grapevine.data.Digits;
+import grapevine.data.Standardised;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
+import grapevine.inference.TrainedModel;
 import grapevine.privacy.DpSgd;
 import grapevine.tasks.Models;
 import grapevine.tasks.Quadratic;
@@ -32,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -154,6 +157,18 @@ class PeersTest {
         PeerRun real = peers(noisy, 2);
         assertTrue(Math.abs(simulated.models()[0][0] - real.models()[0][0]) > 1e-9);
         assertEquals(simulated.value("maxEpsilon"), real.value("maxEpsilon"));
+    }
+
+    @Tag("long")
+    @Test
+    void theMeanModelRecordsTheLargestEpsilonAndWhatItDoesNotCover(@TempDir Path folder) {
+        PeerRun real = peers(
+                DIGITS.data(new Standardised(new Digits(300, 100, 0))).batch(16).trainWith(new DpSgd(1, 1)), 2);
+        TrainedModel saved = TrainedModel.load(real.model().save(folder.resolve("mean.safetensors")));
+        assertTrue(real.value("maxEpsilon") > real.value("epsilon"));
+        assertEquals(OptionalDouble.of(real.value("maxEpsilon")), saved.epsilon());
+        TestSites.assertSays("at delta 1.0E-5 for the examples of every peer", saved);
+        TestSites.assertSays("the means and deviations of Standardised", saved);
     }
 
     @Test

@@ -61,7 +61,8 @@ public final class SampleContents {
         List<String> words = column.words();
         return words.size() + (words.size() == 1 ? " word, " : " words, ") + all(words) + "; the most frequent is "
                 + quoted(words.get((int) column.fill()))
-                + (input.scales().isEmpty() ? "" : "; the share of the rows that have each");
+                + (input.scales().isEmpty() ? "" : "; the share of the rows that have each")
+                + (column.equals(column.sorted()) ? "" : "; their order can give away the sample's first rows");
     }
 
     private String statistics(ColumnEncoding column, int feature) {

@@ -2,6 +2,7 @@ package grapevine.inference.internal;
 
 import static grapevine.core.Records.require;
 
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -10,13 +11,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The guarantee for the examples of the real site that made a model.
+ * The guarantee for the examples of the real site or the peers that made a model.
  *
  * @param epsilon a number as text, since JSON has no infinity
  * @param notCovered sentences on what the guarantee leaves out
+ * @param allPeers whether epsilon is the largest of all peers, whose mean the model is
  */
 @Persistent("model files")
-public record SpentPrivacy(String epsilon, double delta, List<String> notCovered) {
+public record SpentPrivacy(String epsilon, double delta, List<String> notCovered, @Added("false") boolean allPeers) {
     private static final MathContext UPWARDS = new MathContext(3, RoundingMode.CEILING);
 
     public SpentPrivacy {
@@ -40,7 +42,8 @@ public record SpentPrivacy(String epsilon, double delta, List<String> notCovered
                         .round(UPWARDS)
                         .stripTrailingZeros()
                         .toPlainString();
-        return "epsilon " + rounded + " at delta " + delta + " for the examples of its own site"
+        return "epsilon " + rounded + " at delta " + delta + " for the examples of "
+                + (allPeers ? "every peer" : "its own site")
                 + notCovered.stream()
                         .map(sentence -> "\n" + SampleContents.printable(sentence))
                         .collect(Collectors.joining());

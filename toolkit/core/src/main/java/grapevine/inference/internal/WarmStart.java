@@ -100,6 +100,12 @@ public final class WarmStart {
             ModelFile file, ModelDescription wanted, String engine, List<String> warnings) {
         ModelDescription saved = file.description();
         if (saved == null) return file.weights();
+        SortedCategories sorted = new SortedCategories(wanted);
+        if (!TableTransfer.applies(saved, wanted) && sorted.explains(saved)) {
+            ModelDescription atSite = sorted.description();
+            return sorted.restored(
+                    Predictor.checked(atSite, atSite::block, weights(file, atSite, engine, warnings), engine));
+        }
         require(
                 Objects.equals(saved.base(), wanted.base()),
                 "the weights belong to another pretrained model or another alpha");

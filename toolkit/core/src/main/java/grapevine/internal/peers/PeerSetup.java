@@ -72,9 +72,15 @@ public interface PeerSetup {
     /** A row of X as a model, if the task learns from data. */
     Optional<TrainedModel> model(Task task, float[] row, OptionalInt client);
 
-    /** The same for a real site, whose model records its own epsilon, which may be infinite, and what that does not cover. */
+    /**
+     * The same for real peers, whose model records epsilon, which may be infinite, and what that does not cover. It is the
+     * client's own epsilon or, without a client, the largest of all.
+     */
     Optional<TrainedModel> model(
             Task task, float[] row, OptionalInt client, double epsilon, double delta, List<String> notCovered);
+
+    /** The first row of X as a plan holds it: with sorted categories, since a table has them in the order of its rows. */
+    Optional<TrainedModel> startModel(Task task, float[] row);
 
     /** Lines that name the words, extremes and statistics of the sample that a plan holds; empty for tasks and public data. */
     List<String> carried();

@@ -109,6 +109,14 @@ public record ColumnEncoding(
                 dottedMonthFirst);
     }
 
+    /** The same with its categories in sorted order. */
+    public ColumnEncoding sorted() {
+        if (words.isEmpty()) return this;
+        List<String> sorted = words.stream().sorted(WordColumn.ORDER).toList();
+        return Records.with(
+                Records.with(this, "words", sorted), "fill", (double) sorted.indexOf(words.get((int) fill)));
+    }
+
     private double rounded(double value) {
         return single ? (float) value : value;
     }

@@ -20,10 +20,9 @@ final class WordColumn {
     static final int MAX_COUNTED = 100_000;
 
     /** 2 before 10, and words after numbers. */
-    private static final Comparator<String> ORDER = Comparator.<String>comparingDouble(
-                    word -> word.matches("-?\\d+([.,]\\d*)?")
-                            ? Double.parseDouble(word.replace(',', '.'))
-                            : Double.POSITIVE_INFINITY)
+    static final Comparator<String> ORDER = Comparator.<String>comparingDouble(word -> word.matches("-?\\d+([.,]\\d*)?")
+                    ? Double.parseDouble(word.replace(',', '.'))
+                    : Double.POSITIVE_INFINITY)
             .thenComparing(Comparator.naturalOrder());
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,30}(\\.\\d{0,30}|,\\d{1,2})?(e[-+]?\\d{1,2})?");

@@ -25,8 +25,7 @@ public final class SitePreview {
         List<String> carried = setup.carried();
         if (carried.isEmpty()) return carried;
         return Stream.concat(
-                        Stream.of(
-                                "The plan and every site's model file reveal this of the sample, without noise. The order of the words can give away its first rows."),
+                        Stream.of("The plan and every site's model file reveal this of the sample, without noise."),
                         carried.stream().map("  "::concat))
                 .toList();
     }
