@@ -14,7 +14,7 @@ import java.util.List;
 
 /** The user's own data set, which saved runs cannot load again. */
 @Persistent("saved runs and job files")
-record Given(Dataset load) implements Source, CouplesRows {
+record Given(Dataset load) implements Source {
     @Override
     public String toString() {
         return load.name();
@@ -25,8 +25,8 @@ record Given(Dataset load) implements Source, CouplesRows {
         return load.clients().isEmpty() ? Source.super.partition() : new ByClient();
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         Metadata made = load.metadata();
         List<Coupling> all = new ArrayList<>();
         if (made.encoding() != null) all.add(Coupling.TABLE);

@@ -9,9 +9,9 @@ import grapevine.data.LibSvm;
 import grapevine.data.Poisoning;
 import grapevine.data.Source;
 import grapevine.data.UngroupedSplit;
-import grapevine.data.internal.coupling.CouplesRows;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.Coupling.Kind;
+import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.coupling.RowWise;
 import grapevine.internal.code.Text;
@@ -54,7 +54,9 @@ final class PrivacyWarning {
 
     private List<String> about(Object promise) {
         addSource(from.data());
-        from.encoder().ifPresent(model -> found.addAll(model.couplings(from.data())));
+        from.encoder()
+                .flatMap(model -> DeclaredCouplings.of(model, from.data()))
+                .ifPresent(found::addAll);
         addPartition();
         addOptions();
         if (publicData) found.removeIf(one -> one.kind() == Kind.SELECTION);
@@ -74,9 +76,12 @@ final class PrivacyWarning {
         else if (source instanceof EachSeed outer) addSource(outer.source());
         else if (source instanceof UngroupedSplit outer) addSource(outer.source());
         if (isPublic(source)) publicData = true;
-        else if (source instanceof CouplesRows declared) found.addAll(declared.couplings());
         else if (!(source instanceof RowWise))
-            addUnchecked(source, "if it treats each row by itself, pass its load() to data(...)");
+            DeclaredCouplings.of(source)
+                    .ifPresentOrElse(
+                            found::addAll,
+                            () -> addUnchecked(
+                                    source, "if it treats each row by itself, pass its load() to data(...)"));
     }
 
     private static boolean isPublic(Source source) {

@@ -99,7 +99,7 @@ public record Csv(
         @Added("false") boolean holdOutLastRows,
         @Added String holdOutGroups,
         @Added Window window)
-        implements Source, CouplesRows {
+        implements Source {
 
     public Csv {
         if (file == null || label == null)
@@ -513,8 +513,8 @@ public record Csv(
         }
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return TableSources.couplings(testSplit(), window);
     }
 

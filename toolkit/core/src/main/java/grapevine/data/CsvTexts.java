@@ -23,7 +23,7 @@ import java.util.List;
  * @param table the file with its label, clients, test file and format
  * @param column the name of the column of texts
  */
-public record CsvTexts(Csv table, String column) implements TextSource, CouplesRows {
+public record CsvTexts(Csv table, String column) implements TextSource {
 
     /**
      * Checks the values, and reads no file.
@@ -73,8 +73,8 @@ public record CsvTexts(Csv table, String column) implements TextSource, CouplesR
         return table.partition();
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return table.testSplit();
     }
 }

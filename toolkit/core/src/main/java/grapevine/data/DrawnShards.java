@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * @param shards the number of all shards, >= drawn
  * @param seed of the draw
  */
-public record DrawnShards(Source source, int drawn, int shards, long seed) implements Derived, CouplesRows {
+public record DrawnShards(Source source, int drawn, int shards, long seed) implements Derived {
 
     public DrawnShards {
         Records.require(source != null, "DrawnShards(source, drawn, shards, seed) needs a source, got null");
@@ -55,8 +55,8 @@ public record DrawnShards(Source source, int drawn, int shards, long seed) imple
         return (int) ((long) examples * shard / shards);
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return List.of(Coupling.byPosition("DrawnShards"));
     }
 }

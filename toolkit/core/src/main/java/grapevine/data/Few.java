@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
  * @param examples the number of training examples, >= 1
  * @param seed of the draw
  */
-public record Few(Source source, int examples, long seed) implements Derived, CouplesRows {
+public record Few(Source source, int examples, long seed) implements Derived {
 
     public Few {
         Records.require(source != null, "Few(source, examples, seed) needs a source, got null");
@@ -32,8 +32,8 @@ public record Few(Source source, int examples, long seed) implements Derived, Co
         return all.with(all.train().at(drawn), all.test());
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return List.of(Coupling.byPosition("Few"));
     }
 }

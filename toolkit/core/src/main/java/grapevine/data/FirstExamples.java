@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * @param train the number of training examples, >= 1
  * @param test the number of test examples, >= 1
  */
-public record FirstExamples(Source source, int train, int test) implements Derived, CouplesRows {
+public record FirstExamples(Source source, int train, int test) implements Derived {
 
     public FirstExamples {
         Records.require(source != null, "FirstExamples(source, train, test) needs a source, got null");
@@ -37,8 +37,8 @@ public record FirstExamples(Source source, int train, int test) implements Deriv
                 all.test().at(IntStream.range(0, test).toArray()));
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return List.of(Coupling.byPosition("FirstExamples"));
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * @param share the share of the training examples that is held out, in (0, 1)
  * @param seed of the draw
  */
-public record HeldOut(Source source, double share, long seed) implements Derived, CouplesRows {
+public record HeldOut(Source source, double share, long seed) implements Derived {
 
     public HeldOut {
         Records.require(source != null, "HeldOut(source, share, seed) needs a source, got null");
@@ -56,8 +56,8 @@ public record HeldOut(Source source, double share, long seed) implements Derived
         return parts;
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return List.of(Coupling.byPosition("HeldOut"));
     }
 }

@@ -62,7 +62,7 @@ public record ImageFolder(
         @Added("false") boolean clients,
         @Added Path masks,
         @Added Path testMasks)
-        implements Source, CouplesRows {
+        implements Source {
     private static final int DEFAULT_SIZE = 32;
 
     /**
@@ -238,8 +238,8 @@ public record ImageFolder(
         return data.clients(sites).notes(notes);
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return layout().test().isEmpty() ? List.of(Coupling.testSplit("call test(folder)")) : List.of();
     }
 }

@@ -38,7 +38,7 @@ import java.util.Set;
  * @param imageSize the side of the square to which these images are resized; 0: 84, or the size of a pretrained model
  */
 public record Leaf(Path path, Path test, int users, Path images, Target target, long seed, @Added("0") int imageSize)
-        implements Source, CouplesRows {
+        implements Source {
 
     /**
      * Checks the values; the files are read by {@link #load}.
@@ -138,8 +138,8 @@ public record Leaf(Path path, Path test, int users, Path images, Target target, 
         return builder.build(parts).clients(clients);
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return DatasetBuilder.couplings(
                 load(), test != null || LeafReader.files(path).size() == 2, "call test(file)");
     }

@@ -30,8 +30,7 @@ import java.util.stream.Stream;
  * @param seed of the split into training and test rows, if there is no test file
  * @param target what the labels mean
  */
-public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\"") Target target)
-        implements Source, CouplesRows {
+public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\"") Target target) implements Source {
 
     private static final String PAGE = "https://www.csie.ntu.edu.tw/~cjlin/libsvmtools/datasets/";
 
@@ -121,8 +120,8 @@ public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\
                                         + DataFolder.path() + "; fetch it from " + PAGE + " and put it there"));
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         List<Coupling> all =
                 new ArrayList<>(DatasetBuilder.couplings(load(), test.isPresent(), "use new LibSvm(train, test)"));
         all.add(new Coupling(

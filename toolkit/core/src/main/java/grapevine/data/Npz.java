@@ -40,7 +40,7 @@ import java.util.Set;
  * @param target what the labels mean
  * @param seed of the split, if there are no test arrays
  */
-public record Npz(Path file, List<String> arrays, Target target, long seed) implements Source, CouplesRows {
+public record Npz(Path file, List<String> arrays, Target target, long seed) implements Source {
 
     /**
      * Checks the values; the file is read by {@link #load}.
@@ -149,8 +149,8 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
         else npz.integers("y_" + part, samples.labels());
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return DatasetBuilder.couplings(
                 load(), new NpzFile(file, note -> {}).hasTests(arrays), "give it x_test and y_test");
     }

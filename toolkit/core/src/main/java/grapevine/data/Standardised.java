@@ -17,7 +17,7 @@ import java.util.List;
  *
  * @param source the data; tables are standardised already
  */
-public record Standardised(Source source) implements Derived, CouplesRows {
+public record Standardised(Source source) implements Derived {
     private static final double CONSTANT = 1e-12; // a variance below this is rounding
 
     public Standardised {
@@ -56,8 +56,8 @@ public record Standardised(Source source) implements Derived, CouplesRows {
         return new Samples(features, old.labels(), old.masks(), old.targets(), old.subjects());
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return List.of(new Coupling(Coupling.Kind.SHARED, "the means and deviations of Standardised", "leave it out"));
     }
 }

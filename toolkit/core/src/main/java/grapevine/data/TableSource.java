@@ -71,7 +71,7 @@ public record TableSource(
         @Added("false") boolean holdOutLastRows,
         @Added String holdOutGroups,
         @Added Window window)
-        implements Source, CouplesRows {
+        implements Source {
 
     public TableSource {
         Records.require(
@@ -321,8 +321,8 @@ public record TableSource(
         return clients != null ? new ByClient() : Source.super.partition();
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return TableSources.couplings(
                 test != null ? List.of() : List.of(Coupling.testSplit("call test(rows)")), window);
     }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * @param folder has the files; the clients are numbered in the order of their names
  */
-public record TextFiles(Path folder) implements TextSource, CouplesRows {
+public record TextFiles(Path folder) implements TextSource {
     private static final String EXTENSION = ".txt", NEEDS = "TextFiles(folder) needs ";
     private static final int MIN_PARAGRAPHS = 5;
     private static final int COPIES = 16; // bytes of memory for each byte of text
@@ -109,8 +109,8 @@ public record TextFiles(Path folder) implements TextSource, CouplesRows {
         return new ByClient();
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return List.of(new Coupling(
                 Coupling.Kind.WITHIN_CLIENT,
                 "the test split of TextFiles",

@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param source a {@link Csv} or {@link LibSvm} of one file without options, {@link Magic} or {@link Spambase}
  */
-public record UngroupedSplit(Source source) implements Source, CouplesRows {
+public record UngroupedSplit(Source source) implements Source {
     /**
      * Checks the source.
      *
@@ -68,8 +68,8 @@ public record UngroupedSplit(Source source) implements Source, CouplesRows {
         return whole.with(split.train(), split.test());
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return List.of(Coupling.byPosition("UngroupedSplit"));
     }
 }

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
  * @param share of the training examples whose labels are wrong, in [0, 1]
  * @param seed of the draw
  */
-public record WrongLabels(Source source, double share, long seed) implements Derived, CouplesRows {
+public record WrongLabels(Source source, double share, long seed) implements Derived {
 
     public WrongLabels {
         Records.require(source != null, "WrongLabels(source, share, seed) needs a source, got null");
@@ -41,8 +41,8 @@ public record WrongLabels(Source source, double share, long seed) implements Der
         return all.with(all.train().labelled(labels), all.test());
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         return List.of(Coupling.byPosition("WrongLabels"));
     }
 }

@@ -50,8 +50,7 @@ import java.util.function.Function;
  * @param imageSize the height and width at which the model sees images; 0: their longer side, but from 96 to 224
  * @param standardised whether each feature gets mean 0 and variance 1 over the training examples of all clients
  */
-public record Features(Source source, PretrainedModel model, int imageSize, boolean standardised)
-        implements Derived, CouplesRows {
+public record Features(Source source, PretrainedModel model, int imageSize, boolean standardised) implements Derived {
     private static final int MIN_SIZE = 16, SMALL_IMAGES = 96, LARGE_IMAGES = 224, MAX_SIZE = 512;
 
     /**
@@ -234,8 +233,8 @@ public record Features(Source source, PretrainedModel model, int imageSize, bool
         return rows;
     }
 
-    @Override
-    public List<Coupling> couplings() {
+    @CouplesRows
+    List<Coupling> couplings() {
         List<Coupling> all = new ArrayList<>(ImageSizes.couplings(source));
         if (standardised)
             all.add(new Coupling(

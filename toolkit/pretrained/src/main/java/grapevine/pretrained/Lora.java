@@ -6,6 +6,7 @@ import ai.djl.nn.Block;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Source;
+import grapevine.data.internal.coupling.CouplesRows;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.pretrained.internal.files.Architecture;
 import grapevine.pretrained.internal.files.ModelFiles;
@@ -161,8 +162,8 @@ public record Lora(
         return new TokenSource.TestSample(TokenSource.of(data, model, context), Math.max(1, testTokens / context));
     }
 
-    @Override
-    public List<Coupling> couplings(Source data) {
+    @CouplesRows
+    List<Coupling> couplings(Source data) {
         return List.of(new Coupling(
                 Coupling.Kind.WITHIN_CLIENT,
                 "Lora's passages, which are cut from joined texts",

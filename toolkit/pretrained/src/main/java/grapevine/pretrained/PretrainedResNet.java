@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.data.Source;
+import grapevine.data.internal.coupling.CouplesRows;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.internal.sources.ImageSizes;
 import grapevine.pretrained.internal.files.ModelFiles;
@@ -100,8 +101,8 @@ public record PretrainedResNet(PretrainedModel model, int size, int frozenStages
         return sized;
     }
 
-    @Override
-    public List<Coupling> couplings(Source data) {
+    @CouplesRows
+    List<Coupling> couplings(Source data) {
         return ImageSizes.couplings(data);
     }
 }

@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import ai.djl.nn.Block;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
+import grapevine.data.internal.coupling.CouplesRows;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.io.Memory;
 import grapevine.internal.sources.ImageSizes;
@@ -107,8 +108,8 @@ public record PretrainedSegmenter(PretrainedModel model, int size, int channels)
         return sized;
     }
 
-    @Override
-    public List<Coupling> couplings(Source data) {
+    @CouplesRows
+    List<Coupling> couplings(Source data) {
         return ImageSizes.couplings(data);
     }
 }
