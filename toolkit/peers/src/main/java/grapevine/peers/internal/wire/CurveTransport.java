@@ -84,11 +84,6 @@ public final class CurveTransport implements AutoCloseable {
         return listener == null ? 0 : listener.port();
     }
 
-    /** Connects with a timeout of 30 seconds. */
-    public void connect(Map<Integer, Contact> neighbours, BiConsumer<Integer, byte[]> receiver) {
-        connect(neighbours, Duration.ofSeconds(30), receiver);
-    }
-
     /**
      * Connects to the neighbours, now and whenever a link breaks, and accepts their keys alone. It is called once.
      *
@@ -168,14 +163,10 @@ public final class CurveTransport implements AutoCloseable {
     /**
      * Sends without waiting, and counts the bytes with their framing and encryption.
      *
+     * @param connection the number of the only one to use, so that a new one never begins with a gap
      * @param message is not copied, so it must not change afterwards
-     * @return false if there is no link or its queue is full
+     * @return false if there is no such connection or its queue is full
      */
-    public boolean send(int neighbour, byte[] message) {
-        return send(neighbour, connection(neighbour), message);
-    }
-
-    /** The same, but only on the connection with this number, so that a new one never begins with a gap. */
     boolean send(int neighbour, long connection, byte[] message) {
         Link link = link(neighbour);
         if (message.length > limit)

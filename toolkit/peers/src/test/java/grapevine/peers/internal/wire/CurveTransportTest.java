@@ -90,8 +90,13 @@ class CurveTransportTest {
             until(() -> connection(to) > connection);
         }
 
+        /** On the present connection, without waiting. */
+        boolean offer(int neighbour, byte[] message) {
+            return transport.send(neighbour, transport.connection(neighbour), message);
+        }
+
         void send(Site to, byte[] message) throws InterruptedException {
-            until(() -> transport.send(to.client, message));
+            until(() -> offer(to.client, message));
         }
 
         void expect(Site from, byte[] message) throws InterruptedException {
@@ -101,7 +106,7 @@ class CurveTransportTest {
         void expectProblem(int neighbour, String clause) throws InterruptedException {
             until(() -> transport.problem(neighbour).equals(Optional.of(clause)));
             assertEquals(0, transport.connection(neighbour));
-            assertFalse(transport.send(neighbour, bytes(1)));
+            assertFalse(offer(neighbour, bytes(1)));
         }
     }
 
@@ -184,7 +189,7 @@ class CurveTransportTest {
             exchange(north, south, length);
         assertEquals(Optional.empty(), north.transport.problem(1));
         north.expectProblem(2, "it accepts no connections, and has not connected to this site");
-        assertThrows(IllegalArgumentException.class, () -> south.transport.send(0, new byte[LIMIT + 1]));
+        assertThrows(IllegalArgumentException.class, () -> south.offer(0, new byte[LIMIT + 1]));
     }
 
     @Test
@@ -286,7 +291,7 @@ class CurveTransportTest {
         CompletableFuture<Void> free = new CompletableFuture<>();
         north.transport.connect(Map.of(1, contact(1, 0)), timeout, (sender, bytes) -> {
             free.join();
-            assertTrue(north.transport.send(sender, Arrays.copyOf(bytes, Math.min(1000, bytes.length))));
+            assertTrue(north.offer(sender, Arrays.copyOf(bytes, Math.min(1000, bytes.length))));
         });
         south.connect(timeout, Map.of(0, contact(0, north.port())));
         return free;
@@ -308,7 +313,7 @@ class CurveTransportTest {
         long connection = south.connection(north);
         byte[] message = bytes(1 << 20);
         int accepted = 0;
-        for (int k = 0; k < 500; k++, Thread.sleep(10)) if (south.transport.send(0, message)) accepted++;
+        for (int k = 0; k < 500; k++, Thread.sleep(10)) if (south.offer(0, message)) accepted++;
         free.complete(null);
         assertTrue(accepted <= 64 + 4 + 17, accepted + " MiB at the sender, in transit and at the receiver");
         for (int k = 0; k < accepted; k++) south.expect(north, Arrays.copyOf(message, 1000));
@@ -477,7 +482,7 @@ class CurveTransportTest {
             for (int length = 0; length < 3 * Connection.WINDOW; length++) from.send(to, bytes(length));
             from.transport.close();
             for (int length = 0; length < 3 * Connection.WINDOW; length++) to.expect(from, bytes(length));
-            assertFalse(from.transport.send(to.client, bytes(1)));
+            assertFalse(from.offer(to.client, bytes(1)));
         }
         assertEquals(north.port(), new Site(0, LOOPBACK, north.port()).port());
     }
@@ -491,7 +496,7 @@ class CurveTransportTest {
         assertTrue(Thread.interrupted());
         east.awaitOtherThan(0, north);
         Thread.currentThread().interrupt();
-        assertTrue(east.transport.send(0, bytes(3)));
+        assertTrue(east.offer(0, bytes(3)));
         assertTrue(Thread.interrupted());
         north.expect(east, bytes(3));
         exchange(north, east, 4);

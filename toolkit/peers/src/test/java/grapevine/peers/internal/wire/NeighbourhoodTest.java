@@ -64,11 +64,12 @@ class NeighbourhoodTest {
         void connect(Contact peer) {
             transport.connect(
                     Map.of(0, peer),
+                    Duration.ofSeconds(30),
                     (sender, bytes) -> heard.add(Packet.decode(PLAN, bytes).orElseThrow()));
         }
 
         void send(byte[] bytes) throws InterruptedException {
-            until(() -> transport.send(0, bytes));
+            until(() -> transport.send(0, transport.connection(0), bytes));
         }
 
         void send(Kind kind, int round, double... numbers) throws InterruptedException {
