@@ -209,9 +209,10 @@ class SiteEpsilonTest {
     @Test
     void twoPlansAtOnceStayWithinTheLimitAlsoBetweenTheirMessages() throws Exception {
         List<Peer> north = new ArrayList<>();
+        List<Future<PeerRun>> south = new ArrayList<>();
         for (int rounds = 2; rounds <= 3; rounds++) {
             sites.save(Peers.plan(study.algorithm(new TwentySteps(15)), rounds), 2, 80);
-            sites.start(sites.peer(1).data(part), round -> {});
+            south.add(sites.start(sites.peer(1).data(part), round -> {}));
             north.add(sites.peer(0).data(part).epsilonLimit(PRIVACY.epsilon(0.4, 30) + 1e-9));
         }
         Future<PeerRun> first = sites.start(north.get(0), inFirstRealRound(() -> {
@@ -220,6 +221,7 @@ class SiteEpsilonTest {
         }));
 
         assertEquals(PRIVACY.epsilon(0.4, 30), first.get().value("epsilon"));
+        assertSays("south has missed north since round 2 of 2", south.get(0).get());
     }
 
     @Tag("long")
@@ -227,7 +229,7 @@ class SiteEpsilonTest {
     void theLastEpsilonIncludesWhatAnotherPlanHasSpentSinceTheLastMessage() throws Exception {
         sites.save(Peers.plan(study.algorithm(new TestSites.Scripted()), 10), 2, 80);
         Peer north = sites.peer(0).data(part);
-        sites.start(sites.peer(1).data(part), round -> {});
+        Future<PeerRun> south = sites.start(sites.peer(1).data(part), round -> {});
         sites.save(Peers.plan(study, 3), 2, 80);
 
         PeerRun run = sites.start(north, round -> {
@@ -238,6 +240,7 @@ class SiteEpsilonTest {
 
         assertEquals(PRIVACY.epsilon(0.4, 7), run.value("epsilon"));
         assertEquals(OptionalDouble.of(PRIVACY.epsilon(0.4, 7)), run.model().epsilon());
+        assertFalse(south.isDone(), "after an interrupt, a neighbour waits for the site to come back");
     }
 
     private List<PeerRun> withNorthLimitedToSixRounds() throws Exception {
@@ -292,7 +295,7 @@ class SiteEpsilonTest {
     @Test
     void theCommandSaysOnceThatARunIsNotComplete() throws Exception {
         sites.save(Peers.plan(study, 10), 2, 80);
-        sites.start(sites.peer(1).data(part), round -> {});
+        Future<PeerRun> south = sites.start(sites.peer(1).data(part), round -> {});
         Process north = TestSites.command(
                         sites.plan(), "--key", sites.key(0), "--data", part, "--epsilon-limit", 9, "--out", folder)
                 .start();
@@ -302,6 +305,7 @@ class SiteEpsilonTest {
             for (String once : List.of("The run is not complete", "would exceed its limit", "rounds: accuracy"))
                 assertEquals(
                         1, printed.lines().filter(line -> line.contains(once)).count(), printed);
+            assertSays("south has missed north since round 9 of 10", south.get());
         } finally {
             north.destroyForcibly().waitFor();
         }
