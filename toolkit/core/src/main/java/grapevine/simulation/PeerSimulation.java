@@ -5,13 +5,11 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Algorithm;
-import grapevine.core.GradientPrivacy;
 import grapevine.core.Records;
 import grapevine.simulation.internal.RealPeer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.DoubleSupplier;
 
 /**
  * A simulation in the service of real peers, for the module {@code grapevine-peers}.
@@ -28,6 +26,8 @@ public final class PeerSimulation implements AutoCloseable {
         this.simulation = simulation;
         execution = simulation.execution();
         execution.peer = peer;
+        if (execution.ledger != null) execution.ledger.peer = peer;
+        simulation.changed();
     }
 
     /**
@@ -99,26 +99,6 @@ public final class PeerSimulation implements AutoCloseable {
     /** Replaces the simulated traffic since the start by the real one. */
     public void sent(long messages, long bytes) {
         execution.traffic.replace(messages, bytes);
-    }
-
-    /** The option that makes its gradients private; null if there is none. */
-    public GradientPrivacy privacy() {
-        return execution.plan.training().privacy();
-    }
-
-    /** Makes a peer measure the epsilon of its own ledger, which also knows what was spent outside this run. */
-    public void measureEpsilonBy(DoubleSupplier ledger) {
-        if (execution.ledger != null) execution.ledger.ofPeer = ledger;
-        simulation.changed();
-    }
-
-    /** The private gradients for which this run has charged a client. */
-    public long gradientsTaken(int client) {
-        return execution.ledger == null
-                ? 0
-                : execution.ledger.save().stream()
-                        .mapToLong(use -> use.times()[client])
-                        .sum();
     }
 
     /** Charges a client for at least this many private gradients, which include those of rounds that were lost. */

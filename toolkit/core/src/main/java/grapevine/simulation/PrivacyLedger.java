@@ -8,12 +8,13 @@ import grapevine.graph.Participants;
 import grapevine.privacy.internal.accounting.NoisyAggregation;
 import grapevine.privacy.internal.accounting.RenyiAccountant;
 import grapevine.privacy.internal.accounting.SampledGaussian;
+import grapevine.simulation.internal.RealPeer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.DoubleSupplier;
+import java.util.OptionalDouble;
 import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -26,7 +27,7 @@ final class PrivacyLedger implements Metric {
     private final int sampled;
     private final RenyiAccountant accountant;
     private List<PrivacyUse> uses; // the last is that of this plan
-    DoubleSupplier ofPeer; // the epsilon in a real peer's own ledger; null in a simulation
+    RealPeer peer; // null in a simulation
 
     private PrivacyLedger(Plan plan, boolean wholeClients, double noiseMultiplier, int sampled, double delta) {
         this.plan = plan;
@@ -72,8 +73,9 @@ final class PrivacyLedger implements Metric {
 
     @Override
     public Map<String, double[]> measure(Snapshot now) {
+        OptionalDouble ofPeer = peer == null ? OptionalDouble.empty() : peer.epsilon();
         double[] epsilon = IntStream.range(0, (int) now.models().size(0))
-                .mapToDouble(row -> ofPeer != null ? ofPeer.getAsDouble() : epsilon(now.client(row)))
+                .mapToDouble(row -> ofPeer.orElseGet(() -> epsilon(now.client(row))))
                 .toArray();
         Map<String, double[]> values = new LinkedHashMap<>();
         values.put("epsilon", epsilon);
@@ -127,5 +129,8 @@ final class PrivacyLedger implements Metric {
         PrivacyUse last = uses.isEmpty() ? null : uses.get(uses.size() - 1);
         if (last == null || last.noiseMultiplier() != noiseMultiplier || last.sampled() != sampled)
             uses.add(new PrivacyUse(noiseMultiplier, sampled, new long[plan.clients()]));
+        if (peer != null)
+            peer.restoredGradients(
+                    saved.stream().mapToLong(use -> use.times()[peer.client()]).sum());
     }
 }

@@ -4,9 +4,11 @@ import static grapevine.core.Records.require;
 
 import grapevine.Experiment;
 import grapevine.charts.Live;
+import grapevine.core.GradientPrivacy;
 import grapevine.inference.TrainedModel;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.peers.internal.run.Observer;
+import grapevine.peers.internal.run.SiteLedger;
 import grapevine.peers.internal.run.Terms;
 import grapevine.peers.internal.wire.KeyPair;
 import grapevine.simulation.PeerSimulation;
@@ -90,7 +92,7 @@ public final class Peers {
                         loop.round() == rounds,
                         observer.absences(),
                         loop.models(),
-                        meanModel(setup, measured, notCovered),
+                        meanModel(setup, plan, loop, notCovered),
                         names,
                         observer.tallies(),
                         observer.restarts());
@@ -98,15 +100,16 @@ public final class Peers {
         }
     }
 
-    private static Optional<TrainedModel> meanModel(PeerSetup setup, PeerSimulation measured, List<String> notCovered) {
-        Simulation<?> loop = measured.simulation();
-        if (measured.privacy() == null) return setup.model(loop.task(), loop.meanModel(), OptionalInt.empty());
+    private static Optional<TrainedModel> meanModel(
+            PeerSetup setup, Plan plan, Simulation<?> loop, List<String> notCovered) {
+        Optional<GradientPrivacy> privacy = SiteLedger.privacyOf(plan);
+        if (privacy.isEmpty()) return setup.model(loop.task(), loop.meanModel(), OptionalInt.empty());
         return setup.model(
                 loop.task(),
                 loop.meanModel(),
                 OptionalInt.empty(),
                 loop.history().last().mean("maxEpsilon"),
-                measured.privacy().delta(),
+                privacy.orElseThrow().delta(),
                 notCovered);
     }
 

@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.random.RandomGenerator;
 
 /** The one client that this process computes, and its way to the others. */
@@ -31,6 +32,14 @@ public interface RealPeer {
     default Optional<RandomGenerator> nextPrivateGradient(double samplingRate) {
         return Optional.empty();
     }
+
+    /** That of its own ledger, which also knows what was spent outside this run; empty if the run's count holds. */
+    default OptionalDouble epsilon() {
+        return OptionalDouble.empty();
+    }
+
+    /** Called when a private run is restored, with the gradients for which its checkpoint has charged this client. */
+    default void restoredGradients(long gradients) {}
 
     /** The messages that it has sent so far. */
     default long messagesSent() {

@@ -63,6 +63,7 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
     private final Tally tally = new Tally();
     private final RandomGenerator secret = new SecretRandom();
     private List<Outbox.Message> savedOutbox = List.of();
+    private long gradientsInCheckpoint;
     private boolean splitByPosition;
     private boolean joined; // from then on, its data must not change
     private long lastSaving; // how long it took
@@ -106,11 +107,10 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
         try {
             graph = new PeerGraph(plan, terms.rounds());
             participation = new Participation(client, plan.task().clients(), graph.connected(client));
-            ledger = new SiteLedger(files, peer.privacy(), setup.notCovered());
+            ledger = new SiteLedger(files, SiteLedger.privacyOf(plan).orElse(null), setup.notCovered());
             Optional<PeerCheckpoint> saved = PeerCheckpoint.read(files.checkpoint(), id, client);
             if (saved.isPresent()) restore(saved.get());
             ledger.importCount(0, OptionalDouble.empty());
-            peer.measureEpsilonBy(ledger::epsilon);
         } catch (IOException e) {
             peer.close();
             throw new UncheckedIOException("a peer needs to read the files beside its key, got " + e, e);
@@ -138,8 +138,7 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
         if (!saved.earlier()) ledger.restore(saved.header().privacy());
         else
             ledger.importCount(
-                    peer.gradientsTaken(client),
-                    saved.beganUnspent() ? OptionalDouble.of(rate) : OptionalDouble.empty());
+                    gradientsInCheckpoint, saved.beganUnspent() ? OptionalDouble.of(rate) : OptionalDouble.empty());
     }
 
     /** What the rounds that are left will cost; empty if the plan has no privacy. */
@@ -246,6 +245,16 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
     public Optional<RandomGenerator> nextPrivateGradient(double samplingRate) {
         ledger.charge(samplingRate);
         return Optional.of(secret);
+    }
+
+    @Override
+    public OptionalDouble epsilon() {
+        return OptionalDouble.of(ledger.epsilon());
+    }
+
+    @Override
+    public void restoredGradients(long gradients) {
+        gradientsInCheckpoint = gradients;
     }
 
     @Override

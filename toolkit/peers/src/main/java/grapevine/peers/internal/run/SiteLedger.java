@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.core.GradientPrivacy;
 import grapevine.peers.internal.wire.PeerStopped;
 import grapevine.privacy.internal.accounting.RenyiAccountant;
+import grapevine.simulation.Plan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -47,6 +48,14 @@ public final class SiteLedger {
         uncounted = files.uncountedPlans();
         own = written = PlanLedger.read(files.ledger());
         readOthers();
+    }
+
+    /** The option that makes a plan's gradients private. */
+    public static Optional<GradientPrivacy> privacyOf(Plan plan) {
+        return plan.training().trainWith().stream()
+                .filter(GradientPrivacy.class::isInstance)
+                .map(GradientPrivacy.class::cast)
+                .findFirst();
     }
 
     private void readOthers() throws IOException {
