@@ -4,8 +4,11 @@ import static grapevine.core.Records.require;
 
 import grapevine.Experiment;
 import grapevine.charts.Live;
+import grapevine.core.GradientPrivacy;
+import grapevine.inference.TrainedModel;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.peers.internal.run.Observer;
+import grapevine.peers.internal.run.SiteLedger;
 import grapevine.peers.internal.run.Terms;
 import grapevine.peers.internal.wire.KeyPair;
 import grapevine.simulation.PeerSimulation;
@@ -13,6 +16,7 @@ import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
@@ -72,7 +76,8 @@ public final class Peers {
         Plan plan = setup.plan();
         try (PeerSimulation measured = PeerSimulation.of(plan, setup.start(), null)) {
             Terms terms = Terms.rehearsed(setup, plan, rounds, timeout);
-            setup.privacyWarnings().forEach(warning -> System.err.println("warning: " + warning));
+            List<String> notCovered = setup.privacyWarnings();
+            notCovered.forEach(warning -> System.err.println("warning: " + warning));
             Simulation<?> loop = measured.simulation();
             Observer observer = new Observer(plan, terms, measured);
             String title = plan.task().clients() + " peers";
@@ -87,12 +92,25 @@ public final class Peers {
                         loop.round() == rounds,
                         observer.absences(),
                         loop.models(),
-                        setup.model(loop.task(), loop.meanModel(), OptionalInt.empty()),
+                        meanModel(setup, plan, loop, notCovered),
                         names,
                         observer.tallies(),
                         observer.restarts());
             });
         }
+    }
+
+    private static Optional<TrainedModel> meanModel(
+            PeerSetup setup, Plan plan, Simulation<?> loop, List<String> notCovered) {
+        Optional<GradientPrivacy> privacy = SiteLedger.privacyOf(plan);
+        if (privacy.isEmpty()) return setup.model(loop.task(), loop.meanModel(), OptionalInt.empty());
+        return setup.model(
+                loop.task(),
+                loop.meanModel(),
+                OptionalInt.empty(),
+                loop.history().last().mean("maxEpsilon"),
+                privacy.orElseThrow().delta(),
+                notCovered);
     }
 
     /**

@@ -25,8 +25,7 @@ public final class SitePreview {
         List<String> carried = setup.carried();
         if (carried.isEmpty()) return carried;
         return Stream.concat(
-                        Stream.of(
-                                "The plan and every site's model file reveal this of the sample, without noise. The order of the words can give away its first rows."),
+                        Stream.of("The plan and every site's model file reveal this of the sample, without noise."),
                         carried.stream().map("  "::concat))
                 .toList();
     }
@@ -50,7 +49,8 @@ public final class SitePreview {
                     + (forecast == null
                             ? "They get no noise, and can reveal its examples."
                             : "They are computed from clipped gradients with noise."));
-        lines.add("  to its neighbours: its network address, and when it does each round or stops.");
+        lines.add(
+                "  to its neighbours: its network address, when it does each round or stops, and whether a limit of epsilon has stopped it.");
         lines.add("  to all sites, at the end: whom it missed, and which rounds it skipped.");
         lines.add("Its files, its scores and its secret key stay here"
                 + (plan.ownCode().isEmpty() ? "." : ", unless the plan's code sends them."));
@@ -86,7 +86,7 @@ public final class SitePreview {
         return lines.stream().map("warning: "::concat).toList();
     }
 
-    private static String number(double value) {
+    static String number(double value) {
         return String.format(Locale.ROOT, "%.3g", value);
     }
 }
