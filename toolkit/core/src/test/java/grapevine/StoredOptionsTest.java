@@ -24,10 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Stored runs and pictures with faults, compression, sampling, privacy or forks give each client the model of their release. */
 class StoredOptionsTest {
     /** These go on with a note: push-sum's mean, and a server's time, defences and dropped uploads were wrong. */
-    private static final List<String> CORRECTED =
-            List.of("push-sum-split", "server-crash", "server-defence", "server-drops");
+    static final List<String> CORRECTED = List.of("push-sum-split", "server-crash", "server-defence", "server-drops");
     /** Their release counted a client's data as often as it stepped. They keep their events, but not their models. */
-    private static final List<String> REWEIGHTED = List.of("langevin-star-asynchronous", "langevin-unequal-steps");
+    static final List<String> REWEIGHTED = List.of("langevin-star-asynchronous", "langevin-unequal-steps");
 
     static List<String> groups() {
         return List.of(

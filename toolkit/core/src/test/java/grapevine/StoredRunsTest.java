@@ -97,9 +97,10 @@ class StoredRunsTest {
             assertEquals(expected.models(), Arrays.deepHashCode(run.models()));
             assertEquals(history(saved), history(save(run)));
             try (Run again = Run.resume(typed, save(run))) {
-                assertNear(
-                        comparable(release, StoredFiles.uncorrected(name, expected.later())),
-                        run.run(6).history().last());
+                Measurement later = run.run(6).history().last();
+                if (StoredOptionsTest.CORRECTED.contains(name) || StoredOptionsTest.REWEIGHTED.contains(name))
+                    assertEquals(expected.later().bytes(), later.bytes());
+                else assertNear(comparable(release, StoredFiles.uncorrected(name, expected.later())), later);
                 assertArrayEquals(run.models(), again.run(6).models());
             }
         }
