@@ -74,7 +74,7 @@ class ControlTests:
         self.assertRegex(self.run_cell(1), "42$")  # while it plays
         self.choose("attack", "GaussianNoise")
         self.until(f"{ACCURACY} < 0.7")
-        self.choose("defence", "Krum")
+        self.choose("defence", "Krum(1)")
         self.page.get_by_role("alert").filter(has_text="defence stays none: Krum").wait_for()
         self.assertEqual("none", self.page.get_by_label("defence", exact=True).input_value())
         self.choose("defence", "CoordinateMedian")
@@ -98,6 +98,9 @@ class ControlTests:
         self.until(f"{ROUND} == 1")
         self.page.get_by_role("slider", name="dropped messages").press("ArrowRight")
         self.page.wait_for_selector(".grapevine-code:has-text('c.drop(0.1)')")
+        self.page.get_by_label("attack", exact=True).press("ArrowDown")
+        self.page.wait_for_selector(".grapevine-code:has-text('GaussianNoise')")
+        self.page.get_by_label("attack", exact=True).press("m")  # elsewhere it turns the cell into Markdown
         self.page.get_by_role("button", name="Play", exact=True).press("Space")
         self.until(f"{ROUND} > 3")
         self.page.locator(".jp-CodeCell").nth(2).evaluate("cell => cell.scrollIntoView()")
@@ -133,6 +136,28 @@ class ControlTests:
         self.run_cells(len(blocks))
         self.assert_live(3)
         self.picture("controls")
+
+    @long
+    def test_a_playground_says_when_its_algorithm_is_edited_and_when_its_kernel_ends(self):
+        mine = """record Mine() implements Algorithm<Mine.State> {
+            record State(NDArray models) implements Algorithm.State {}
+            public State init(NDArray X) { return new State(X); }
+            public State step(State state, Round round) { return new State(round.mix(state.models()).mul(1)); }
+        }"""
+        self.open_cells(NUMBERS.replace(".play()", ".algorithm(new Mine()).play()"), mine)
+        self.run_cell(1)
+        self.run_cell(0)
+        self.run_cell(1)  # the same code again is no edit
+        self.press("Step")
+        self.until(f"{ROUND} == 1")
+        self.assertNotIn("changed", self.page.inner_text(".grapevine-controls"))
+        self.run_cell(1, mine.replace("mul(1)", "mul(2)"))
+        self.press("Step")
+        self.page.get_by_role("alert").filter(has_text="Mine changed after play()").wait_for()
+        self.page.evaluate("window.jupyterapp.shell.currentWidget.sessionContext.restartKernel()")
+        self.page.locator(".jp-OutputArea .jp-RenderedImage img").wait_for()
+        self.assertFalse(self.page.get_by_role("button", name="Step", exact=True).is_visible())
+        self.picture("playground-restarted")
 
     @long
     def test_a_menu_and_a_switch_make_a_new_playground_and_free_the_last(self):

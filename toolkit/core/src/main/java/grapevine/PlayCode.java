@@ -3,24 +3,54 @@ package grapevine;
 import grapevine.core.Records;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
+import grapevine.internal.code.CodeHash;
+import grapevine.internal.code.Text;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** Decides how a playground's code names its experiment: by the calls that make it, or by a variable. */
+/** What a playground's code cannot say: an experiment that has no text, or records that were edited since it began. */
 final class PlayCode {
-    /** The variable for an experiment that cannot be written out. */
-    static final String VARIABLE = "experiment";
+    /** Stands for an experiment that cannot be written out. No notebook has it, so it is never taken for another one. */
+    static final String VARIABLE = "yourExperiment";
 
-    private PlayCode() {}
+    private final Setup own;
+    private final Map<Class<?>, Optional<String>> hashes = new HashMap<>();
+    private final Set<String> edited = new TreeSet<>();
 
-    /** The comment that explains the variable, with its line end; empty if none is needed. */
-    static String preamble(Setup own) {
-        return isWritable(own)
+    PlayCode(Setup own) {
+        this.own = own;
+        OwnCode.records(own).forEach(part -> hashes.put(part.getClass(), CodeHash.of(part.getClass())));
+    }
+
+    /** The comments above the code, with their line ends. */
+    String preamble() {
+        String variable = isWritable(own)
                 ? ""
-                : "// " + VARIABLE
-                        + " stands for the experiment that you played, whose own data or code cannot be printed.\n";
+                : "// For " + VARIABLE
+                        + ", write what stands before .play(): its own data or code cannot be printed.\n";
+        return variable + edits().map(sentence -> "// " + sentence + "\n").orElse("");
+    }
+
+    /** A sentence if a record of the experiment, or something that it uses, has been edited in the notebook. */
+    Optional<String> edits() {
+        hashes.forEach((type, hash) -> {
+            Stream<Class<?>> newest =
+                    OwnCode.NOTEBOOK.named().apply(Text.name(type)).stream().limit(1);
+            if (hash.isPresent()
+                    && !Stream.concat(Stream.of(type), newest).map(CodeHash::of).allMatch(hash::equals))
+                edited.add(Text.name(type));
+        });
+        if (edited.isEmpty()) return Optional.empty();
+        return Optional.of(OptionWarnings.listed(List.copyOf(edited)) + " changed after play(), so the code no longer"
+                + " repeats what was played. Run the playground's cell again.");
     }
 
     /** Whether a value's text is the code that makes it, which is not so for a data set in memory, or a lambda. */

@@ -31,6 +31,7 @@ import grapevine.simulation.Attackers;
 import grapevine.tasks.Agreement;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,6 +51,7 @@ final class PlayControls {
     private static final String RATE = "learningRate", NONE = "none";
     private static final int FOR_GOOD = 1_000_000_000; // the round at which a network partition would end
     private static final int MOST_ATTACKERS = 8; // positions of the slider
+    private static final int MOST_TOLERATED = 4; // attackers for which the menu has a trimmed mean and Krum
 
     /**
      * One position of a control.
@@ -116,7 +118,8 @@ final class PlayControls {
                 .orElse(1);
         if (rows >= 3) graphs.add(Topology.torus(rows, n / rows));
         if (n <= GraphLayout.FEW) graphs.add(Topology.complete(n));
-        Function<Topology, String> label = graph -> graph.name().replaceFirst("\\(.*", "");
+        Function<Topology, String> label =
+                graph -> graph.name().replaceFirst("\\(.*", "").replaceFirst("^(of|directed|read.*)$", "own graph");
         return menu("graph", 1, options(graphs.stream(), label, Setup::topology, "topology"));
     }
 
@@ -211,15 +214,11 @@ final class PlayControls {
     }
 
     private Control defence() {
-        Stream<Consensus> operators = Stream.of(
-                null,
-                own.consensus(),
-                new CoordinateMedian(),
-                new TrimmedMean(1),
-                new GeometricMedian(),
-                new CentredClipping(),
-                new Krum());
-        return menu("defence", 2, options(operators, PlayControls::name, Setup::consensus, "consensus"));
+        List<Consensus> operators = new ArrayList<>(Arrays.asList(null, own.consensus(), new CoordinateMedian()));
+        for (int f = 1; f == 1 || (f <= MOST_TOLERATED && 2 * f < n); f++) operators.add(new TrimmedMean(f));
+        operators.addAll(List.of(new GeometricMedian(), new CentredClipping()));
+        for (int f = 1; f == 1 || (f <= MOST_TOLERATED && 2 * f + 2 < n); f++) operators.add(new Krum(f));
+        return menu("defence", 2, options(operators.stream(), PlayControls::name, Setup::consensus, "consensus"));
     }
 
     private Stream<Algorithm<?>> algorithms(boolean learns) {
@@ -301,6 +300,8 @@ final class PlayControls {
     /** Such as {@code SignFlip} or {@code TrimmedMean(2)}, as in code. */
     private static String name(Object value) {
         if (value == null) return NONE;
+        if (value instanceof TrimmedMean mean) return "TrimmedMean(" + mean.trimmed() + ")"; // also the default
+        if (value instanceof Krum krum && krum.kept() == 1) return "Krum(" + krum.attackers() + ")";
         String text = Text.of(value).replaceFirst("^new ", "").replaceFirst("\\(\\)$", "");
         return text.length() <= 30 ? text : Text.name(value.getClass());
     }

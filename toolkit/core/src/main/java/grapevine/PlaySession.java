@@ -28,6 +28,7 @@ final class PlaySession<R> implements Playable {
     private static final int EARLIER = 3; // curves that stay in the chart
 
     private final Setup own;
+    private final PlayCode ownCode;
     private final List<Control> controls;
     private final List<String> metrics;
     private final List<Earlier> earlier = new ArrayList<>();
@@ -47,6 +48,7 @@ final class PlaySession<R> implements Playable {
 
     PlaySession(PlayedRun<R> start) {
         own = start.setup();
+        ownCode = new PlayCode(own);
         controls = PlayControls.of(own);
         Set<String> measured = start.simulation().latest().values().keySet();
         metrics = List.copyOf(measured);
@@ -250,14 +252,16 @@ final class PlaySession<R> implements Playable {
     @Override
     public synchronized String code() {
         if (lastCode != null) return lastCode;
-        StringBuilder code = new StringBuilder(PlayCode.preamble(own));
+        StringBuilder code = new StringBuilder(ownCode.preamble());
         for (Earlier old : earlier) code.append("var run" + (old.curve().number() + 1) + " = " + old.code() + ";\n");
         return code + "var run = " + run.code() + ";";
     }
 
     @Override
     public synchronized String message() {
-        return notes.stream().distinct().collect(Collectors.joining("\n"));
+        return Stream.concat(notes.stream(), ownCode.edits().stream())
+                .distinct()
+                .collect(Collectors.joining("\n"));
     }
 
     /** Why the last choice was refused, or the last rounds have failed. */

@@ -162,7 +162,7 @@ public class PlaygroundTest {
                 try (Playground playground = Shared.EXPERIMENT.get().play()) {
                     click(playground, new Random(seed));
                     String shared = Shared.class.getCanonicalName();
-                    cells.run("{ var experiment = " + shared + ".EXPERIMENT.get();\n" + playground.code() + "\n"
+                    cells.run("{ var yourExperiment = " + shared + ".EXPERIMENT.get();\n" + playground.code() + "\n"
                             + shared + ".MODELS.set(run.models()); }");
                     assertArrayEquals(playground.run().models(), Shared.MODELS.get(), playground.code());
                 }
@@ -210,9 +210,18 @@ public class PlaygroundTest {
     }
 
     @Test
+    void aDefenceSaysHowManyAttackersItWithstands() {
+        Experiment nine = Experiment.complete(9).task(Agreement.from(1, 2, 3, 4, 5, 6, 7, 8, 90));
+        try (Playground playground = nine.play().choose("defence", "TrimmedMean(2)")) {
+            assertEquals(5, values(playground.step(1))[0], 1e-12); // the mean of 3 to 7
+            assertTrue(playground.choose("defence", "Krum(3)").code().contains("new Krum(3)"));
+        }
+    }
+
+    @Test
     void aRefusedChoiceChangesNothing() {
         try (Playground playground = NUMBERS.play().step(1)) {
-            String message = assertThrows(IllegalArgumentException.class, () -> playground.choose("defence", "Krum"))
+            String message = assertThrows(IllegalArgumentException.class, () -> playground.choose("defence", "Krum(1)"))
                     .getMessage();
             assertTrue(message.startsWith("defence stays none: Krum(1, 1) needs more than 4 rows"), message);
             assertArrayEquals(NUMBERS.run(3).models(), playground.step(2).run().models());
@@ -283,7 +292,7 @@ public class PlaygroundTest {
                 assertNotNull(clients.get(i).regions());
             }
             assertTrue(frame(playground).overlay().contains(">&lt;b&gt;</text>"));
-            assertTrue(playground.code().endsWith("printed.\nvar run = experiment.run(0);"), playground.code());
+            assertTrue(playground.code().endsWith("printed.\nvar run = yourExperiment.run(0);"), playground.code());
         }
     }
 

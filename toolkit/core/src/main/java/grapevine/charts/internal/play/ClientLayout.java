@@ -32,9 +32,12 @@ public final class ClientLayout {
     /** The layout of a graph of at most {@link #MOST} clients. */
     public static ClientLayout of(List<List<Integer>> neighbors) {
         if (neighbors.size() <= CIRCLE) return circle(neighbors.size());
-        return new ClientLayout(Arrays.stream(GraphLayout.of(neighbors))
+        ClientLayout circle = circle(neighbors.size());
+        ClientLayout shaped = new ClientLayout(Arrays.stream(GraphLayout.of(neighbors))
                 .<Point2D>map(place -> new Point2D.Double(finite(place[0]), -finite(place[1])))
                 .toList());
+        boolean showsLess = (circle.fitsTiles() && !shaped.fitsTiles()) || (circle.size >= DISC && shaped.size < DISC);
+        return showsLess ? circle : shaped;
     }
 
     /** Client 0 at the top and the others clockwise, with room for a server in the middle. */

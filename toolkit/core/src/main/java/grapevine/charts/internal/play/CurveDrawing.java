@@ -112,13 +112,16 @@ final class CurveDrawing {
         Curve curve = frame.curves().get(position);
         boolean current = position == frame.curves().size() - 1;
         Path2D line = new Path2D.Double();
+        Ink ink = Ink.palette(curve.number());
+        boolean above = false; // a curve that has diverged leaves the chart
         for (Point point : curve.measured().points()) {
             double mean = point.of(metric).mean();
             if (Double.isNaN(mean)) continue;
-            if (line.getCurrentPoint() == null) line.moveTo(x(point.round()), y(mean));
+            if (line.getCurrentPoint() == null || above) line.moveTo(x(point.round()), y(mean));
             else line.lineTo(x(point.round()), y(mean));
+            if (!above && mean > values.high()) canvas.fill(Symbols.arrow(x(point.round()), TOP, 8, 0), ink);
+            above = mean > values.high();
         }
-        Ink ink = Ink.palette(curve.number());
         if (current && line.getCurrentPoint() != null)
             canvas.fill(
                     Symbols.disc(

@@ -22,6 +22,7 @@ import org.dflib.jjava.jupyter.messages.publish.PublishStream.StreamType;
  */
 public final class OutputSlots {
     private static final int MOST_CHARACTERS = 100_000;
+    private static final String WIDGET = "application/vnd.jupyter.widget-view+json";
     private static final String CUT = "[only the end of this text is shown]\n";
 
     private final Publisher publisher;
@@ -73,6 +74,8 @@ public final class OutputSlots {
             return false;
         endText();
         String own = displayId(content);
+        // JupyterLab would put a widget into the view of the last one, which it hid when that was closed.
+        if (used < slots.size() && content.getAsJsonObject("data").has(WIDGET)) fill(used, content(""));
         fill(used++, content);
         if (own != null) publisher.alias(own, slots.get(used - 1));
         return true;

@@ -28,7 +28,7 @@ import org.dflib.jjava.jupyter.messages.comm.CommMsgCommand;
  * that is in sight. So frames never pile up, cells run between them, and nothing is computed for nobody.
  */
 public final class ControlPanel implements AutoCloseable {
-    private static final String CLOCK = "grapevine-clock";
+    static final String CLOCK = "grapevine-clock";
     private static final String STYLE = resource("controls.html");
     private static final String NEXT_FRAME = resource("next-frame.html");
     private static final String LABEL = resource("label.html");

@@ -69,12 +69,12 @@ final class Widget extends Comm {
             if (!json.equals(state.get(name))) news.add(name, json);
         });
         state.asMap().putAll(news.asMap());
-        if (!news.isEmpty()) update(news);
+        if (!news.isEmpty()) send("update", news);
     }
 
-    private void update(JsonObject values) {
+    private void send(String method, JsonObject values) {
         JsonObject update = new JsonObject();
-        update.addProperty("method", "update");
+        update.addProperty("method", method);
         update.add("state", values);
         if (!isClosed()) send(update);
     }
@@ -83,10 +83,12 @@ final class Widget extends Comm {
     protected void onMessage(Message<CommMsgCommand> message) {
         JsonObject data = message.getContent().getData();
         switch (data.get("method").getAsString()) {
-            case "request_state" -> update(state); // from a page that was reloaded
+            case "request_state" -> send("update", state); // from a page that was reloaded
             case "custom" -> clicked.run();
             case "update" -> {
                 state.asMap().putAll(data.getAsJsonObject("state").asMap());
+                // The echo overrules an update that has crossed this change on its way.
+                if (!hasClass(ControlPanel.CLOCK)) send("echo_update", data.getAsJsonObject("state"));
                 changed.accept(data.getAsJsonObject("state"));
             }
             default -> {} // the protocol allows methods that a widget does not know
