@@ -2,6 +2,8 @@ package grapevine.teaching;
 
 import grapevine.core.internal.FailedChecks;
 import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.BiPredicate;
 import java.util.stream.DoubleStream;
@@ -52,7 +54,7 @@ public record Check(boolean right, String sentence) {
     }
 
     /**
-     * Expects numbers that are at most this far off.
+     * Expects numbers that are at most this far off. Of several, it names the one that is furthest off.
      *
      * @param yours a number, or an array or list of any dimension, such as {@code run.models()}
      */
@@ -60,16 +62,27 @@ public record Check(boolean right, String sentence) {
         double[] mine = numbers(yours).toArray(), right = numbers(expected).toArray();
         if (mine.length != right.length)
             return new Check(false, right.length + " numbers are expected, and you have " + mine.length + ".");
-        double off = IntStream.range(0, right.length)
-                .mapToDouble(k -> distance(mine[k], right[k], tolerance))
-                .reduce(0, Math::max); // NaN stays NaN
-        if (right.length == 1) {
-            String sentence = "%2$s is expected to within " + Law.number(tolerance) + ", and yours is %1$s.";
-            return compared(mine[0], right[0], (a, b) -> distance(a, b, tolerance) <= tolerance, sentence);
+        int worst = IntStream.range(0, right.length)
+                .boxed()
+                .max(Comparator.comparingDouble(k -> distance(mine[k], right[k], tolerance))) // NaN is the largest
+                .orElse(-1);
+        if (worst < 0 || (right.length > 1 && distance(mine[worst], right[worst], tolerance) <= tolerance))
+            return new Check(true, "");
+        String entry = right.length == 1 ? "" : "the entry " + indices(yours, worst) + " is furthest off: ";
+        String sentence = entry + "%2$s is expected to within " + Law.number(tolerance) + ", and yours is %1$s.";
+        return compared(mine[worst], right[worst], (a, b) -> distance(a, b, tolerance) <= tolerance, sentence);
+    }
+
+    /** Where the k-th of an array's numbers stands, such as {@code [2][0]}. */
+    private static String indices(Object array, long k) {
+        if (array instanceof Number) return "";
+        List<?> parts = Values.elements(array);
+        long before = 0;
+        for (int index = 0; ; index++) {
+            long size = numbers(parts.get(index)).count();
+            if (k < before + size) return "[" + index + "]" + indices(parts.get(index), k - before);
+            before += size;
         }
-        return off <= tolerance
-                ? new Check(true, "")
-                : compared(off, tolerance, (a, b) -> a <= b, "your numbers are off by up to %s, and %s is allowed.");
     }
 
     /** Beyond the tolerance it is computed in decimals, since in binary 1.01 is more than 0.01 away from 1. */

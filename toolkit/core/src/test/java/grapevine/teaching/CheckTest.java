@@ -105,8 +105,22 @@ class CheckTest {
                 "1000 is expected to within 0.1, and yours is 1000.4.",
                 Check.near(1000.4, 1000, 0.1).sentence());
         assertEquals(
-                "your numbers are off by up to 0.10001, and 0.1 is allowed.",
+                "the entry [1] is furthest off: 0 is expected to within 0.1, and yours is 0.10001.",
                 Check.near(new double[] {0, 0.10001}, new int[2], 0.1).sentence());
+    }
+
+    @Test
+    void nearNamesTheWorstEntryOfRaggedArraysAndNaNIsTheWorst() {
+        double[][] expected = {{1}, {}, {2, 3, 4}};
+        assertEquals(
+                "the entry [2][1] is furthest off: 3 is expected to within 0.01, and yours is 7.",
+                Check.near(List.of(new int[] {2}, new int[0], List.of(2, 7, 1)), expected, 0.01)
+                        .sentence());
+        assertEquals(
+                "the entry [2] is furthest off: 3 is expected to within 0.01, and yours is NaN.",
+                Check.near(new double[] {1, 1e300, Double.NaN, 4}, expected, 0.01)
+                        .sentence());
+        assertTrue(Check.near(new int[0], List.of(), 0).right());
     }
 
     @Test

@@ -1,0 +1,128 @@
+"""Every exercise of the course says "Not yet" to two plausible wrong answers, and "Right." to its solution.
+
+LAB_LESSONS names the lessons to run, such as 1-averaging; by default all.
+"""
+import os
+import pathlib
+import unittest
+from unittest import mock
+
+import nbformat
+from nbclient import NotebookClient
+
+from effort import PATIENCE, load_tests, long  # noqa: F401
+
+COURSE = pathlib.Path(__file__).resolve().parents[5] / "notebooks/course"
+
+# For each exercise of a lesson: a part of its solution, and what students might write instead.
+NEAR_MISSES = {
+    "1-averaging": [
+        ("1.0 / 3", "1.0 / 9", "2.0 / 9"),
+        ("first = 18", "first = 17", "first = 19"),
+        ("1.0 / (1 + Math.max(", "1 / (1 + Math.max(", "1.0 / (1 + Math.min("),
+    ],
+    "2-graphs": [
+        ("Math.log(1000)", "Math.log10(1000)", "1.0"),
+        ("int c = 5", "int c = 7", "int c = 13"),
+        ("Math.abs(mix(W, x)[0] / x[0])", "1 - Math.abs(mix(W, x)[0] / x[0])", "Math.pow(Math.abs(x[0]), 0.01)"),
+    ],
+    "3-gossip-sgd": [
+        ("2 * 1000 * 25_450 * 4 / 1e6", "1000 * 25_450 * 4 / 1e6", "2 * 1000 * 25_450 * 4 / 1048576.0"),
+        ("steps = 10", "steps = 9", "steps = 75"),
+        (
+            "round.mix(X).sub(G.mul(round.scheduled(learningRate)))",
+            "round.mix(X.sub(G.mul(round.scheduled(learningRate))))",
+            "round.mix(X).sub(round.gradients(round.mix(X)).mul(round.scheduled(learningRate)))",
+        ),
+    ],
+    "4-different-data": [
+        ("(15.2 + 16 + 15.6) / 3", "16", "(15 + 16 + 15) / 3.0"),
+        ("Topology.hypercube(3)", "Topology.complete(8)", "Topology.tree(8, 2)"),
+        ("round.mix(state.Y()).add(G).sub(state.G())", "state.Y().add(G).sub(state.G())", "round.mix(G)"),
+    ],
+    "5-what-to-average": [
+        ("apart = 1", "apart = 0.5", "apart = 0.25"),
+        ("X.sub(next).mul(0.1 / eta)", "X.sub(next).mul(0.1)", "next.sub(X).mul(0.1 / eta)"),
+        ("best = four[3]", "best = four[1]", "best = four[2]"),
+    ],
+    "6-messages": [
+        ("w = 0.125", "w = 0.25", "w = 1 / 8"),
+        (
+            "new LazyWeights(new LazyWeights(new MetropolisWeights()))",
+            "new LazyWeights(new UniformWeights())",
+            "new MetropolisWeights()",
+        ),
+        ("A.div(h).round().mul(h)", "A.div(h).floor().mul(h)", "A.mul(h).round().div(h)"),
+    ],
+    "7-byzantine": [
+        ("neighbours = 6", "neighbours = 7", "neighbours = 3"),
+        ("new NearestNeighbours(2)", "new TrimmedMean(2)", "new TrimmedMean(1)"),
+        ("honest.mean(new int[] {0}, true).neg()", "honest.mean(new int[] {0}, true)", "own.mean(new int[] {0}, true).neg()"),
+    ],
+    "8-samples": [
+        ("times = 67", "times = 66", "times = 400"),
+        ("[many / 10]", "[many * 9 / 10]", "[many / 20]"),
+        ("Math.sqrt(2 * a)", "Math.sqrt(a)", "2 * a"),
+    ],
+    "9-privacy": [
+        ("{3 / 5.0, 4 / 5.0 + 0.5}", "{1, 1.5}", "{3 / 5.0, 4 / 5.0 + 1}"),
+        ("DpSgd.noiseFor(2, 0.128, 100)", "DpSgd.noiseFor(2.2, 0.128, 100)", "DpSgd.noiseFor(2, 0.016, 100)"),
+        ("3 * secondMessage - firstMessage - own", "3 * secondMessage - firstMessage", "3 * firstMessage - secondMessage - own"),
+    ],
+    "large": [
+        ("3 * 2 * 5", "3 * 2 * 4", "3 * 2 * (4 + 5)"),
+        ("count = 7", "count = 6", "count = 8"),
+        ("int k = 0; k < jobs.size();", "int k = 1; k < jobs.size();", "int k = 0; k < jobs.size() - 1;"),
+    ],
+}
+
+
+def code_cells(lesson):
+    return [cell for cell in nbformat.read(COURSE / f"{lesson}.ipynb", 4).cells if cell.cell_type == "code"]
+
+
+def solution(cell):
+    return "".join(cell.metadata.solution)
+
+
+class NearMisses(unittest.TestCase):
+    def test_every_exercise_has_two(self):
+        for lesson in sorted(path.stem for path in COURSE.glob("*.ipynb")):
+            exercises = [cell for cell in code_cells(lesson) if "solution" in cell.metadata]
+            self.assertEqual(len(exercises), len(NEAR_MISSES.get(lesson, [])), lesson)
+            for cell, (right, *wrong) in zip(exercises, NEAR_MISSES.get(lesson, [])):
+                self.assertIn(right, solution(cell), lesson)
+                self.assertGreaterEqual(len({*wrong} - {right}), 2, lesson)
+
+    def judge(self, lesson):
+        """Runs the lesson, in which each exercise and the cells up to its check come once for each answer."""
+        cells, misses, sources, verdicts = code_cells(lesson), iter(NEAR_MISSES[lesson]), [], {}
+        while cells:
+            cell = cells.pop(0)
+            if "solution" not in cell.metadata:
+                sources.append(cell.source)
+                continue
+            checks = []
+            while "Check" not in "".join([cell.source, *checks]):
+                checks.append(cells.pop(0).source)
+            right, *wrong = next(misses)
+            for answer in (*wrong, right):
+                sources += [solution(cell).replace(right, answer, 1), *checks]
+                verdicts[len(sources) - 1] = (answer, "Right." if answer == right else "Not yet")
+        notebook = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(source) for source in sources])
+        client = NotebookClient(notebook, kernel_name="grapevine", timeout=PATIENCE, resources={"metadata": {"path": COURSE}})
+        with mock.patch.dict(os.environ, GRAPEVINE_SCALE="notebook", GRAPEVINE_CHARTS="none"):
+            client.execute()
+        for index, (answer, verdict) in verdicts.items():
+            with self.subTest(lesson=lesson, answer=answer):
+                self.assertIn(verdict, notebook.cells[index].outputs[-1].data["text/plain"])
+
+    @long
+    def test_they_are_rejected_and_the_solutions_accepted(self):
+        for lesson in os.environ.get("LAB_LESSONS", "").split() or NEAR_MISSES:
+            with self.subTest(lesson):
+                self.judge(lesson)
+
+
+if __name__ == "__main__":
+    unittest.main()
