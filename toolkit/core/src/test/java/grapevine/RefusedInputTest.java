@@ -70,8 +70,8 @@ class RefusedInputTest {
         refused("Metric.of(name, number) needs a name and a number, got null", () -> Metric.of(null, s -> 1));
         refused("batch(samples) needs samples <= 10000000, got 1000000007", () -> RING.batch(1_000_000_007));
         refused(
-                "a data set needs to be one of activities, banking77, cifar-10, cifar-100, digit-pairs, digits, fashion-mnist, kvasir-seg,"
-                        + " least-squares, magic, mhealth, mnist, polyps, shakespeare, showers, sine, spambase, tiny-imagenet, got "
+                "a data set needs to be one of activities, banking77, blobs, cifar-10, cifar-100, digit-pairs, digits, fashion-mnist, kvasir-seg,"
+                        + " least-squares, magic, mhealth, mnist, moons, polyps, rings, shakespeare, showers, sine, spambase, spirals, tiny-imagenet, got "
                         + "x".repeat(100) + "... of 1000 characters; for a table of your own use new Csv(file, label)",
                 () -> RING.data("x".repeat(1000)));
     }

@@ -185,8 +185,8 @@ class ImageFilesTest {
     @Test
     void anUnknownNameIsAnsweredWithTheKnownOnes() {
         assertMessage(
-                "a data set needs to be one of activities, banking77, cifar-10, cifar-100, digit-pairs, digits, fashion-mnist, kvasir-seg,"
-                        + " least-squares, magic, mhealth, mnist, polyps, shakespeare, showers, sine, spambase, tiny-imagenet, got imagenet; for a table of your own use new Csv(file, label)",
+                "a data set needs to be one of activities, banking77, blobs, cifar-10, cifar-100, digit-pairs, digits, fashion-mnist, kvasir-seg,"
+                        + " least-squares, magic, mhealth, mnist, moons, polyps, rings, shakespeare, showers, sine, spambase, spirals, tiny-imagenet, got imagenet; for a table of your own use new Csv(file, label)",
                 () -> Sources.named("imagenet"));
         assertEquals(new Magic(), Sources.named("MAGIC"));
     }

@@ -61,7 +61,7 @@ final class LiveScreen extends PlayScreen {
         String id = UUID.randomUUID().toString();
         boolean[] first = {true};
         Consumer<PlayFrame> still = frame -> {
-            kernel.picture(id, first[0], frame);
+            kernel.picture(id, first[0], frame, 1); // it is redrawn during play, so it has to be quick and small
             first[0] = false;
         };
         return new LiveScreen(panel, still, playable, System::nanoTime);

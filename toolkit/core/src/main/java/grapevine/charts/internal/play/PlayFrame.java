@@ -13,7 +13,8 @@ import java.util.List;
  */
 public record PlayFrame(NetworkState network, String metric, List<Curve> curves) {
     static final int WIDTH = 980, HEIGHT = 400;
-    private static final int DOTS = 2, PIXELS_PER_INCH = 96;
+    static final int DOTS = 2; // per pixel of the page
+    private static final int PIXELS_PER_INCH = 96;
 
     /**
      * A curve with its name in the legend.
@@ -39,10 +40,14 @@ public record PlayFrame(NetworkState network, String metric, List<Curve> curves)
 
     /** The whole picture for a file or a saved notebook, with two dots per pixel. */
     public byte[] png() {
-        ImageCanvas canvas = new ImageCanvas(WIDTH, HEIGHT, DOTS);
+        return png(DOTS);
+    }
+
+    byte[] png(int dots) {
+        ImageCanvas canvas = new ImageCanvas(WIDTH, HEIGHT, dots);
         draw(canvas);
         NetworkDrawing.drawOverlay(canvas, network);
-        return Png.of(Palette.reduce(canvas.finish()), DOTS * PIXELS_PER_INCH, "");
+        return Png.of(Palette.reduce(canvas.finish()), dots * PIXELS_PER_INCH, "");
     }
 
     private void draw(Canvas canvas) {

@@ -55,11 +55,11 @@ public final class PlayHost {
         return shown.get() == value && cells.getAsInt() == cell;
     }
 
-    /** Shows a picture, or replaces the one with this id. */
-    void picture(String id, boolean first, PlayFrame frame) {
+    /** Shows a picture with so many dots per pixel, or replaces the one with this id. */
+    void picture(String id, boolean first, PlayFrame frame, int dots) {
         DisplayData data = new DisplayData(frame.description());
-        data.putData(
-                MIMEType.IMAGE_PNG, Base64.getEncoder().encodeToString(frame.png()), Map.of("width", PlayFrame.WIDTH));
+        String png = Base64.getEncoder().encodeToString(frame.png(dots));
+        data.putData(MIMEType.IMAGE_PNG, png, Map.of("width", PlayFrame.WIDTH));
         send(id, first, data);
     }
 

@@ -47,7 +47,7 @@ public abstract class PlayScreen {
         String id = UUID.randomUUID().toString();
         try {
             twin.advance(PREVIEW_ROUNDS, PREVIEW_NANOS);
-            kernel.picture(id, true, twin.frame());
+            kernel.picture(id, true, twin.frame(), PlayFrame.DOTS);
             kernel.text(id + "-text", true, (twin.message() + "\n" + STILL).strip());
         } finally {
             twin.close();
@@ -55,7 +55,7 @@ public abstract class PlayScreen {
         return new PlayScreen() {
             @Override
             public void refresh() {
-                kernel.picture(id, false, playable.frame());
+                kernel.picture(id, false, playable.frame(), PlayFrame.DOTS);
                 kernel.text(id + "-text", false, (playable.message() + "\n" + STILL).strip());
             }
         };
