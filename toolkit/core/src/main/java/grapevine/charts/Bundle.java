@@ -1,5 +1,7 @@
 package grapevine.charts;
 
+import grapevine.charts.internal.figure.Html;
+
 /**
  * One output of a notebook in several forms; the front end shows the best one that it can.
  *
@@ -20,6 +22,6 @@ record Bundle(String text, String html, Chart picture) {
     }
 
     static String paragraph(String line) {
-        return "<div style=\"font-family:sans-serif;font-size:13px\">" + Page.escaped(line) + "</div>\n";
+        return "<div style=\"font-family:sans-serif;font-size:13px\">" + Html.escaped(line) + "</div>\n";
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import grapevine.charts.internal.figure.Html;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +24,8 @@ final class Page {
 
     /** A whole page with one chart. */
     static String whole(Chart chart) {
-        return "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"UTF-8\">\n<title>" + escaped(chart.title())
+        return "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"UTF-8\">\n<title>"
+                + Html.escaped(chart.title())
                 + "</title>\n</head>\n<body style=\"background:white;font-family:sans-serif\">\n" + part(chart, true)
                 + "</body>\n</html>\n";
     }
@@ -41,7 +43,7 @@ final class Page {
         String id =
                 UUID.nameUUIDFromBytes(json.getBytes(StandardCharsets.UTF_8)).toString();
         return "<div class=\"grapevine-chart\" data-chart=\"" + id + "\" style=\"max-width:100%;overflow-x:auto\">"
-                + (chart.isDrawn() ? image(chart) : "<p>" + escaped(chart.toString()) + "</p>")
+                + (chart.isDrawn() ? image(chart) : "<p>" + Html.escaped(chart.toString()) + "</p>")
                 + "</div>\n"
                 + (library ? "<script>" + library() + "</script>\n" : "")
                 + "<script>"
@@ -51,18 +53,10 @@ final class Page {
 
     /** The still image as an element of a page. */
     static String image(Chart chart) {
-        return "<img alt=\"" + escaped(chart.toString()) + "\" width=\"" + chart.width() + "\" height=\""
+        return "<img alt=\"" + Html.escaped(chart.toString()) + "\" width=\"" + chart.width() + "\" height=\""
                 + chart.height()
                 + "\" style=\"max-width:100%;height:auto\" src=\"data:image/png;base64,"
                 + chart.base64() + "\">";
-    }
-
-    /** Text as the content or attribute of an element. */
-    static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
     }
 
     /**

@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import grapevine.charts.internal.figure.Html;
 import grapevine.charts.internal.figure.Quantity;
 import grapevine.charts.internal.figure.Theme;
 import java.util.List;
@@ -21,7 +22,7 @@ final class TablePage {
                 "<div style=\"overflow-x:auto\"><table style=\"border-collapse:collapse;font-size:13px\">\n");
         if (table.name() != null && !table.name().isBlank())
             page.append("<caption style=\"caption-side:top;text-align:left;padding:2px 10px\">")
-                    .append(Page.escaped(table.name()))
+                    .append(Html.escaped(table.name()))
                     .append("</caption>\n");
         row(page, table.columns(), "th", -1);
         int rows = Math.min(MOST, table.rowCount());
@@ -45,7 +46,7 @@ final class TablePage {
                     tag,
                     CELL,
                     side,
-                    link ? link(text) : Page.escaped(text)));
+                    link ? link(text) : Html.escaped(text)));
         }
         page.append("</tr>\n");
     }
@@ -53,7 +54,7 @@ final class TablePage {
     /** A link to a heading of the notebook; links have dashes instead of blanks. */
     private static String link(String heading) {
         String words = heading.substring(1).replace('-', ' ');
-        return "<a href=\"" + Page.escaped(heading) + "\">" + Page.escaped(words) + "</a>";
+        return "<a href=\"" + Html.escaped(heading) + "\">" + Html.escaped(words) + "</a>";
     }
 
     /** Numbers are rounded to fit on the page; the table itself keeps all digits. */

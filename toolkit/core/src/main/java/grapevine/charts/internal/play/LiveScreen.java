@@ -1,5 +1,6 @@
 package grapevine.charts.internal.play;
 
+import grapevine.charts.internal.figure.Html;
 import grapevine.charts.internal.play.Playable.Setting;
 import grapevine.core.internal.NumberText;
 import java.util.ArrayList;
@@ -145,14 +146,14 @@ final class LiveScreen extends PlayScreen {
         String words = (playable.message() + "\n" + note).strip();
         if (words.isEmpty()) return "";
         return "<div role=\"alert\" style=\"white-space:pre-wrap;overflow-wrap:anywhere;margin:2px 0;padding:3px 8px;"
-                + "border-left:4px solid #D55E00;background:var(--jp-layout-color2)\">" + SvgCanvas.escaped(words)
+                + "border-left:4px solid #D55E00;background:var(--jp-layout-color2)\">" + Html.escaped(words)
                 + "</div>";
     }
 
     private static String code(String code) {
         return "<pre class=\"grapevine-code\" aria-label=\"the code that repeats what was played\" style=\"margin:2px 0;"
                 + "padding:4px 8px;white-space:pre-wrap;overflow-wrap:anywhere;font:12px/1.4 var(--jp-code-font-family,"
-                + "monospace);background:var(--jp-cell-editor-background)\">" + SvgCanvas.escaped(code) + "</pre>";
+                + "monospace);background:var(--jp-cell-editor-background)\">" + Html.escaped(code) + "</pre>";
     }
 
     private static Map<String, Object> item(Setting setting) {

@@ -1,5 +1,6 @@
 package grapevine.charts.internal.play;
 
+import grapevine.charts.internal.figure.Html;
 import java.awt.Shape;
 import java.awt.geom.PathIterator;
 import java.util.Locale;
@@ -14,7 +15,9 @@ final class SvgCanvas implements Canvas {
     /** Begins a picture, with a description for readers who cannot see it; without one it is hidden from them. */
     SvgCanvas(int width, int height, String description) {
         svg.append("<svg viewBox=\"0 0 " + width + " " + height + "\" "
-                + (description.isEmpty() ? "aria-hidden=\"true" : "role=\"img\" aria-label=\"" + escaped(description))
+                + (description.isEmpty()
+                        ? "aria-hidden=\"true"
+                        : "role=\"img\" aria-label=\"" + Html.escaped(description))
                 + "\" style=\"display:block;width:100%;font-family:var(--jp-ui-font-family,sans-serif)\""
                 + " stroke-linejoin=\"round\">");
     }
@@ -38,7 +41,7 @@ final class SvgCanvas implements Canvas {
     public void text(String text, double x, double y, Anchor anchor, int size, Ink ink) {
         svg.append("<text x=\"" + Math.round(x) + "\" y=\"" + Math.round(y + 0.35 * size) + "\" font-size=\"" + size
                 + "\" text-anchor=\"" + anchor.name().toLowerCase(Locale.ROOT) + "\"" + paint("fill", ink) + ">"
-                + escaped(text) + "</text>");
+                + Html.escaped(text) + "</text>");
     }
 
     private void path(Shape shape) {
@@ -62,14 +65,6 @@ final class SvgCanvas implements Canvas {
     private static String paint(String property, Ink ink) {
         String color = ink.variable().isEmpty() ? ink.color() : "var(" + ink.variable() + "," + ink.color() + ")";
         return " style=\"" + property + ":" + color + ";" + property + "-opacity:" + (float) ink.opacity() + "\"";
-    }
-
-    /** The text as part of HTML or of an attribute's value. */
-    static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
     }
 
     /** The whole element. */
