@@ -4,7 +4,6 @@ import sys
 
 from jupyter_client.kernelspec import find_kernel_specs, get_kernel_spec
 
-os.environ["GRAPEVINE_CHARTS"] = "none"  # graded notebooks stay small
 os.environ["GRAPEVINE_RESERVED"] = "java.lang grapevine grapevine.teaching"  # students cannot replace what tests use
 
 c = get_config()  # noqa: F821

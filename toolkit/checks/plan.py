@@ -16,7 +16,7 @@ from tools import FIRST_COMPILER, HERE, MAVEN, SHORT_JVM, maven_environment
 MODULES = ["core", "kernel", "studies", "pretrained", "spark", "peers", "benchmarks"]
 PYTHON_TESTS = {
     "browser": ["jupyterlab"],
-    "homework": ["test_grading", "homework", "exercises"],
+    "homework": ["test_grading", "test_class", "homework", "exercises"],
     "site": ["test_site"],
     "commands": ["lab_commands", "pip_commands", "edited_cells", "maven_downloads"],
 }

@@ -53,7 +53,8 @@ class LabTest(ProjectTest):
         self.write("toolkit/checks/check.py", CHECK)
         self.write("toolkit/checks/test/__init__.py")
         self.write("toolkit/checks/test/test_tool.py", PYTHON_TEST)
-        teaching, commands = ("test_grading", "homework", "exercises"), ("lab_commands", "pip_commands", "edited_cells")
+        teaching = "test_grading", "test_class", "homework", "exercises"
+        commands = "lab_commands", "pip_commands", "edited_cells"
         for name in "jupyterlab", *teaching, "test_site", *commands, "peer_network":
             self.write(f"toolkit/kernel/src/test/python/{name}.py", PYTHON_TEST)
         self.write("toolkit/kernel/src/test/python/maven_downloads.py", PYTHON_TEST)
@@ -81,7 +82,7 @@ class LabTest(ProjectTest):
         said = self.lab("test")
         stages = "benchmarks browser checks commands core homework kernel notebooks peers pretrained set-up site spark studies"
         self.assertEqual(stages.split(), sorted(re.findall(r"^ok +(\S+)", said, re.MULTILINE)))
-        self.assertTrue(said.endswith("\n18 passed, 0 failed\n"), said)
+        self.assertTrue(said.endswith("\n19 passed, 0 failed\n"), said)
         self.assertNotIn("round 1/20", said)
         self.assertIn("round 1/20", (self.root / "build/test-logs/core.log").read_text("utf-8"))
         self.assertIn("1.0 s  A", (self.root / "build/test-logs/times.txt").read_text("utf-8"))
@@ -111,7 +112,7 @@ class LabTest(ProjectTest):
 
     def test_any_part_that_fails_is_named_and_fails_the_run(self):
         for part, name in ("ruff", "ruff"), ("homework", "homework.Case.test_it"), ("1-a.ipynb", "course/1-a.ipynb"):
-            self.assertRegex(self.lab("test", failing=part, status=1), rf"(?s)failed: {name}\n.*\n17 passed, 1 failed\n\Z")
+            self.assertRegex(self.lab("test", failing=part, status=1), rf"(?s)failed: {name}\n.*\n18 passed, 1 failed\n\Z")
         self.assertRegex(self.lab("test", failing="toolkit/spark -am", status=1), r"failed: spark\n +\[ERROR\] Maven's")
 
     def test_no_test_runs_after_a_failed_build(self):

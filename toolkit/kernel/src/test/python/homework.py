@@ -4,10 +4,11 @@ The tests take a few students, and with LAB_LONG=yes the whole class.
 homework.py HOMEWORK COPIES     times the grading of that many right submissions instead; the folder is copied
 """
 import csv
+import json
 import os
 import pathlib
-import re
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
@@ -19,8 +20,9 @@ import nbformat
 from bs4 import BeautifulSoup
 from nbgrader.api import Gradebook
 
+import made_up_class as made_up
 import submissions
-from effort import LONG, quick_java
+from effort import LONG, PATIENCE, load_tests, long, quick_java  # noqa: F401
 
 ROOT = pathlib.Path(__file__).resolve().parents[5]
 FEW = ("cut-off", "no-cells", "untidy")
@@ -51,13 +53,13 @@ def grade_with_lab(folder, students):
     done = subprocess.run(command, cwd=folder, capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
     graded = folder / "submitted" / "graded"
-    with open(graded / "points.csv", encoding="utf-8") as file:
+    with open(graded / "points.csv", encoding="utf-8-sig") as file:
         rows = {row["submission"].split("/")[0]: row for row in csv.DictReader(file)}
     assert rows.keys() == students.keys()
     for name, student in students.items():
         row = rows[name]
-        assert list(row) == ["submission", "points", "of", *submissions.TESTS, "by hand", "notes"]
-        numbers = [float(cell) if cell else None for cell in list(row.values())[1:-1]]
+        assert list(row)[:8] == ["submission", "points", "of", *submissions.TESTS, "by hand", "notes"]
+        numbers = [float(cell) if cell else None for cell in list(row.values())[1:7]]
         assert student.note in row["notes"] and bool(student.note) == bool(row["notes"]), row
         if student.points:
             assert numbers == [sum(student.points), 6, *student.points, student.by_hand], row
@@ -135,19 +137,66 @@ class Homework(unittest.TestCase):
         grade_with_nbgrader(self.folder, self.students)
         change_a_test(self.folder, "no-cells")
 
-    if LONG:
 
-        def test_the_assignment_of_the_manual_is_graded_as_its_page_says(self):
-            page = (ROOT / "docs/teaching.md").read_text("utf-8")
-            blocks = dict(re.findall(r"```(python|text)\n(.*?)```", page, re.DOTALL))
-            shutil.rmtree(self.folder / "submitted")
-            (self.folder / "source/averaging").mkdir()
-            for command in ["-c", blocks["python"]], ["-m", "nbgrader", "generate_assignment", "averaging"]:
-                subprocess.run([sys.executable, *command], cwd=self.folder, check=True)
-            for step, student in ("source", "ada"), ("release", "bob"):
-                shutil.copytree(self.folder / step / "averaging", self.folder / "submitted" / student / "averaging")
-            command = [ROOT / "lab", "grade", "submitted", "source/averaging/averaging.ipynb"]
-            self.assertEqual(blocks["text"], subprocess.check_output(command, cwd=self.folder, text=True))
+class Guide(unittest.TestCase):
+    """The assignment of docs/teaching.md, from a platform's download to the files to upload."""
+
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.folder = shutil.copytree(ROOT / "docs/homework", pathlib.Path(scratch.name) / "course")
+        (self.folder / "source/averaging").mkdir()
+        self.call(sys.executable, "-c", made_up.guide_blocks("python")[0])
+        self.call(sys.executable, "-m", "nbgrader", "generate_assignment", "averaging")
+        self.released = json.loads((self.folder / "release/averaging/averaging.ipynb").read_bytes())
+
+    def call(self, *command):
+        done = subprocess.run(command, cwd=self.folder, capture_output=True, text=True)
+        self.assertEqual(0, done.returncode, done.stdout + done.stderr)
+        return done
+
+    def grade(self, arguments):
+        done = self.call(ROOT / "lab", "grade", *arguments)
+        self.assertEqual("", done.stderr)
+        return done.stdout
+
+    def whole_class(self, platform):
+        everybody = made_up.students(self.released)
+        arguments = made_up.download(self.folder, platform, everybody)
+        with subprocess.Popen([ROOT / "lab", "grade", *arguments], cwd=self.folder, stdout=subprocess.PIPE, text=True) as first:
+            next(line for line in first.stdout if line.startswith("[ 2/31]"))
+            time.sleep(2)  # until the next student's kernel is at work
+            first.send_signal(signal.SIGINT)
+            self.assertEqual(130, first.wait(PATIENCE))
+        self.assertIn("results reused: ", self.grade(arguments))
+        made_up.check_points(self.folder, everybody)
+        made_up.enter_marks(self.folder, everybody)
+        self.assertIn("results reused: 26,", self.grade(arguments))
+        made_up.check_upload(self.folder, platform, everybody)
+        return everybody
+
+    @long
+    def test_the_trial_is_graded_as_the_page_says(self):
+        self.call(sys.executable, "-c", made_up.guide_blocks("python")[1])
+        (command,) = [block for block in made_up.guide_blocks("sh") if block.startswith("grapevine grade")]
+        self.assertEqual(made_up.guide_blocks("text"), [self.grade(command.split()[2:])])
+
+    @long
+    def test_a_class_from_canvas_gets_its_known_marks_although_it_is_interrupted(self):
+        self.whole_class(made_up.Canvas)
+
+    @long
+    def test_a_class_from_moodle_gets_its_known_marks_and_the_same_from_nbgraders_own_commands(self):
+        everybody = self.whole_class(made_up.Moodle)
+        for number in 102, 117:  # a hard-coded answer in a zip, and an answer with a data file
+            self.call(sys.executable, "-m", "nbgrader", "autograde", "averaging", "--force", f"--student=moodle-{number}")
+        self.call(sys.executable, "-m", "nbgrader", "generate_feedback", "averaging")
+        self.call(sys.executable, "-m", "nbgrader", "export")
+        exported = {row["student_id"]: float(row["score"]) for row in made_up.read_table(self.folder / "grades.csv")}
+        self.assertEqual({f"moodle-{n}": student.total for n, student in everybody.items() if student.total is not None}, exported)
+        for number in 101, 102:
+            page = (self.folder / f"feedback/moodle-{number}/averaging/averaging.html").read_text("utf-8")
+            self.assertEqual(1, page.count("data:image/png"))
 
 
 def time_grading(homework, copies):

@@ -313,7 +313,7 @@ class FromGit(Installed):
         assignment = ROOT / "docs/homework/source/gossip/gossip.ipynb"
         shutil.copy(assignment, self.folder)
         self.grapevine("grade", ".", assignment, "--timeout", "600")
-        with (self.folder / "graded/points.csv").open(encoding="utf-8") as table:
+        with (self.folder / "graded/points.csv").open(encoding="utf-8-sig") as table:
             self.assertEqual([6], [float(row["points"]) for row in csv.DictReader(table)])
 
 

@@ -38,7 +38,7 @@ SAMPLE = Path(__file__).resolve().parents[5] / "docs/homework/source/gossip/goss
 
 def without_the_solutions_run(test):
     """Saves a kernel in the default run, for a test that is not about the teacher's solution."""
-    not_run = mock.patch("grapevine_kernel.grading.grader.run_solution", lambda *_: SolutionReport([], "not run"))
+    not_run = mock.patch("grapevine_kernel.grading.runs.run_solution", lambda *_: SolutionReport([], "not run"))
     return test if LONG else not_run(test)
 
 
@@ -167,8 +167,9 @@ class GradeFolderTest(unittest.TestCase):
         return self.folder / name
 
     def rows(self):
-        with open(self.folder / "graded/points.csv", encoding="utf-8", newline="") as file:
-            return list(csv.reader(file))
+        with open(self.folder / "graded/points.csv", encoding="utf-8-sig", newline="") as file:
+            rows = list(csv.reader(file))
+        return [row[: rows[0].index("notes") + 1] for row in rows]
 
     def test_only_a_passed_test_earns_points(self):
         points = {
@@ -252,6 +253,17 @@ class GradeFolderTest(unittest.TestCase):
         self.assertEqual(copies, [output.data["text/plain"].split("\n")[1].strip() for output in returned["open"]])
         self.assertIn("not a power", str(returned["answer"]))
         self.assertNotIn("secret", str(returned["hidden"]))
+
+    @without_the_solutions_run
+    def test_a_students_run_draws_its_picture_and_those_of_the_teacher_draw_none(self):
+        run = "Experiment.ring(4).consensusOnly().run(3)"
+        given = [labelled("setup", f"var given = {run};", locked=True), graded("before", f"{run}.chart()")]
+        answers = [labelled(name, STUB, solution=True, grade=True, points=1) for name in ("run", "chart")]
+        self.write("a.ipynb", labelled("run", f"var mine = {run};"), labelled("chart", f"{run}.chart();\nint after;"))
+        (grade,) = grade_folder(self.folder, self.write("assignment.ipynb", *given, *answers, graded("after", f"var last = {run};")))
+        returned = nbformat.read(self.folder / "graded/a.ipynb", 4).cells
+        self.assertEqual([0, 0, 1, 1, 0], [str(cell.outputs).count("'image/png': 'iVBOR") for cell in returned])
+        self.assertEqual(([], [], 4), (returned[0].outputs, returned[-1].outputs, grade.points))
 
     if LONG:
 

@@ -24,8 +24,8 @@ usage: grapevine COMMAND [OPTION ...]
   grapevine run [PATH ...]         runs notebooks, or folders of them, and writes them with their pages into build/notebooks
   grapevine figures [PATH ...]     writes the papers' figures and tables as PDF and LaTeX into build/figures
   grapevine exec FILE.jsh          runs a JShell script with the toolkit; - reads it from standard input
-  grapevine grade FOLDER [ASSIGNMENT.ipynb]
-                                   runs all notebooks in a folder, and writes FOLDER/graded/points.csv
+  grapevine grade DOWNLOAD.zip|FOLDER [ASSIGNMENT.ipynb]
+                                   grades a class, and writes points.csv and the files for Moodle or Canvas
   grapevine job FILE N             does the N-th run of a sweep that Cluster.file(path) wrote to FILE
   grapevine peer PLAN --key FILE   runs one client of a plan as a real peer
 

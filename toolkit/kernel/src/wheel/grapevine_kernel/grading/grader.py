@@ -1,33 +1,37 @@
-"""Grades a folder of notebooks, without a course folder or a gradebook."""
+"""Grades a class: a platform's download, or a folder of notebooks."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import suppress
+from dataclasses import dataclass, field
 from pathlib import Path
 
-import nbformat
-from nbformat import NotebookNode
-from nbgrader.preprocessors import DeduplicateIds, LimitOutput
-from nbgrader.utils import determine_grade, is_solution
-
-from .helpers import helper_names
-from .merge import NO_ANSWER, MergedSubmission, mark_student_lines, merge
-from .notebooks import (
-    InputError,
-    check_points,
-    grade_id,
-    is_manual,
-    is_test,
-    max_points,
-    new_notebook,
-    read_assignment,
-    read_cells,
-)
-from .preprocessors import ExecuteSubmission, HideTests, run_solution
-from .report import Grade, write_csv
+from .feedback import ReturnedNotebooks
+from .gradebook import Form, find_form
+from .graded_folder import GradedFolder, graded_folder
+from .notebooks import InputError, read_assignment
+from .points_table import NAME, PointsTable
+from .report import Grade, listed
+from .runs import Request, Result, Runs, new_grade
 from .solution import SolutionReport
-from .workspace import LITTER, Files, list_files, overlay, supplementary_files, temporary_workspace
+from .students import Collection, collect
+from .upload import add_roster, write_upload
+from .versions import Row, new_row, settle
+from .worksheets import read_worksheet
+from .workspace import temporary_workspace
+
+
+@dataclass
+class Outcome:
+    """The grades of a class, and what else the teacher should read."""
+
+    grades: list[Grade]
+    lines: list[str] = field(default_factory=list)
+
+
+# Gets a grade, how many rows are done, how many there are, and how many have still to be run.
+Progress = Callable[[Grade, int, int, int], None]
 
 
 def grade_folder(
@@ -37,124 +41,127 @@ def grade_folder(
     progress: Callable[[Grade], None] = lambda _: None,
     on_solution: Callable[[SolutionReport], None] = lambda _: None,
 ) -> list[Grade]:
-    """Runs each notebook in a kernel of its own, and writes it and points.csv into folder/graded.
+    """The grades of grade_class, for a folder or a zip file."""
+    return grade_class(Request(folder, assignment, timeout), lambda grade, *_: progress(grade), on_solution).grades
 
-    The assignment's own solution runs first. If files lie beside it, each notebook runs among copies of these and its
-    own; otherwise in its own folder. Without an assignment, the tests are those in the submissions.
-    The timeout is in seconds for one cell, 0 for none.
+
+def grade_class(request: Request, progress: Progress, on_solution: Callable[[SolutionReport], None]) -> Outcome:
+    """Runs each notebook in a kernel of its own, and writes the results into FOLDER/graded, or DOWNLOAD-graded for a zip.
+
+    The assignment's own solution runs first. The table is written after each student.
     Raises InputError before anything is written if an argument cannot be used.
     """
-    if timeout < 0:
-        raise InputError(f"--timeout needs whole seconds, got '{timeout}'")
-    cells = read_assignment(assignment) if assignment else []
-    paths = _find_submissions(folder, assignment)
-    if not paths:
-        raise InputError(f"grade needs a folder with notebooks, got '{folder}'")
-    (folder / "graded").mkdir(exist_ok=True)
-    homes = {home.resolve() for path in paths for home in path.parents if folder in home.parents}
-    apart = frozenset({*homes, folder.resolve(), (folder / "graded").resolve()})
-    given = supplementary_files(assignment, apart) if assignment else {}
-    helpers = helper_names(read_cells(assignment)) if assignment else set()
-    missed: list[str] = []
-    grades = []
+    source, assignment = request.source, request.assignment
+    if request.timeout < 0:
+        raise InputError(f"--timeout needs whole seconds, got '{request.timeout}'")
+    if request.worksheet and not assignment:
+        raise InputError("--worksheet needs your ASSIGNMENT.ipynb too")
+    if request.column and not request.worksheet:
+        raise InputError("--column needs --worksheet too")
+    names = {assignment.stem, assignment.absolute().parent.name} if assignment and read_assignment(assignment) else set()
+    sheet = read_worksheet(request.worksheet, request.column, names) if request.worksheet else None
     with temporary_workspace() as workspace:
-        if assignment:
-            solution = run_solution(assignment, _executor(timeout), workspace, given)
-            missed = solution.missed
+        found = collect(source, [path for path in (assignment, request.worksheet) if path], workspace.scratch())
+        if not found.students:
+            raise InputError(f"grade needs a {'folder' if source.is_dir() else 'zip file'} with notebooks, got '{source}'")
+        if sheet:
+            add_roster(found, sheet)
+        with graded_folder(source / "graded" if source.is_dir() else source.with_name(f"{source.stem}-graded")) as folder:
+            _check_assignment(folder, assignment)
+            grader = _Grader(request, found, folder, Runs(request, found.students, folder, workspace))
+            grader.grade(progress, on_solution)
+            lines = grader.summary() + (write_upload(folder, grader.rows, sheet, grader.table.comments) if found.platform else [])
+            if folder.kept:
+                copies = listed([str(path) for path in folder.kept])
+                lines.append(f"warning: files that may hold changes of yours were replaced, and kept as {copies}")
+            return Outcome([row.grade for row in grader.rows], lines)
+
+
+def _check_assignment(folder: GradedFolder, assignment: Path | None) -> None:
+    """Canvas gives every download the same name, and the marks of one assignment must not pass for those of the next."""
+    name = "/".join(assignment.resolve().parts[-2:]) if assignment else ""
+    before = folder.state("assignment").get("name", name)
+    is_marked = any(folder.state("marks").values()) or not folder.is_as_written(NAME)
+    if before != name and is_marked:
+        raise InputError(
+            f"{folder.path} holds your marks for {before or 'another assignment'}; to grade another one, rename that folder or the download"
+        )
+    folder.state("assignment")["name"] = name
+
+
+class _Grader:
+    def __init__(self, request: Request, found: Collection, folder: GradedFolder, runs: Runs) -> None:
+        self._request, self._found, self._folder, self._runs = request, found, folder, runs
+        self.rows = [new_row(student, runs.cells) for student in found.students]
+        self._blank = new_grade("", runs.cells)
+        has_students = any(student.owner for student in found.students)
+        self._form: Form | None = find_form(request.assignment) if request.assignment and has_students else None
+        self.table = PointsTable(folder, self._form, self._blank.test_names)
+        self._returned = ReturnedNotebooks(folder, self.rows)
+        self._missed: list[str] = []
+        self._reused = 0
+
+    def grade(self, progress: Progress, on_solution: Callable[[SolutionReport], None]) -> None:
+        if self._request.force:
+            self._folder.forget_results()
+        saved = [self._saved_results(row) for row in self.rows]
+        waiting = [len(results) < len(row.versions) for row, results in zip(self.rows, saved)]
+        for row, results, waits in zip(self.rows, saved, waiting):
+            if results and not waits:
+                settle(row, results)
+                self._reused += 1
+        self.table.update(self.rows)  # a wrong mark is reported before anything runs
+        if self._request.assignment:
+            solution = self._runs.solution(self._request.assignment)
+            self._missed = solution.missed
             on_solution(solution)
-        for path in paths:
-            name = path.relative_to(folder).as_posix()
-            of = _test_points(cells) if cells else None
-            try:
-                root: AbstractContextManager[Path] = nullcontext(folder)
-                if assignment and given:
-                    own = _own_files(folder, path, assignment, apart)
-                    root = workspace.folder(overlay(own, given, at=Path(name).parent))
-                grade = _grade(folder, name, cells, helpers, root, timeout)
-            except InputError as error:
-                grade = Grade(name, of, notes=[f"unreadable: {error}"])
-            except Exception as error:  # one submission must not stop the class; its row and the exit status report it
-                grade = Grade(name, of, notes=[f"not graded: {type(error).__name__}: {error}"], failed=True)
-            if grade.tests is not None:
-                lost = [grade_id(c) for c in cells if is_test(c) and grade.tests[grade_id(c)] < max_points(c)]
-                grade.notes += [f"the solution misses points too: {test}" for test in lost if test in missed]
-            grades.append(grade)
-            progress(grade)
-    write_csv(grades, [grade_id(cell) for cell in cells if is_test(cell)], folder / "graded" / "points.csv")
-    return grades
+        for index, (row, results) in enumerate(zip(self.rows, saved)):
+            if waiting[index]:
+                self._run(row, results)
+            self._publish(row)
+            if waiting[index]:
+                with suppress(InputError):  # the table may be open in Excel; the last update reports what is still wrong
+                    self.table.update(self.rows, with_form=False)
+            progress(row.grade, index + 1, len(self.rows), sum(waiting[index + 1 :]))
+        self.table.update(self.rows)
 
+    def _saved_results(self, row: Row) -> list[Result]:
+        return [result for version in row.versions if (result := self._runs.saved(row.student, *version))]
 
-def _executor(timeout: int) -> ExecuteSubmission:
-    return ExecuteSubmission(timeout=timeout, startup_timeout=120, record_timing=False)
+    def _run(self, row: Row, saved: list[Result]) -> None:
+        known = {result.upload.name: result for result in saved}
+        try:
+            settle(row, [known.get(upload.name) or self._runs.run(row.student, upload, cells) for upload, cells in row.versions])
+        except InputError as error:
+            row.set_grade(row.grade, [f"unreadable: {error}"])
+        except Exception as error:  # one submission must not stop the class; its row and the exit status report it
+            row.set_grade(row.grade, [f"not graded: {type(error).__name__}: {error}"])
+            row.grade.failed = True
 
+    def _publish(self, row: Row) -> None:
+        grade = row.grade
+        lost = [test for test, points in (grade.tests or {}).items() if points < grade.most[test] and test in self._missed]
+        grade.notes += [f"the solution misses points too: {test}" for test in lost]
+        self._returned.write(row)
+        if self._form and row.results:
+            self._form.add(row)
 
-def _find_submissions(folder: Path, assignment: Path | None) -> list[Path]:
-    return [
-        path
-        for path in sorted(folder.rglob("*"))
-        if path.suffix.lower() == ".ipynb"
-        and not path.is_dir()
-        and LITTER.isdisjoint(path.relative_to(folder).parts)
-        and folder / "graded" not in path.parents
-        and not (assignment and path.exists() and path.samefile(assignment))
-    ]
-
-
-def _own_files(folder: Path, submission: Path, assignment: Path, apart: frozenset[Path]) -> Files:
-    """The files in the folder of all submissions, without the folders of other students and the teacher's notebooks."""
-    home = submission.parent.resolve()
-    others = {other for other in apart if other not in (home, *home.parents) and home not in other.parents}
-    others.add((folder / "graded").resolve())
-    teacher = assignment.resolve().parent
-
-    def skip(path: Path) -> bool:
-        real = path.resolve()
-        if path.is_dir():
-            return real in others or real.name == ".git" or (real == teacher and real not in apart)
-        return real.parent == teacher and ".ipynb" in real.name.lower()
-
-    return list_files(folder, skip)
-
-
-def _test_points(cells: list[NotebookNode]) -> float:
-    return round(sum(max_points(cell) for cell in cells if is_test(cell)), 10)
-
-
-def _as_submitted(cells: list[NotebookNode]) -> MergedSubmission:
-    """Without an assignment, only copies of a test can be noticed: they count once."""
-    DeduplicateIds().preprocess(NotebookNode(cells=[cell for cell in cells if grade_id(cell)]), {})
-    check_points(cells)
-    for cell in filter(is_solution, cells):
-        mark_student_lines(cell)
-    return MergedSubmission(cells)
-
-
-def _grade(
-    folder: Path,
-    name: str,
-    assignment: list[NotebookNode],
-    helpers: set[str],
-    root: AbstractContextManager[Path],
-    timeout: int,
-) -> Grade:
-    """The root stands for the folder while the notebook runs."""
-    path, target = folder / name, folder / "graded" / name
-    target.unlink(missing_ok=True)  # a copy from an earlier grading must not pass for this one
-    submitted = read_cells(path)
-    merged = merge(assignment, submitted) if assignment else _as_submitted(submitted)
-    with root as place:
-        settings = {"metadata": {"path": str((place / name).parent)}, "helpers": helpers}
-        notebook, resources = _executor(timeout).preprocess(new_notebook(merged.cells), settings)
-    LimitOutput().preprocess(notebook, resources)
-    cells = notebook.cells
-    grade = Grade(
-        name,
-        of=_test_points(cells),
-        tests={grade_id(cell): float(determine_grade(cell)[0]) for cell in cells if is_test(cell)},
-        by_hand=sum((max_points(cell) for cell in cells if is_manual(cell) and not cell.metadata.get(NO_ANSWER)), 0.0),
-        notes=merged.notes + resources["notes"],
-    )
-    HideTests().preprocess(notebook, resources)
-    target.parent.mkdir(parents=True, exist_ok=True)
-    nbformat.write(notebook, target)
-    return grade
+    def summary(self) -> list[str]:
+        grades, present = [row.grade for row in self.rows], {row.student.key for row in self.rows}
+        what = "students" if any(row.student.owner for row in self.rows) else "notebooks"
+        lines = [f"{sum(grade.tests is not None for grade in grades)} of {len(grades)} {what} graded: {self._folder.path / NAME}"]
+        if self._reused:
+            lines.append(f"results reused: {self._reused}, since nothing has changed; --force runs them again")
+        if self._found.other_files:
+            lines.append(f"files that are no notebooks: {listed(self._found.other_files, 20)}")
+        if gone := [key for key in self.table.marked_students() if key not in present]:
+            lines.append(f"warning: no longer among the submissions, but your marks for them are kept: {listed(gone)}")
+        if waiting := sum(bool(grade.by_hand) for grade in grades):
+            where = f"nbgrader's form or {NAME}" if self._form else NAME
+            lines.append(f"left to mark by hand: {waiting}; enter the marks in {where}, and run this command again")
+        if self._form and self._form.most() != self._blank.most:
+            lines.append(
+                "warning: nbgrader's form has other cells or points than your assignment;"
+                f" run 'nbgrader generate_assignment {self._form.assignment} --force', or enter marks in {NAME}"
+            )
+        return lines

@@ -151,6 +151,11 @@ def _match(assignment: list[NotebookNode], submitted: list[NotebookNode]) -> dic
     return matches
 
 
+def shared_cells(assignment: list[NotebookNode], submitted: list[NotebookNode]) -> int:
+    """How many of the assignment's cells a notebook has."""
+    return len(_match(assignment, submitted))
+
+
 def _place_added_cells(
     assignment: list[NotebookNode], submitted: list[NotebookNode], matches: dict[int, int]
 ) -> dict[int, list[NotebookNode]]:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 import math
+import re
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
@@ -15,6 +17,7 @@ from nbgrader.preprocessors import ClearHiddenTests, ClearMarkScheme, ClearSolut
 
 KERNELSPEC = {"name": "grapevine", "display_name": "Grapevine (Java)", "language": "java"}
 CODE_STUB = 'throw new UnsupportedOperationException("your code here");'
+NOTEBOOK_START = re.compile(rb'[\x80-\xff]{0,3}\s*\{\s*"(?:cells|metadata|nbformat|nbformat_minor|worksheets)"')
 
 
 class InputError(ValueError):
@@ -82,6 +85,19 @@ def read_cells(path: Path) -> list[NotebookNode]:
         raise InputError(str(error)) from error
 
 
+def has_notebook_content(path: Path) -> bool:
+    """Whether a file is a notebook, whatever its name. Of most other files, only the start is read."""
+    try:
+        with path.open("rb") as file:
+            start = file.read(4096).replace(b"\0", b"")  # as far as ASCII goes, UTF-16 is UTF-8 with zeros
+        if not NOTEBOOK_START.match(start):
+            return False
+        read_cells(path)
+    except (InputError, OSError):
+        return False
+    return True
+
+
 def _read_cell(stored: NotebookNode) -> NotebookNode:
     if stored.cell_type not in ("code", "markdown", "raw"):
         raise InputError(f"a cell has the type {stored.cell_type!r}")
@@ -108,7 +124,13 @@ def check_points(cells: list[NotebookNode]) -> None:
 
 def without_hidden_tests(cell: NotebookNode) -> str:
     """The text of a cell as students get it."""
-    released, _ = ClearHiddenTests(enforce_metadata=False).preprocess_cell(NotebookNode(cell), {}, 0)
+    return _released_text(cell.source)
+
+
+@lru_cache(maxsize=1024)
+def _released_text(source: str) -> str:
+    cell = NotebookNode(cell_type="code", source=source, metadata=NotebookNode())
+    released, _ = ClearHiddenTests(enforce_metadata=False).preprocess_cell(cell, {}, 0)
     return str(released.source)
 
 

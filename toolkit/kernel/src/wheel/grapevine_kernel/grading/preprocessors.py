@@ -21,14 +21,15 @@ from .marks import compile_errors, no_points, settle_test, take_failed_checks
 from .merge import INCOMPLETE, NO_ANSWER, merge
 from .notebooks import InputError, grade_id, is_test, new_notebook, read_cells, without_hidden_tests
 from .outputs import shorten_output
+from .pictures import attach_pictures, limit_pictures
 from .solution import SolutionReport, solution_cells, summarize
 from .workspace import Files, Workspace, supplementary_files, temporary_workspace
 
 Resources = dict[str, Any]
 
-# Charts are lines of text, the kernel reports failed checks, and students cannot replace the classes that tests use.
+# Charts are still pictures, the kernel reports failed checks, and students cannot replace the classes that tests use.
 ENVIRONMENT = {
-    "GRAPEVINE_CHARTS": "none",
+    "GRAPEVINE_CHARTS": "static",
     "GRAPEVINE_GRADING": "1",
     "GRAPEVINE_RESERVED": "java.lang grapevine grapevine.teaching",
 }
@@ -122,16 +123,20 @@ class ExecuteSubmission(Execute):
         return manager
 
     def setup_kernel(self, **options: Any) -> Any:
-        options["env"] = {**ENVIRONMENT, **options.get("env", os.environ)}  # nbconvert passes its own from 7.18 on
+        options["env"] = {**options.get("env", os.environ), **ENVIRONMENT}  # nbconvert passes its own from 7.18 on
         return super().setup_kernel(**options)
 
     def preprocess(self, nb: NotebookNode, resources: Any = None, km: Any = None) -> tuple[NotebookNode, Resources]:
         notes = resources["notes"] = restore_helpers(nb.cells, self._helpers(resources))
-        self.finished = 0
+        self.finished, self._draws_runs = 0, True
         try:
             super().preprocess(nb, resources, km)
         except DeadKernelError:
             notes.append(f"the kernel ended in cell {self.finished + 1}")
+        except (OSError, RuntimeError) as error:
+            if not 0 < self.finished == len(nb.cells):
+                raise
+            self.log.warning("A kernel could not be closed after its last cell, which changes no mark: %s", error)
         notes += compile_errors(nb.cells)
         for index, cell in enumerate(nb.cells):
             failed = take_failed_checks(cell, nb.cells)
@@ -148,6 +153,9 @@ class ExecuteSubmission(Execute):
                 cell.update(source=cell.metadata.pop(PUBLIC_TEXT), outputs=[])
             if cell.cell_type == "code":
                 shorten_output(cell)
+                limit_pictures(cell)
+            elif not is_locked(cell):
+                attach_pictures(cell, Path(resources.get("metadata", {}).get("path") or "."))
         if "nbgrader" in resources:
             for note in notes:
                 self.log.warning("%s: %s", resources["nbgrader"]["student"], note)
@@ -160,9 +168,18 @@ class ExecuteSubmission(Execute):
         return helper_names(read_cells(source)) if source.exists() else set()
 
     def preprocess_cell(self, cell: NotebookNode, resources: Any, index: int) -> tuple[NotebookNode, Resources]:
+        if cell.cell_type == "code":
+            self._draw_runs(not is_locked(cell))
         super().preprocess_cell(cell, resources, index)
         self.finished = index + 1
         return cell, resources
+
+    def _draw_runs(self, wanted: bool) -> None:
+        """Runs in the teacher's cells draw nothing: that would cost a test its time, and show what a hidden one does."""
+        if wanted != self._draws_runs and self.kc is not None:
+            mode = "static" if wanted else "none"
+            self.kc.execute(f'System.setProperty("grapevine.charts", "{mode}");', silent=True, stop_on_error=False)
+            self._draws_runs = wanted
 
 
 class HideTests(NbGraderPreprocessor):

@@ -5,7 +5,9 @@ from __future__ import annotations
 import errno
 import os
 import shutil
+import sys
 import tempfile
+import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -15,14 +17,17 @@ from uuid import uuid4
 Files = dict[Path, Path]
 # What editors and archivers leave behind.
 LITTER = frozenset({".ipynb_checkpoints", "__MACOSX", "__pycache__"})
+SAVED = ".saved"  # in a folder of results
+PATIENCE = 3.0  # seconds for a kernel that has just ended to let go of its folder
 
 
 def supplementary_files(assignment: Path, submissions: frozenset[Path] = frozenset()) -> Files:
-    """What lies beside an assignment, without the submissions, notebooks, their backups, and hidden folders like .git."""
+    """What lies beside an assignment, without submissions, results, notebooks, their backups, and folders like .git."""
 
     def is_private(path: Path) -> bool:
         is_notebook = ".ipynb" in f"{path.name} {path.resolve().name}".lower()
-        return is_notebook or path.resolve() in submissions or (path.name.startswith(".") and path.is_dir())
+        is_hidden = path.is_dir() and (path.name.startswith(".") or os.path.exists(path / SAVED))
+        return is_notebook or is_hidden or path.resolve() in submissions
 
     return list_files(assignment.parent, is_private)
 
@@ -61,20 +66,27 @@ class Workspace:
     def folder(self, files: Files) -> Iterator[Path]:
         """A folder with these files and no others. Raises OSError if they cannot be copied."""
         self._update_copies({path for path in files.values() if not path.is_dir()})
-        with tempfile.TemporaryDirectory(dir=self._root) as folder:
+        folder = Path(tempfile.mkdtemp(dir=self._root))
+        try:
             for name, path in files.items():
-                target = Path(folder, name)
+                target = folder / name
                 if path in self._copies:
+                    target.parent.mkdir(parents=True, exist_ok=True)
                     _link(self._copies[path][0], target)
                 else:
                     target.mkdir(parents=True, exist_ok=True)
-            yield Path(folder)
+            yield folder
+        finally:
+            _remove(folder)  # what is still in use goes with the root
+
+    def scratch(self) -> Path:
+        """An empty folder that lasts as long as the workspace."""
+        return Path(tempfile.mkdtemp(dir=self._root))
 
     def _update_copies(self, originals: set[Path]) -> None:
         for original, (copy, state) in list(self._copies.items()):
             if original not in originals or _state(copy) != state:
-                copy.chmod(0o600)  # Windows does not delete read-only files
-                copy.unlink()
+                _remove(copy)
                 del self._copies[original]
         missing = originals - self._copies.keys()
         size, free = sum(path.stat().st_size for path in missing), shutil.disk_usage(self._root).free
@@ -92,8 +104,36 @@ class Workspace:
 
 @contextmanager
 def temporary_workspace() -> Iterator[Workspace]:
-    with tempfile.TemporaryDirectory(prefix="grapevine-grade-") as root:
-        yield Workspace(Path(root))
+    """A folder that cannot be deleted afterwards, as on Windows while a program uses it, gets a warning and no error."""
+    root = Path(tempfile.mkdtemp(prefix="grapevine-grade-"))
+    try:
+        yield Workspace(root)
+    finally:
+        deadline = time.monotonic() + PATIENCE
+        while (error := _remove(root)) and time.monotonic() < deadline:
+            time.sleep(PATIENCE / 10)
+        if error:
+            print(f"warning: the temporary folder {root} could not be deleted: {error}", file=sys.stderr)
+
+
+def _remove(path: Path) -> OSError | None:
+    """Deletes a file or a folder, and returns the error if something is left."""
+    try:
+        if path.is_symlink():
+            path.unlink()
+        elif path.is_dir():
+            path.chmod(0o700)
+            errors = [error for child in list(path.iterdir()) if (error := _remove(child))]
+            if errors:
+                return errors[0]
+            path.rmdir()
+        elif path.exists():
+            if os.name == "nt" and not os.access(path, os.W_OK):  # Windows does not delete read-only files
+                path.chmod(0o600)
+            path.unlink()
+    except OSError as error:
+        return error
+    return None
 
 
 def _state(path: Path) -> tuple[int, ...]:

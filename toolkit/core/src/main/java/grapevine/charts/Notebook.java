@@ -27,7 +27,8 @@ import tech.tablesaw.api.Table;
  *
  * <p>With the system property {@code grapevine.charts=static} or the environment variable
  * {@code GRAPEVINE_CHARTS=static}, charts are still images: for notebooks that are kept under version control. With
- * {@code none}, they are a line of text, and runs show no progress: for homework that is graded.
+ * {@code none}, they are a line of text, and runs show no progress. If the property becomes {@code none} later, only
+ * the runs fall silent: the grader sets it for the teacher's cells.
  */
 public final class Notebook implements Extension {
 
@@ -40,7 +41,7 @@ public final class Notebook implements Extension {
     /** Teaches a kernel to show {@link Drawable} and tablesaw's tables, and to follow running experiments. */
     @Override
     public void install(BaseKernel kernel) {
-        String still = System.getProperty("grapevine.charts", System.getenv("GRAPEVINE_CHARTS"));
+        String still = mode();
         Outlet outlet = outlet(kernel);
         Session session = new Session(outlet, "static".equals(still));
         boolean none = "none".equals(still);
@@ -62,7 +63,14 @@ public final class Notebook implements Extension {
         // a script that runs without a front end shows its progress in the terminal
         Supplier<Screen> terminal =
                 kernel instanceof Executor afterScript ? new ScriptProgress(afterScript)::screen : Terminal::here;
-        Live.showOn(() -> none ? Screen.NONE : kernel.getIO().display.isAttached() ? session.screen() : terminal.get());
+        Live.showOn(() -> {
+            if (none || "none".equals(mode())) return Screen.NONE;
+            return kernel.getIO().display.isAttached() ? session.screen() : terminal.get();
+        });
+    }
+
+    private static String mode() {
+        return System.getProperty("grapevine.charts", System.getenv("GRAPEVINE_CHARTS"));
     }
 
     /** Not every {@link Drawable}: a run has shown its chart while it ran, and {@code save} returns it again. */

@@ -1,0 +1,548 @@
+"""From a platform's download to the files to upload. A stand-in replaces the kernel; homework.py uses the real one."""
+
+import contextlib
+import copy
+import io
+import json
+import os
+import random
+import shutil
+import stat
+import sys
+import tempfile
+import unittest
+import zipfile
+from pathlib import Path
+from unittest import mock
+
+import nbformat
+from nbformat.v4 import new_code_cell, new_markdown_cell, new_output
+from nbgrader.api import Gradebook
+from nbgrader.preprocessors import Execute
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "wheel"))
+
+import made_up_class as made_up
+from effort import LONG
+from grapevine_kernel.grading import students, workspace
+from grapevine_kernel.grading.__main__ import main
+from grapevine_kernel.grading.archives import UniquePaths
+from grapevine_kernel.grading.graded_folder import graded_folder
+from grapevine_kernel.grading.layouts import platform_origins
+from grapevine_kernel.grading.notebooks import grade_id, read_assignment
+from grapevine_kernel.grading.pictures import attach_pictures, limit_pictures
+from made_up_class import HARD_CODED, RIGHT, WRONG, Canvas, Moodle, Student, read_table, table, work, zipped
+
+ASSIGNMENT, POINTS = "source/averaging/averaging.ipynb", Path("download-graded/points.csv")
+
+
+class Course(unittest.TestCase):
+    """A folder with the guide's assignment."""
+
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.addCleanup(os.chdir, Path.cwd())
+        self.folder = Path(scratch.name, "course")
+        (self.folder / ASSIGNMENT).parent.mkdir(parents=True)
+        os.chdir(self.folder)
+        exec(made_up.guide_blocks("python")[0], {})
+        self.released = json.loads(nbformat.writes(nbformat.v4.new_notebook(cells=read_assignment(Path(ASSIGNMENT)))))
+        self.executed, self.before_a_run = [], lambda: None
+        kernel = mock.patch.object(Execute, "preprocess", lambda *arguments: self.execute(*arguments))
+        kernel.start()
+        self.addCleanup(kernel.stop)
+
+    def execute(self, executor, notebook, resources, _):
+        """Knows what Java would make of the answers that these tests use."""
+        self.before_a_run()
+        cells = {grade_id(cell): cell for cell in notebook.cells}
+        answer = cells["average"].source
+        self.executed.append(answer)
+        is_right = "/ 3" in answer or ("/ parts" in answer and Path(resources["metadata"]["path"], "n.txt").exists())
+        for number, cell in enumerate((cell for cell in notebook.cells if cell.cell_type == "code"), 1):
+            cell.execution_count = number
+        for test, passes in ("four-clients", is_right or answer == HARD_CODED), ("five-clients", is_right):
+            cells[test].outputs = [new_output("execute_result", {"text/plain": str(passes).lower()})]
+        if answer.endswith("x }"):
+            cells["average"].outputs = [new_output("error", ename="CompileError", evalue="';' expected", traceback=[])]
+        if "// slow" in answer and executor.timeout < 100:
+            cells["five-clients"].outputs = [new_output("error", ename="CellTimeoutError", evalue="", traceback=[])]
+        if ".chart(" in cells["plot"].source:
+            cells["plot"].outputs = [new_output("display_data", {"image/png": "AAAA"})]
+        executor.finished = len(notebook.cells)
+
+    def hand_in(self, *answers, platform=Moodle):
+        """Students 1, 2 and so on, each with an answer, or with files."""
+        files = [a if isinstance(a, dict) else {"a.ipynb": work(self.released, average=a)} for a in answers]
+        self.everybody = {n: Student(f"Zoë {'ABCDEFG'[n - 1]}", own, None) for n, own in enumerate(files, 1)}
+        self.arguments = made_up.download(self.folder, platform, self.everybody)
+
+    def grade(self, *options, status=0, arguments=None):
+        self.executed.clear()
+        with contextlib.redirect_stdout(io.StringIO()) as said, contextlib.redirect_stderr(said):
+            self.assertEqual(status, main([*(arguments or self.arguments), *options]), said.getvalue())
+        return said.getvalue()
+
+    def column(self, name, path=POINTS):
+        return [row[name] for row in read_table(path)]
+
+    def enter(self, index, rows=None, **cells):
+        rows = copy.deepcopy(rows) if rows else read_table(POINTS)
+        rows[index].update(cells)
+        header = list(rows[index])
+        POINTS.write_bytes(table([header, *([row.get(name, "") for name in header] for row in rows)]))
+
+    def edit_assignment(self, old, new):
+        text = Path(ASSIGNMENT).read_text("utf-8")
+        self.assertIn(old, text)
+        Path(ASSIGNMENT).write_text(text.replace(old, new), "utf-8")
+
+    def generate(self):
+        """What `nbgrader generate_assignment` leaves for the form."""
+        Path("nbgrader_config.py").write_text("c = get_config()\n")
+        with self.book() as book:
+            book.add_assignment("averaging")
+            book.add_notebook("averaging", "averaging")
+            for name, points in ("four-clients", 1), ("five-clients", 2), ("plot", 1), ("reason", 2):
+                book.add_grade_cell(name, "averaging", "averaging", max_score=points, cell_type="code")
+            book.add_solution_cell("reason", "averaging", "averaging")
+
+    def book(self):
+        return Gradebook(f"sqlite:///{self.folder}/gradebook.db")
+
+    def in_form(self, cell, student, **values):
+        with self.book() as book:
+            grade = book.find_grade(cell, "averaging", "averaging", f"moodle-{student}")
+            for name, value in values.items():
+                setattr(grade, name, value)
+            book.db.commit()
+            return grade.auto_score, grade.manual_score, grade.needs_manual_grade
+
+
+class WhatIsHandedIn(Course):
+    def test_thirty_untidy_students_get_their_known_marks_on_each_platform(self):
+        for platform in Moodle, Canvas:
+            with self.subTest(platform.__name__):
+                everybody = made_up.students(self.released)
+                self.arguments = made_up.download(self.folder, platform, everybody)
+                self.assertIn("26 of 31 students graded", self.grade())
+                made_up.check_points(self.folder, everybody)
+                self.assertEqual([125], list(platform.imported_marks("download-graded/upload/marks.csv")))
+                made_up.enter_marks(self.folder, everybody)
+                self.assertNotIn("warning", self.grade())
+                self.assertEqual([], self.executed)
+                made_up.check_upload(self.folder, platform, everybody)
+                self.assertEqual(["course"], os.listdir(self.folder.parent))
+                self.assertTrue(POINTS.read_bytes().startswith(b"\xef\xbb\xbfsubmission,points,of,four-clients,five-clients,by hand,notes,"))
+                shutil.rmtree("download-graded")
+
+    def test_the_platforms_other_layouts_are_recognised(self):
+        for name, expected in {
+            "Ann Lee_7_assignsubmission_file_/hw/a.ipynb": ("Moodle", "7", "Ann Lee", "hw/a.ipynb"),
+            "Ann Lee_7_assignsubmission_file_a_1.ipynb": ("Moodle", "7", "Ann Lee", "a_1.ipynb"),
+            "Ann Lee_7_assignsubmission_onlinetext/onlinetext.html": ("Moodle", "7", "Ann Lee", "onlinetext.html"),
+            "week 1/Ann Lee_7_assignsubmission_file/B_8_assignsubmission_file/a": ("Moodle", "7", "Ann Lee", "B_8_assignsubmission_file/a"),
+            "leeann_7_80_9_10_a.ipynb": ("Canvas", "7", "leeann", "9_10_a.ipynb"),
+            "week 1/lee_ann_late_7_80_a.ipynb": ("Canvas", "7", "lee_ann", "a.ipynb"),
+            "leeann_LATE_7_text.html": ("Canvas", "7", "leeann", "text.html"),
+            "LATE_anon_x7Yz2_80_a.ipynb": ("Canvas", "anon_x7Yz2", "", "a.ipynb"),
+            "anon_12345_80_a.ipynb": ("Canvas", "anon_12345", "", "a.ipynb"),
+        }.items():
+            with self.subTest(name):
+                origin = platform_origins([name])[name]
+                self.assertEqual(expected, (*origin.owner, origin.file))
+
+    def test_names_with_dates_or_numbers_are_not_taken_for_canvas(self):
+        for names in (
+            ["ada_2026_10_a.ipynb", "bob_2026_11_a.ipynb"],
+            ["hw_1_2026_ada.ipynb", "hw_1_2026_bob.ipynb"],
+            [f"hw_1_{number}_x.ipynb" for number in range(101, 105)],
+            ["ada_1_2_a.ipynb", "bob.ipynb"],
+            ["ada/hw_1_2_a.ipynb", "bob/hw_3_4_a.ipynb"],
+        ):
+            self.assertEqual({}, platform_origins(names), names)
+
+    def test_another_zip_has_a_row_for_each_folder_or_file_at_its_top(self):
+        right, wrong = work(self.released), work(self.released, average=WRONG)
+        files = {"all/ada/1.ipynb": wrong, "all/ada/2.ipynb": right, "all/bob.json": right, "all/cy/a.pdf": "", "all/dee/": ""}
+        Path("download.zip").write_bytes(zipped(files))
+        self.grade(arguments=["download.zip", ASSIGNMENT])
+        notes = ["2 versions: 2.ipynb counts, not 1.ipynb (0)", "", "no notebook, only: a.pdf", "nothing handed in"]
+        self.assertEqual([["ada", "bob.json", "cy", "dee"], ["3.0", "3.0", "", ""], notes], list(map(self.column, ("student", "points", "notes"))))
+
+    def test_an_unpacked_download_gives_the_same_rows_and_a_stray_file_gets_its_own(self):
+        self.hand_in(RIGHT, {"hw.zip": zipped({"a.ipynb": work(self.released, average=HARD_CODED)})})
+        shutil.unpack_archive("download.zip", "in")
+        Path("in/by mail.ipynb").write_bytes(work(self.released))
+        self.grade(arguments=["in", ASSIGNMENT])
+        found = [self.column(name, "in/graded/points.csv") for name in ("id", "points", "notes")]
+        self.assertEqual([["1", "2", ""], ["3.0", "1.0", "3.0"], ["", "", "its name does not say whose it is"]], found)
+
+    def test_a_plain_folder_has_a_row_for_each_notebook_and_names_the_other_files(self):
+        right = work(self.released)
+        Path("in/ada").mkdir(parents=True)
+        for name, content in {"ada/1.ipynb": right, "ada/1.json": right, "b.zip": zipped({"b.ipynb": right}), "c.pdf": b"", "d.json": b"{}"}.items():
+            Path("in", name).write_bytes(content)
+        self.assertIn("files that are no notebooks: c.pdf, d.json\n", self.grade(arguments=["in", ASSIGNMENT]))
+        self.assertEqual(["ada/1.ipynb", "ada/1.json", "b.zip/b.ipynb"], self.column("submission", "in/graded/points.csv"))
+        self.assertEqual(["1.ipynb", "1.json.ipynb"], sorted(os.listdir("in/graded/ada")))
+
+    def test_among_equal_versions_the_fuller_answer_counts_and_only_five_run(self):
+        texts = [None, "Short.", "A longer reason."]
+        self.hand_in(
+            {f"{n}.ipynb": work(self.released, reason=text, average=RIGHT + " " * 40 * (3 - n) + "//") for n, text in enumerate(texts)},
+            {f"{n}.ipynb": work(self.released, reason="x" * n) for n in range(1, 8)},
+        )
+        self.grade()
+        first, second = self.column("notes")
+        self.assertEqual("3 versions: 2.ipynb counts, not 1.ipynb (3), 0.ipynb (3)", first)
+        self.assertRegex(second, "^5 versions: 7.ipynb counts.*; not run, past 5 versions: 1.ipynb, 2.ipynb$")
+
+
+class Unpacking(Course):
+    def test_what_is_past_a_students_limit_is_named_and_the_notebook_is_graded(self):
+        right, deep = work(self.released), b""
+        for name in "e.txt", "d.zip", "c.zip", "b.zip":
+            deep = zipped({name: deep})
+        many, large = zipped(dict.fromkeys(map(str, range(30)), "")), bytes(1_100_000)
+        others = [{"many.zip": many}, {"bomb.zip": zipped({"zeros": large})}, {"0.mp4": large}, {"a.zip": deep}]
+        self.hand_in(*({"z.ipynb": right, **files} for files in others))
+        with mock.patch.object(students, "STUDENT_LIMIT", (20, 1)):
+            self.grade()
+        self.assertEqual(["3.0"] * 4, self.column("points"))
+        self.assertEqual(
+            [
+                "not unpacked: many.zip (past the limit of 20 files for a student)",
+                "not unpacked: bomb.zip (past the limit of 1 MB for a student)",
+                "not unpacked: 0.mp4 (past the limit of 1 MB for a student)",
+                "not unpacked: a.zip/b.zip/c.zip/d.zip (past the limit of 3 zip files inside each other)",
+            ],
+            self.column("notes"),
+        )
+
+    def test_a_download_that_is_too_large_or_no_zip_is_refused_before_anything_is_written(self):
+        self.hand_in(RIGHT, {"zeros": bytes(1_100_000)})
+        with mock.patch.object(students, "CLASS_LIMIT", (20, 1)):
+            self.assertIn("past the limit of 1 MB for a class", self.grade(status=1))
+        Path("download.zip").write_bytes(Path("download.zip").read_bytes()[:-30])
+        self.assertIn("not a zip file, or cut off", self.grade(status=1))
+        self.assertEqual(["download.zip", "source", "worksheet.csv"], sorted(os.listdir()))
+
+    def test_links_passwords_other_methods_and_false_sizes_are_named(self):
+        def packed(**fields):
+            buffer = io.BytesIO()
+            with zipfile.ZipFile(buffer, "w") as archive:
+                archive.writestr("a.ipynb", work(self.released))
+                for name, value in fields.items():
+                    setattr(archive.getinfo("a.ipynb"), name, value)
+            return {"z.zip": buffer.getvalue()}
+
+        self.hand_in(packed(external_attr=stat.S_IFLNK << 16), packed(flag_bits=1), packed(compress_type=12), packed(file_size=9))
+        self.grade()
+        reasons = "it is a link", "it needs a password", "it is compressed with another method than Deflate", "it is damaged"
+        self.assertEqual([f"not unpacked: z.zip/a.ipynb ({reason})" for reason in reasons], self.column("notes"))
+
+    def test_a_name_in_utf_8_without_its_flag_is_read_rightly(self):
+        content = zipped({"ZoXX_1_assignsubmission_file/a.ipynb": work(self.released)})
+        Path("download.zip").write_bytes(content.replace(b"ZoXX", "Zoë".encode()))
+        self.grade(arguments=["download.zip", ASSIGNMENT])
+        self.assertEqual(["Zoë"], self.column("student"))
+
+    def test_any_names_give_different_paths_inside_the_folder_that_windows_accepts(self):
+        pieces = ["..", ".", "", "a", "A", "a.", "a ", "C:", "nul", "COM1.txt", "x" * 300, "\0", "a*", "a-2", "é"]
+        for seed in range(200):
+            chance, paths = random.Random(seed), UniquePaths()
+            found = [paths.new(chance.choices(pieces, k=chance.randint(1, 3))) for _ in range(12)]
+            files, folders = [str(path).lower() for path in found], {str(up).lower() for path in found for up in path.parents}
+            self.assertTrue(len(set(files)) == 12 and folders.isdisjoint(files), seed)
+            for part in (part for path in found for part in path.parts):
+                self.assertRegex(part, r"(?i)^(?!nul$|com1\.)[^:*\0/\\]{0,70}[^. :*\0]$", seed)
+
+    def test_any_damage_to_a_students_zip_leaves_the_student_a_row(self):
+        whole = zipped({"hw/a.ipynb": work(self.released), "b.zip": zipped({"n.txt": "3"})})
+        for seed in range(3000 if LONG else 100):
+            chance, damaged = random.Random(seed), bytearray(whole)
+            for _ in range(chance.randint(1, 4)):
+                damaged[-chance.randint(1, chance.choice([130, len(whole)]))] = chance.choice([0, 255, chance.randrange(256)])
+            self.hand_in({"z.zip": bytes(damaged)})
+            with self.subTest(seed=seed), workspace.temporary_workspace() as space:
+                (student,) = students.collect(Path("download.zip"), [], space.scratch()).students
+                self.assertEqual("z.zip", student.uploads[0].label)
+
+
+class GradingAgain(Course):
+    def test_an_interrupted_class_has_its_finished_marks_and_goes_on(self):
+        self.hand_in(RIGHT, HARD_CODED, WRONG)
+        self.before_a_run = mock.Mock(side_effect=[None, None, KeyboardInterrupt, None, None])
+        self.assertRaises(KeyboardInterrupt, self.grade)
+        self.assertEqual([["3.0", "", ""], ["", "not graded yet", "not graded yet"]], [self.column("points"), self.column("notes")])
+        self.assertRegex(self.grade(), r"(?s)\[1/3\].*\[2/3\].*\[3/3\].*results reused: 1,")
+        self.assertEqual(([HARD_CODED, WRONG], ["3.0", "1.0", "0.0"]), (self.executed, self.column("points")))
+
+    def test_a_notebook_runs_again_if_anything_changes_that_it_depends_on(self):
+        slow = work(self.released, average=f"{RIGHT} // slow")
+        self.hand_in({"a.ipynb": slow}, {"a.ipynb": work(self.released), "n.txt": b"3"})
+
+        def runs(*options):
+            self.grade(*options)
+            return len(self.executed)
+
+        self.assertEqual([3, 0, 0, 1, 0, 3], [runs(), runs(), runs("--timeout=9"), runs("--timeout=0"), runs(), runs("--force")])
+        self.hand_in({"a.ipynb": slow}, {"a.ipynb": work(self.released), "n.txt": b"4"})
+        self.assertEqual(1, runs())
+        Path("source/averaging/data.csv").write_text("1")
+        self.assertEqual(3, runs())
+        self.edit_assignment("1e-9", "1e-8")
+        self.assertEqual([3, 0], [runs(), runs()])
+
+    def test_a_folder_or_a_kernel_that_cannot_be_cleaned_up_costs_no_mark(self):
+        self.hand_in(RIGHT, HARD_CODED)
+        execute = self.execute
+
+        def fails_to_close(*arguments):
+            execute(*arguments)
+            raise PermissionError("Sharing violation")
+
+        self.execute = fails_to_close
+        with mock.patch.object(Path, "rmdir", side_effect=PermissionError("Sharing violation")), self.assertLogs():
+            with mock.patch.object(workspace, "PATIENCE", 0), mock.patch.object(tempfile, "tempdir", str(self.folder.parent)):
+                self.assertRegex(self.grade(), "warning: the temporary folder .* could not be deleted: Sharing violation")
+        self.assertEqual(["3.0", "1.0"], self.column("points"))
+
+    def test_a_table_that_excel_holds_open_is_named_and_no_result_is_lost(self):
+        self.hand_in(RIGHT, HARD_CODED)
+        replace = Path.replace
+
+        def refuse(path, target):
+            if target.name == "points.csv" and self.executed:
+                raise PermissionError()
+            return replace(path, target)
+
+        with mock.patch.object(Path, "replace", refuse), mock.patch("time.sleep"):
+            self.assertIn("points.csv cannot be replaced; if a program such as Excel has it open", self.grade(status=1))
+        self.assertNotIn("warning", self.grade())
+        self.assertEqual(([], ["3.0", "1.0"]), (self.executed, self.column("points")))
+
+    def test_two_calls_at_once_are_refused(self):
+        self.hand_in(RIGHT)
+        with graded_folder(POINTS.parent):
+            self.assertIn("another call of grade", self.grade(status=1))
+
+    def test_a_comment_typed_into_a_graded_notebook_reaches_the_student_and_is_never_lost(self):
+        self.hand_in(RIGHT)
+        self.grade()
+        path = Path("download-graded/Zoë A_1/a.ipynb")
+        path.write_text(path.read_text("utf-8").replace("constant factor.", "constant factor. Well seen!"), "utf-8")
+        self.enter(0, plot="1", reason="2")
+        self.grade()
+        self.assertIn("Well seen!", str(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
+        self.hand_in(WRONG)
+        self.assertRegex(self.grade(), r"warning: files that may hold changes of yours .*a-1\.ipynb")
+        self.assertIn("Well seen!", Path("download-graded/earlier/Zoë A_1/a-1.ipynb").read_text("utf-8"))
+
+
+class TeachersMarks(Course):
+    def setUp(self):
+        super().setUp()
+        self.generate()
+        self.hand_in(RIGHT, HARD_CODED, {"a.pdf": b""})
+        self.grade()
+
+    def test_the_form_gets_the_results_and_its_marks_and_comments_go_to_the_student(self):
+        self.assertEqual([(0, None, False), (None, None, True)], [self.in_form("five-clients", 2), self.in_form("plot", 2)])
+        self.assertIn("image/png", Path("autograded/moodle-2/averaging/averaging.ipynb").read_text("utf-8"))
+        self.in_form("plot", 2, manual_score=0.5)
+        self.in_form("reason", 2, manual_score=2, extra_credit=1)
+        with self.book() as book:
+            book.find_comment("reason", "averaging", "averaging", "moodle-2").manual_comment = "Clear."
+            self.assertEqual(("Zoë", "B"), (book.find_student("moodle-2").first_name, book.find_student("moodle-2").last_name))
+            book.db.commit()
+        self.grade("--force")
+        self.assertEqual((["", "4.5", ""], {2: 75}), (self.column("total"), Moodle.imported_marks("download-graded/upload/marks.csv")))
+        self.assertIn("**2 of 2 points.** **Comment:** Clear.", str(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
+        self.assertEqual((None, 0.5, False), self.in_form("plot", 2))
+
+    def test_marks_survive_a_corrected_test_a_new_notebook_and_a_new_gradebook(self):
+        self.enter(1, plot="1", reason="0", **{"five-clients": "1.5", "my remark": "talk to her"})
+        self.enter(2, plot="1", reason="1", **{"four-clients": "1", "five-clients": "0"})
+        self.edit_assignment("1e-9", "1e-8")
+        self.grade()
+        self.assertIn("your mark counts: five-clients (the test gives 0)", self.column("notes")[1])
+        os.remove("gradebook.db")
+        self.generate()
+        self.hand_in(RIGHT, WRONG, {"a.pdf": b""})
+        self.grade()
+        self.assertEqual([["", "2.5", "3.0"], ["", "talk to her", ""]], [self.column("total"), self.column("my remark")])
+        self.assertIn("marked before the notebook changed: five-clients, plot, reason", self.column("notes")[1])
+        self.assertEqual((0, 1.5, False), self.in_form("five-clients", 2))
+        self.enter(1, **{"five-clients": ""})
+        self.grade()
+        self.assertEqual(("1.0", (0, None, False)), (self.column("total")[1], self.in_form("five-clients", 2)))
+
+    def test_a_table_that_excel_has_sorted_and_saved_in_its_own_way_is_read(self):
+        rows = read_table(POINTS)
+        rows[0].update(plot="0.5", reason="1.25")
+        lines = [list(rows[0]), *([cell.removesuffix(".0").replace(".", ",") for cell in row.values()] for row in rows[::-1])]
+        for separator, encoding in (";", "cp1252"), ("\t", "utf-16"):
+            POINTS.write_bytes("\r\n".join(map(separator.join, [*lines, [""] * 3])).encode(encoding))
+            self.assertNotIn("warning", self.grade())
+            self.assertEqual([["4.75", "", ""], ["Zoë A", "Zoë B", "Zoë C"]], [self.column("total"), self.column("student")])
+
+    def test_a_table_that_stayed_open_neither_brings_old_points_back_nor_deletes_marks(self):
+        stale = read_table(POINTS)
+        self.hand_in(RIGHT, RIGHT, {"a.pdf": b""})
+        self.in_form("plot", 1, manual_score=1)
+        self.grade()
+        self.enter(0, stale, reason="2")
+        self.grade()
+        self.assertEqual([["3.0", "3.0", ""], ["6.0", "", ""]], [self.column("points"), self.column("total")])
+
+    def test_a_mark_that_is_entered_while_the_class_is_graded_stays(self):
+        self.before_a_run = lambda: len(self.executed) == 2 and self.enter(0, plot="1", reason="2")
+        self.grade("--force")
+        self.assertEqual(["6.0", "", ""], self.column("total"))
+
+    def test_a_wrong_entry_stops_the_call_and_stays_in_the_table(self):
+        rows = read_table(POINTS)
+        self.in_form("plot", 2, manual_score=1)
+        for cells, message in (
+            ({"reason": "good"}, "row 3: 'reason' needs a number from 0 to 2, got 'good'"),
+            ({"reason": "15"}, "row 3: 'reason' needs a number from 0 to 2, got '15'"),
+            ({"points": "3"}, "row 3: 'points' is computed, but was changed to '3'"),
+            ({"by hand": "2"}, "row 3: 'by hand' is computed"),
+            ({"total": "5"}, "row 3: 'total' is computed"),
+            ({"plot": "0"}, "row 3: 'plot' is '0', but since this table was written, the mark has become 1"),
+        ):
+            self.enter(1, rows, **cells)
+            entered = POINTS.read_bytes()
+            self.assertIn(message, self.grade(status=1))
+            self.assertEqual(entered, POINTS.read_bytes())
+        self.enter(1, rows, plot="1", reason="2", total="4")
+        self.grade()
+        self.assertEqual("4.0", self.column("total")[1])
+
+    def test_a_table_without_revisions_is_refused_and_that_of_an_earlier_release_is_kept(self):
+        old = b"submission,points,of,by hand,notes,mine\r\na.ipynb,3.0,3.0,3.0,,2.5\r\n"
+        POINTS.write_bytes(old)
+        self.assertIn("has lost its column 'revision'", self.grade(status=1))
+        shutil.rmtree("download-graded/.saved")
+        self.assertIn("points-1.csv", self.grade())
+        self.assertEqual(old, Path("download-graded/earlier/points-1.csv").read_bytes())
+
+    def test_marks_do_not_pass_to_another_assignment_whose_download_has_the_same_name(self):
+        self.enter(0, reason="2")
+        shutil.copytree("source/averaging", "source/second")
+        said = self.grade(status=1, arguments=["download.zip", "source/second/averaging.ipynb"])
+        self.assertIn("holds your marks for averaging/averaging.ipynb", said)
+
+    def test_any_order_of_marking_and_grading_ends_with_the_last_marks(self):
+        chance, expected, untaken = random.Random(0), {}, {}
+        for step in range(200 if LONG else 20):
+            student, cell, points = chance.randint(1, 2), chance.choice(["plot", "reason"]), chance.choice([None, 0, 0.5, 1])
+            where = untaken.get((student, cell)) or chance.choice(["table", "form", "table", "form", "grade", "hand in"])
+            if where == "table":
+                self.enter(student - 1, **{cell: "" if points is None else points})
+            elif where == "form":
+                self.in_form(cell, student, manual_score=points)
+            elif where == "hand in":
+                self.hand_in(*chance.choices([RIGHT, WRONG], k=2))
+            if where in ("table", "form"):
+                expected[student, cell], untaken[student, cell] = points, where
+            if where == "grade" or step % 10 == 9:
+                self.grade()
+                untaken.clear()
+                for (student, cell), points in expected.items():
+                    found = self.column(cell)[student - 1], self.in_form(cell, student)[1]
+                    self.assertEqual(("" if points is None else str(float(points)), points), found, step)
+
+
+class Worksheets(Course):
+    MARKS = Path("download-graded/upload/marks.csv")
+
+    def fill(self, rows, *options, status=0, encode=table):
+        """Student 1 gets 4 of 6 points, and student 2 gets 6."""
+        if not POINTS.exists():
+            self.grade(arguments=self.arguments[:2])
+            self.enter(0, plot="0", reason="1")
+            self.enter(1, plot="1", reason="2")
+        Path("worksheet.csv").write_bytes(encode(rows))
+        return self.grade(*options, status=status, arguments=self.arguments[:4])
+
+    def test_moodles_worksheet_is_filled_in_any_language_and_without_names(self):
+        self.hand_in(RIGHT, RIGHT)
+        german = [["ID", "Vollständiger Name", "Matrikel", "Status", "Bewertung", "Bestwertung", "Onlinetext", "Zuletzt geändert"]]
+        german += [[f"Teilnehmer/in{n}", name, f"7{n}", "Abgegeben", "", "10,00", "=HYPERLINK(1)", "-"] for n, name in ((2, "B Zoë"), (1, "A Zoë"))]
+        said = self.fill(german, encode=lambda rows: "\r\n".join(map(";".join, rows)).encode("cp1252"))
+        self.assertIn("marks for 2 of 2 to upload, scaled from 6 to 10 points", said)
+        self.assertEqual([["10,00", "6,67"], ["'=HYPERLINK(1)"] * 2], [self.column(name, self.MARKS) for name in ("Bewertung", "Onlinetext")])
+        self.fill([["Identifier", "Status", "Grade", "Maximum Grade"], *([f"Participant {n}", "Submitted", "", "6.00"] for n in (1, 2))])
+        self.assertEqual(["4.00", "6.00"], self.column("Grade", self.MARKS))
+
+    def test_a_mark_on_the_platform_stays_unless_it_came_from_here(self):
+        self.hand_in(RIGHT, RIGHT)
+        rows = Moodle.worksheet(self.everybody)
+        self.fill(rows)
+        rows[1][4], rows[2][4] = "66.67", "90.00"
+        self.enter(0, plot="1")
+        self.assertIn("warning: the worksheet has another mark already, which stays; empty it there to replace it: Zoë B\n", self.fill(rows))
+        self.assertEqual({1: 83.33, 2: 90}, Moodle.imported_marks(self.MARKS))
+        self.assertEqual([1], list(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
+
+    def test_a_group_with_a_students_number_does_not_give_that_student_its_mark(self):
+        self.hand_in(RIGHT, RIGHT)
+        rows = Moodle.worksheet(self.everybody)
+        rows[2][1] = "Somebody Else"
+        self.assertIn("warning: not in the worksheet: Zoë B", self.fill(rows))
+        self.assertEqual({1: 66.67}, Moodle.imported_marks(self.MARKS))
+        self.assertEqual(["4.0", "6.0", ""], self.column("total"))
+
+    def test_canvass_column_is_never_guessed(self):
+        self.hand_in(RIGHT, RIGHT, platform=Canvas)
+        rows = Canvas.worksheet(self.everybody)
+        for options in (), ("--column", "Homework"):
+            self.assertIn("one of 'Quiz (7)', 'Homework 1 (8)'", self.fill(rows, *options, status=1))
+        rows[0][6], rows[4][6] = "Averaging (8)", "EX"
+        self.fill([["LastName", "FirstName", *rows[0][1:]], *([*(row[0].split(", ") + [""])[:2], *row[1:]] for row in rows[1:])])
+        self.assertEqual(["Manual Posting", "12.00", "8.00", "EX"], self.column("Averaging (8)", self.MARKS))
+        self.assertEqual(["A, Zoë", "B, Zoë"], self.column("student"))
+
+    def test_a_worksheet_that_does_not_fit_is_refused_before_anything_runs(self):
+        self.hand_in(RIGHT, RIGHT)
+        moodle = Moodle.worksheet(self.everybody)
+        for message, content in {
+            "is neither": table([["name", "mark"], ["Zoë", ""]]),
+            "is a workbook": zipped({"xl/workbook.xml": ""}),
+            "is not CSV": table(moodle) + b'"Participant 3,',
+            "has two with the number 2": table([*moodle, moodle[-1]]),
+            "has a scale": table([[cell.replace("Maximum grade", "Scale") for cell in row] for row in moodle]),
+            "none of these students": table(Moodle.worksheet({7: self.everybody[1]})),
+            "do not have Canvas's names": table([row[:6] for row in Canvas.worksheet(self.everybody)]),
+        }.items():
+            Path("worksheet.csv").write_bytes(content)
+            self.assertIn(message, self.grade(status=1))
+            self.assertFalse(POINTS.parent.exists())
+
+
+class Pictures(unittest.TestCase):
+    def test_a_cell_keeps_its_last_twelve_pictures_and_a_test_none(self):
+        for metadata, kept in ({}, list(map(str, range(3, 15)))), ({"nbgrader": {"grade": True}}, []):
+            outputs = [new_output("display_data", {"image/png": str(number), "text/plain": "Chart"}) for number in range(15)]
+            cell = new_code_cell(outputs=outputs, metadata=metadata)
+            limit_pictures(cell)
+            self.assertEqual(kept, [output.data["image/png"] for output in cell.outputs if "image/png" in output.data])
+
+    def test_a_text_gets_the_picture_files_in_its_folder_and_no_others(self):
+        with tempfile.TemporaryDirectory() as scratch:
+            Path(scratch, "own").mkdir()
+            for name in "own/my plot.png", "own/b.JPG", "other.png":
+                Path(scratch, name).write_bytes(b"abc")
+            unchanged = f"![](../other.png) ![]({scratch}/other.png) ![](missing.png) ![](attachment:pasted.png)"
+            cell = new_markdown_cell(f'![a](my%20plot.png "title") <img width=9 src="b.JPG"> {unchanged}')
+            attach_pictures(cell, Path(scratch, "own"))
+        self.assertEqual(f'![a](attachment:file-1.png "title") <img width=9 src="attachment:file-2.jpg"> {unchanged}', cell.source)
+        self.assertEqual({"file-1.png": {"image/png": "YWJj"}, "file-2.jpg": {"image/jpeg": "YWJj"}}, cell.attachments)
+
+
+if __name__ == "__main__":
+    unittest.main()
