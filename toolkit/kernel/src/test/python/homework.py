@@ -14,6 +14,7 @@ import sys
 import tempfile
 import time
 import unittest
+from functools import partial
 from unittest import mock
 
 import nbformat
@@ -163,9 +164,11 @@ class Guide(unittest.TestCase):
     def whole_class(self, platform):
         everybody = made_up.students(self.released)
         arguments = made_up.download(self.folder, platform, everybody)
-        with subprocess.Popen([ROOT / "lab", "grade", *arguments], cwd=self.folder, stdout=subprocess.PIPE, text=True) as first:
+        heed_ctrl_c = partial(signal.signal, signal.SIGINT, signal.SIG_DFL)  # a job in the background ignores it
+        command = [ROOT / "lab", "grade", *arguments]
+        with subprocess.Popen(command, cwd=self.folder, stdout=subprocess.PIPE, text=True, preexec_fn=heed_ctrl_c) as first:
             next(line for line in first.stdout if line.startswith("[ 2/31]"))
-            time.sleep(2)  # until the next student's kernel is at work
+            time.sleep(4)  # until the next student's kernel is at work
             first.send_signal(signal.SIGINT)
             self.assertEqual(130, first.wait(PATIENCE))
         self.assertIn("results reused: ", self.grade(arguments))

@@ -149,13 +149,14 @@ class PointsTable:
                     yield Change(student, column, text)
             elif column in record["cells"]:
                 if not _is_same(text, shown[column]):
-                    yield self._changed_mark(student, text, *record["cells"][column], f"{place}: '{column}'")
+                    yield self._changed_mark(student, text, record["cells"][column], f"{place}: '{column}'")
             elif column in SUMS:
                 _check_sum(column, cells, record, place)
             elif _letters(text) != _letters(str(shown[column] or "")):
                 self._has_foreign_text |= column == "notes" or shown[column] is None
 
-    def _changed_mark(self, student: str, text: str, cell: str, most: float, before: float | None, place: str) -> Change:
+    def _changed_mark(self, student: str, text: str, written: list[Any], place: str) -> Change:
+        cell, most, before = written
         points, now = number(text), self._mark(student, cell)
         if text.strip() and (points is None or not 0 <= points <= most):
             raise InputError(f"{place} needs a number from 0 to {most:g}, got '{text}'")

@@ -130,7 +130,7 @@ def _by_student(entries: list[Entry], names: list[str], scratch: Path, limit: Li
         if entry.name in origins or (is_student and not _is_litter(entry.name)):
             origin = origins.get(entry.name) or plain_origin(entry.name, wrapper)
             owned[origin.owner].append((entry, origin))
-    students = []
+    students: list[Student] = []
     for owner, found in owned.items():
         files = [(entry, origin.file) for entry, origin in found if not entry.name.endswith("/")]
         student = Student(owner.key, owner, _Unpacker(scratch, limit).unpack(files))
