@@ -11,12 +11,14 @@ import stat
 import sys
 import tempfile
 import unittest
+import warnings
 import zipfile
 from pathlib import Path
 from unittest import mock
 
 import nbformat
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_output
+from nbformat.warnings import DuplicateCellId
 from nbgrader.api import Gradebook
 from nbgrader.preprocessors import Execute
 
@@ -198,6 +200,29 @@ class WhatIsHandedIn(Course):
         first, second = self.column("notes")
         self.assertEqual("3 versions: 2.ipynb counts, not 1.ipynb (3), 0.ipynb (3)", first)
         self.assertRegex(second, "^5 versions: 7.ipynb counts.*; not run, past 5 versions: 1.ipynb, 2.ipynb$")
+
+    def test_no_odd_value_in_a_notebook_stops_the_class(self):
+        odd = [None, 7, "", "\ud800", [], [1], ["\ud800"], {}, {"a": 1}, {"a.png": {"image/png": None}}, "cell-0"]
+        self.generate()
+        for seed in range(40 if LONG else 2):
+            chance, notebooks = random.Random(seed), [json.loads(work(self.released, reason=None)) for _ in range(7)]
+            for cell in (cell for notebook in notebooks for cell in notebook["cells"]):
+                field = chance.choice(["id", "attachments", "metadata", "outputs", "grade_id", "points", "checksum", "source"])
+                value = chance.choice(odd if field != "source" or chance.random() < 0.1 else ["\ud800", ""])
+                (cell["metadata"]["nbgrader"] if field in ("grade_id", "points", "checksum") else cell)[field] = value
+            self.hand_in(*({"a.ipynb": json.dumps(notebook).encode()} for notebook in notebooks))
+            with self.subTest(seed=seed), warnings.catch_warnings(), mock.patch.object(nbformat, "get_logger") as log:
+                warnings.simplefilter("error", DuplicateCellId)
+                self.grade()
+                self.assertEqual((7, []), (len(self.column("id")), log.mock_calls))
+
+    def test_a_student_whose_files_cannot_be_written_is_named_and_the_others_are_graded(self):
+        self.generate()
+        self.hand_in(RIGHT, HARD_CODED)
+        Path("submitted").mkdir()
+        Path("submitted/moodle-1").touch()
+        self.grade(status=1)
+        self.assertEqual([["3.0", "1.0"], ["not written", ""]], [self.column("points"), [n[:11] for n in self.column("notes")]])
 
 
 class Unpacking(Course):

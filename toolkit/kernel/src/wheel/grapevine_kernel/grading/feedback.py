@@ -15,7 +15,7 @@ from nbformat.v4 import new_markdown_cell
 from .archives import UniquePaths, safe_name
 from .graded_folder import GradedFolder, digest
 from .layouts import CANVAS, MOODLE_NAME
-from .notebooks import InputError, grade_id
+from .notebooks import InputError, grade_id, notebook_bytes
 from .preprocessors import HideTests
 from .students import Upload
 from .versions import Row
@@ -42,7 +42,7 @@ class ReturnedNotebooks:
         for result in row.results:
             name, notebook = self._names[key, result.upload.name], nbformat.from_dict(result.notebook)
             HideTests().preprocess(notebook, {})
-            content = (nbformat.writes(notebook) + "\n").encode(errors="backslashreplace")
+            content = notebook_bytes(notebook)
             now[name] = digest(content)
             if before.get(name) != now[name] or not (self._folder.path / name).exists():
                 self._folder.write(name, content, _texts)
@@ -114,7 +114,7 @@ def _with_marks(row: Row, path: Path, comments: dict[str, str]) -> bytes:
         if remarks:
             cells.append(new_markdown_cell(" ".join(remarks), id=f"comment-{len(cells)}"))
     notebook.cells = cells
-    return str(nbformat.writes(notebook)).encode(errors="backslashreplace")
+    return notebook_bytes(notebook)
 
 
 def _as_text(text: str) -> str:

@@ -19,7 +19,7 @@ from traitlets.config import Config, PyFileConfigLoader
 
 from .archives import safe_name
 from .graded_folder import digest, write_whole
-from .notebooks import InputError, grade_id, is_manual, read_cells
+from .notebooks import InputError, grade_id, is_manual, notebook_bytes, read_cells
 from .versions import Row
 
 
@@ -98,15 +98,15 @@ class Form:
         schemes = {grade_id(cell): cell.source for cell in read_cells(self._path) if is_manual(cell) and _is_task(cell)}
         for cell in notebook.cells:
             cell.source = schemes.get(grade_id(cell), cell.source)
-        _replace(self._folder(self._course.autograded_directory, student) / self._path.name, nbformat.writes(notebook).encode())
+        _replace(self._folder(self._course.autograded_directory, student) / self._path.name, notebook_bytes(notebook))
 
     def _write_files(self, row: Row, student: str) -> None:
         """The notebook that counts, under the name that nbgrader needs, and the files beside it."""
         counted, folder = row.results[0].upload, self._folder(self._course.submitted_directory, student)
         cells = next(cells for upload, cells in row.versions if upload is counted)
         handed_in = nbformat.v4.new_notebook(metadata=row.results[0].notebook.metadata)
-        handed_in.cells = [NotebookNode({**cell, "id": _cell_id(cell, index)}) for index, cell in enumerate(cells)]
-        _replace(folder / self._path.name, nbformat.writes(handed_in).encode())
+        handed_in.cells = [NotebookNode({**cell, "id": name}) for cell, name in zip(cells, _cell_ids(cells))]
+        _replace(folder / self._path.name, notebook_bytes(handed_in))
         for upload in row.student.uploads:
             is_data = not (upload.is_notebook or upload.is_opened) and upload.place.name != "timestamp.txt"
             if upload.path and is_data and counted.place.parent in upload.place.parents:
@@ -157,9 +157,14 @@ def _is_task(cell: NotebookNode) -> bool:
     return bool(cell.metadata.nbgrader.get("task"))
 
 
-def _cell_id(cell: NotebookNode, index: int) -> str:
-    known = cell.get("id")
-    return known if isinstance(known, str) and re.fullmatch(r"[\w-]{1,64}", known, re.ASCII) else f"cell-{index}"
+def _cell_ids(cells: list[NotebookNode]) -> list[str]:
+    """The cells' own ids, by which they are recognised without their metadata, if these are valid and differ."""
+    ids: dict[str, None] = {}
+    for index, cell in enumerate(cells):
+        own = cell.get("id")
+        is_valid = isinstance(own, str) and re.fullmatch(r"[\w-]{1,64}", own, re.ASCII) and own not in ids
+        ids[own if is_valid else f"cell-{digest(index)[:16]}"] = None
+    return list(ids)
 
 
 def _replace(path: Path, content: bytes) -> None:

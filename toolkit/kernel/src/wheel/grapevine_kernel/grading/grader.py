@@ -142,9 +142,13 @@ class _Grader:
         grade = row.grade
         lost = [test for test, points in (grade.tests or {}).items() if points < grade.most[test] and test in self._missed]
         grade.notes += [f"the solution misses points too: {test}" for test in lost]
-        self._returned.write(row)
-        if self._form and row.results:
-            self._form.add(row)
+        try:
+            self._returned.write(row)
+            if self._form and row.results:
+                self._form.add(row)
+        except (InputError, OSError) as error:  # as for a run, the row and the exit status report it
+            grade.notes.append(f"not written: {error}")
+            grade.failed = True
 
     def summary(self) -> list[str]:
         grades, present = [row.grade for row in self.rows], {row.student.key for row in self.rows}

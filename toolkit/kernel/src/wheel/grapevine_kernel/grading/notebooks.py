@@ -101,10 +101,23 @@ def has_notebook_content(path: Path) -> bool:
 def _read_cell(stored: NotebookNode) -> NotebookNode:
     if stored.cell_type not in ("code", "markdown", "raw"):
         raise InputError(f"a cell has the type {stored.cell_type!r}")
-    stored.source = "".join(stored.source).replace("\r\n", "\n")
+    stored.source = "".join(stored.source).replace("\r\n", "\n").encode(errors="replace").decode()  # half of an emoji
+    stored["attachments"] = _intact_attachments(stored.get("attachments"))
     cell = clean_cell(stored.cell_type, stored, label(stored))
     cell["id"] = stored.get("id")
     return cell
+
+
+def _intact_attachments(stored: object) -> dict[str, Any]:
+    def is_text(content: object) -> bool:
+        return isinstance(content, str) or (isinstance(content, list) and all(isinstance(line, str) for line in content))
+
+    files = stored.items() if isinstance(stored, dict) else []
+    return {name: forms for name, forms in files if isinstance(forms, dict) and all(map(is_text, forms.values()))}
+
+
+def notebook_bytes(notebook: NotebookNode) -> bytes:
+    return f"{nbformat.writes(notebook)}\n".encode(errors="backslashreplace")
 
 
 def check_points(cells: list[NotebookNode]) -> None:

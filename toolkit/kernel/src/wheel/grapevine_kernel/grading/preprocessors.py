@@ -9,6 +9,7 @@ from typing import Any, ClassVar
 
 import nbformat
 from nbclient.exceptions import DeadKernelError
+from nbclient.util import run_sync
 from nbformat import NotebookNode
 from nbgrader.api import Gradebook
 from nbgrader.coursedir import CourseDirectory
@@ -133,6 +134,10 @@ class ExecuteSubmission(Execute):
             super().preprocess(nb, resources, km)
         except DeadKernelError:
             notes.append(f"the kernel ended in cell {self.finished + 1}")
+        except (KeyboardInterrupt, SystemExit):
+            if self.km is not None and self.km.has_kernel:  # nbclient leaves a kernel that is still starting
+                run_sync(self.km.shutdown_kernel)(now=True)
+            raise
         except (OSError, RuntimeError) as error:
             if not 0 < self.finished == len(nb.cells):
                 raise

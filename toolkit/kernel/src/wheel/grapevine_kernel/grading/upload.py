@@ -46,7 +46,7 @@ def write_upload(
     complete = [row for row in rows if row.grade.total is not None]
     lines, kept = _fill(folder, rows, sheet) if sheet else (["--worksheet FILE.csv also fills in the platform's table of marks"], [])
     folder.write(MARKS, to_bytes(sheet.as_text()) if sheet else None)
-    returned = [row for row in complete if row.results and row.student.owner and row.student.owner.platform and row not in kept]
+    returned = [row for row in complete if row.returned and row.student.owner and row.student.owner.platform and row not in kept]
     folder.write(FEEDBACK, feedback_zip(returned, folder.path, comments) if returned else None)
     return [f"feedback for {len(returned)} to upload: {folder.path / FEEDBACK}", *lines] if returned else lines
 
