@@ -95,7 +95,7 @@ def students(released):
         Student("Path Climber", {"hw.zip": zipped({"../../outside.ipynb": right})}, 3),
         Student("Windows Packer", {"hw.zip": zipped({"hw\\con.ipynb": one})}, 1),
         Student("Under Score", {"hw_1_2026_final.ipynb": none}, 0, marks={"plot": 0, "reason": 0}),
-        Student("Never Came", {}, None, "nothing handed in"),
+        Student("Never Came", {}, None, "nothing in the download"),
     ]
     return dict(enumerate(everybody, 101))
 

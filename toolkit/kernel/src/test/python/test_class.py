@@ -21,6 +21,7 @@ from nbformat.v4 import new_code_cell, new_markdown_cell, new_output
 from nbformat.warnings import DuplicateCellId
 from nbgrader.api import Gradebook
 from nbgrader.preprocessors import Execute
+from nbgrader.utils import compute_checksum
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "wheel"))
 
@@ -170,7 +171,7 @@ class WhatIsHandedIn(Course):
         files = {"all/ada/1.ipynb": wrong, "all/ada/2.ipynb": right, "all/bob.json": right, "all/cy/a.pdf": "", "all/dee/": ""}
         Path("download.zip").write_bytes(zipped(files))
         self.grade(arguments=["download.zip", ASSIGNMENT])
-        notes = ["2 versions: 2.ipynb counts, not 1.ipynb (0)", "", "no notebook, only: a.pdf", "nothing handed in"]
+        notes = ["2 versions: 2.ipynb counts, not 1.ipynb (0)", "", "no notebook, only: a.pdf", "nothing in the download"]
         self.assertEqual([["ada", "bob.json", "cy", "dee"], ["3.0", "3.0", "", ""], notes], list(map(self.column, ("student", "points", "notes"))))
 
     def test_an_unpacked_download_gives_the_same_rows_and_a_stray_file_gets_its_own(self):
@@ -200,6 +201,15 @@ class WhatIsHandedIn(Course):
         first, second = self.column("notes")
         self.assertEqual("3 versions: 2.ipynb counts, not 1.ipynb (3), 0.ipynb (3)", first)
         self.assertRegex(second, "^5 versions: 7.ipynb counts.*; not run, past 5 versions: 1.ipynb, 2.ipynb$")
+
+    def test_an_answer_in_the_wrong_place_is_kept_and_left_to_mark(self):
+        in_question, in_comment = (json.loads(work(self.released, reason=None)) for _ in range(2))
+        in_question["cells"][4]["source"] = "".join(in_question["cells"][4]["source"]) + "\nIt halves."
+        in_comment["cells"].append(new_code_cell("// It halves."))
+        self.hand_in(*({"a.ipynb": json.dumps(notebook).encode()} for notebook in (in_question, in_comment)))
+        self.grade()
+        self.assertEqual([["", ""], ["3.0", "3.0"]], [self.column("reason"), self.column("by hand")])
+        self.assertIn("It halves.", Path("download-graded/Zoë A_1/a.ipynb").read_text("utf-8"))
 
     def test_no_odd_value_in_a_notebook_stops_the_class(self):
         odd = [None, 7, "", "\ud800", [], [1], ["\ud800"], {}, {"a": 1}, {"a.png": {"image/png": None}}, "cell-0"]
@@ -387,6 +397,10 @@ class TeachersMarks(Course):
         self.assertEqual((["", "4.5", ""], {2: 75}), (self.column("total"), Moodle.imported_marks("download-graded/upload/marks.csv")))
         self.assertIn("**2 of 2 points.** **Comment:** Clear.", str(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
         self.assertEqual((None, 0.5, False), self.in_form("plot", 2))
+        os.remove("gradebook.db")
+        self.grade()
+        feedback = str(Moodle.imported_feedback("download-graded/upload/feedback.zip", None))
+        self.assertRegex(feedback, r"4\.5 of 6 points.*On the platform, that is 75\.00 of 100\.00.*Clear\.")
 
     def test_marks_survive_a_corrected_test_a_new_notebook_and_a_new_gradebook(self):
         self.enter(1, plot="1", reason="0", **{"five-clients": "1.5", "my remark": "talk to her"})
@@ -398,12 +412,54 @@ class TeachersMarks(Course):
         self.generate()
         self.hand_in(RIGHT, WRONG, {"a.pdf": b""})
         self.grade()
-        self.assertEqual([["", "2.5", "3.0"], ["", "talk to her", ""]], [self.column("total"), self.column("my remark")])
-        self.assertIn("marked before the notebook changed: five-clients, plot, reason", self.column("notes")[1])
+        self.assertEqual([["", "1.0", "1.0"], ["", "talk to her", ""]], [self.column("plot"), self.column("my remark")])
+        self.assertIn("marked before the work or its points changed: five-clients, plot, reason", self.column("notes")[1])
         self.assertEqual((0, 1.5, False), self.in_form("five-clients", 2))
-        self.enter(1, **{"five-clients": ""})
+        self.enter(1, notes="", **{"five-clients": ""})
         self.grade()
         self.assertEqual(("1.0", (0, None, False)), (self.column("total")[1], self.in_form("five-clients", 2)))
+
+    def test_marks_for_earlier_work_or_other_points_are_not_uploaded_until_they_are_confirmed(self):
+        self.enter(0, plot="1", reason="2")
+        self.enter(2, **dict.fromkeys(["four-clients", "five-clients", "plot", "reason"], "0"))
+        self.grade()
+        self.hand_in(RIGHT, HARD_CODED, RIGHT)
+        self.assertRegex(self.grade(), r"warning: marked before the work or its points changed, .*: Zoë C \(3\)\n")
+        self.assertEqual({1: 100}, Moodle.imported_marks("download-graded/upload/marks.csv"))
+        self.edit_assignment('"points": 1,', '"points": 3,')
+        self.grade()
+        self.assertEqual(["", "", ""], self.column("total"))
+        self.enter(0, notes="")
+        self.assertNotIn("Zoë A (1)", self.grade())
+        self.assertEqual(["8.0", "", ""], self.column("total"))
+
+    def test_marks_for_a_renamed_cell_are_named_and_come_back_with_its_name(self):
+        self.enter(0, reason="2")
+        self.edit_assignment('"reason"', '"cause"')
+        said = self.grade()
+        self.assertIn("warning: your marks for these cells are kept, but the assignment no longer has them: reason", said)
+        self.assertNotIn("generate_assignment", said)  # it would refuse, and delete the release
+        self.edit_assignment('"cause"', '"reason"')
+        self.grade()
+        self.assertEqual("2.0", self.column("reason")[0])
+
+    def test_a_download_under_another_name_does_not_leave_marks_behind(self):
+        self.in_form("plot", 1, manual_score=1)
+        self.in_form("reason", 1, manual_score=1)
+        self.enter(2, plot="1")
+        shutil.copy("download.zip", "download (1).zip")
+        self.arguments[0] = "download (1).zip"
+        self.assertIn("name the download 'download.zip'", self.grade(status=1))
+        shutil.rmtree("download-graded")
+        self.assertNotIn("warning", self.grade())
+        self.assertEqual(["5.0", "", ""], self.column("total", "download (1)-graded/points.csv"))
+
+    def test_the_students_version_is_refused_as_the_assignment(self):
+        cells = read_assignment(Path(ASSIGNMENT))
+        for cell in cells:
+            cell.metadata.nbgrader["checksum"] = compute_checksum(cell)
+        nbformat.write(nbformat.v4.new_notebook(cells=cells), ASSIGNMENT)
+        self.assertIn("is the students' version", self.grade(status=1))
 
     def test_a_table_that_excel_has_sorted_and_saved_in_its_own_way_is_read(self):
         rows = read_table(POINTS)
@@ -510,7 +566,7 @@ class Worksheets(Course):
         self.fill(rows)
         rows[1][4], rows[2][4] = "66.67", "90.00"
         self.enter(0, plot="1")
-        self.assertIn("warning: the worksheet has another mark already, which stays; empty it there to replace it: Zoë B\n", self.fill(rows))
+        self.assertRegex(self.fill(rows), r"warning: the worksheet has another mark already, .*: Zoë B \(2\)\n")
         self.assertEqual({1: 83.33, 2: 90}, Moodle.imported_marks(self.MARKS))
         self.assertEqual([1], list(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
 
@@ -521,6 +577,8 @@ class Worksheets(Course):
         self.assertIn("warning: not in the worksheet: Zoë B", self.fill(rows))
         self.assertEqual({1: 66.67}, Moodle.imported_marks(self.MARKS))
         self.assertEqual(["4.0", "6.0", ""], self.column("total"))
+        self.assertEqual([1], list(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
+        self.assertIn("marks.csv was removed", self.grade(arguments=self.arguments[:2]))
 
     def test_canvass_column_is_never_guessed(self):
         self.hand_in(RIGHT, RIGHT, platform=Canvas)
@@ -565,8 +623,8 @@ class Pictures(unittest.TestCase):
             unchanged = f"![](../other.png) ![]({scratch}/other.png) ![](missing.png) ![](attachment:pasted.png)"
             cell = new_markdown_cell(f'![a](my%20plot.png "title") <img width=9 src="b.JPG"> {unchanged}')
             attach_pictures(cell, Path(scratch, "own"))
-        self.assertEqual(f'![a](attachment:file-1.png "title") <img width=9 src="attachment:file-2.jpg"> {unchanged}', cell.source)
-        self.assertEqual({"file-1.png": {"image/png": "YWJj"}, "file-2.jpg": {"image/jpeg": "YWJj"}}, cell.attachments)
+        self.assertEqual(f'![a](attachment:file-1.png "title") <img width=9 src="data:image/jpeg;base64,YWJj"> {unchanged}', cell.source)
+        self.assertEqual({"file-1.png": {"image/png": "YWJj"}}, cell.attachments)
 
 
 if __name__ == "__main__":

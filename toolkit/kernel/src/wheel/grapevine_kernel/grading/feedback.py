@@ -19,6 +19,7 @@ from .notebooks import InputError, grade_id, notebook_bytes
 from .preprocessors import HideTests
 from .students import Upload
 from .versions import Row
+from .worksheets import Worksheet
 
 
 class ReturnedNotebooks:
@@ -68,12 +69,12 @@ def _texts(content: bytes) -> str:
         return digest(content)
 
 
-def feedback_zip(rows: list[Row], folder: Path, comments: dict[str, dict[str, str]]) -> bytes:
+def feedback_zip(rows: list[Row], folder: Path, comments: dict[str, dict[str, str]], sheet: Worksheet | None) -> bytes:
     """Canvas only takes a file under the very name of an upload, so a student who handed in a zip gets one back."""
     files = {}
     for row in rows:
         upload, owner = row.results[0].upload, row.student.owner
-        content = _with_marks(row, folder / row.returned, comments.get(row.student.key, {}))
+        content = _with_marks(row, folder / row.returned, comments.get(row.student.key, {}), sheet)
         name = safe_name(f"feedback-{PurePosixPath(row.returned).name}")
         if owner and owner.platform == CANVAS:
             files[PurePosixPath(upload.outer).name] = _zip({name: content}) if upload.outer.lower().endswith(".zip") else content
@@ -93,14 +94,16 @@ def _zip(files: dict[str, bytes]) -> bytes:
     return buffer.getvalue()
 
 
-def _with_marks(row: Row, path: Path, comments: dict[str, str]) -> bytes:
+def _with_marks(row: Row, path: Path, comments: dict[str, str], sheet: Worksheet | None) -> bytes:
     """A graded notebook with a table of its marks on top, and the comments of the form below their cells."""
     try:
         notebook = nbformat.reads(path.read_text("utf-8"), 4)
     except (ValueError, AttributeError, nbformat.ValidationError) as error:
         raise InputError(f"{path} is no longer a notebook; delete it, and it is written again") from error
-    grade = row.grade
-    lines = [f"**Your mark: {grade.total:g} of {sum(grade.most.values()):g} points**", "", "| cell | points | of |", "|---|---|---|"]
+    grade, total, of = row.grade, row.grade.total or 0.0, sum(row.grade.most.values())
+    lines = [f"**Your mark: {total:g} of {of:g} points.**"]
+    lines += [f"On the platform, that is {sheet.mark(total, of)} of {sheet.most}."] if sheet and sheet.scales(of) else []
+    lines += ["", "| cell | points | of |", "|---|---|---|"]
     lines += [f"| {_as_text(cell)} | {grade.score(cell):g} | {most:g} |" for cell, most in grade.most.items()]
     lines += [f"| extra credit or penalty | {grade.extra:g} | |"] if grade.extra else []
     if len(row.results) > 1:
@@ -110,7 +113,7 @@ def _with_marks(row: Row, path: Path, comments: dict[str, str]) -> bytes:
         cells.append(cell)
         name = grade_id(cell)
         remarks = [f"**{grade.score(name):g} of {grade.most[name]:g} points.**"] if name in {*grade.answers, *grade.marks} else []
-        remarks += [f"**Comment:** {comments[name]}"] if name in comments else []
+        remarks += [f"**Comment:** {comments[name]}"] if comments.get(name) else []
         if remarks:
             cells.append(new_markdown_cell(" ".join(remarks), id=f"comment-{len(cells)}"))
     notebook.cells = cells

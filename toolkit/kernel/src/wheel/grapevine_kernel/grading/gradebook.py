@@ -20,6 +20,7 @@ from traitlets.config import Config, PyFileConfigLoader
 from .archives import safe_name
 from .graded_folder import digest, write_whole
 from .notebooks import InputError, grade_id, is_manual, notebook_bytes, read_cells
+from .runs import work_digest
 from .versions import Row
 
 
@@ -28,7 +29,7 @@ class FormEntry:
     """What the teacher has entered for one student."""
 
     id: str = ""  # another one if the submission, or the whole gradebook, was made anew
-    cells: set[str] = field(default_factory=set)
+    most: dict[str, float] = field(default_factory=dict)  # the points of each cell that the form can mark
     marks: dict[str, float] = field(default_factory=dict)
     comments: dict[str, str] = field(default_factory=dict)
     extra: float = 0.0  # extra credit, less a penalty for being late
@@ -123,11 +124,16 @@ class Form:
         with self._book() as book:
             for submission in book.notebook_submissions(self._notebook, self.assignment):
                 entry = entries[submission.assignment.student_id]
-                entry.id, entry.cells = submission.id, {grade.name for grade in submission.grades}
+                entry.id, entry.most = submission.id, {grade.name: grade.max_score for grade in submission.grades}
                 entry.marks = {grade.name: grade.manual_score for grade in submission.grades if grade.manual_score is not None}
                 entry.comments = {note.name: note.manual_comment for note in submission.comments if note.manual_comment}
                 entry.extra = sum(grade.extra_credit or 0 for grade in submission.grades) - (submission.late_submission_penalty or 0)
         return dict(entries)
+
+    def work(self, student: str) -> str | None:
+        """A digest of the notebook that the form's marks are for."""
+        path = self._folder(self._course.submitted_directory, student) / self._path.name
+        return work_digest(read_cells(path)) if path.exists() else None
 
     def set_marks(self, student: str, marks: dict[str, float | None]) -> None:
         with self._book() as book:
@@ -163,7 +169,7 @@ def _cell_ids(cells: list[NotebookNode]) -> list[str]:
     for index, cell in enumerate(cells):
         own = cell.get("id")
         is_valid = isinstance(own, str) and re.fullmatch(r"[\w-]{1,64}", own, re.ASCII) and own not in ids
-        ids[own if is_valid else f"cell-{digest(index)[:16]}"] = None
+        ids[str(own) if is_valid else f"cell-{digest(index)[:16]}"] = None
     return list(ids)
 
 

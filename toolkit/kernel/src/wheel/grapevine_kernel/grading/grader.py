@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -10,9 +10,9 @@ from pathlib import Path
 from .feedback import ReturnedNotebooks
 from .gradebook import Form, find_form
 from .graded_folder import GradedFolder, graded_folder
-from .notebooks import InputError, read_assignment
-from .points_table import NAME, PointsTable
-from .report import Grade, listed
+from .notebooks import InputError, is_released, read_assignment, read_cells
+from .points_table import NAME, OUTDATED, PointsTable, has_marks, listed_students
+from .report import Grade, listed, students
 from .runs import Request, Result, Runs, new_grade
 from .solution import SolutionReport
 from .students import Collection, collect
@@ -20,6 +20,8 @@ from .upload import add_roster, write_upload
 from .versions import Row, new_row, settle
 from .worksheets import read_worksheet
 from .workspace import temporary_workspace
+
+ENDING = "-graded"  # of the folder of results beside a zip
 
 
 @dataclass
@@ -64,9 +66,14 @@ def grade_class(request: Request, progress: Progress, on_solution: Callable[[Sol
         found = collect(source, [path for path in (assignment, request.worksheet) if path], workspace.scratch())
         if not found.students:
             raise InputError(f"grade needs a {'folder' if source.is_dir() else 'zip file'} with notebooks, got '{source}'")
+        if assignment and any(student.owner for student in found.students) and is_released(read_cells(assignment)):
+            raise InputError(f"grade needs the assignment with your solution, but {assignment} is the students' version")
         if sheet:
             add_roster(found, sheet)
-        with graded_folder(source / "graded" if source.is_dir() else source.with_name(f"{source.stem}-graded")) as folder:
+        target = source / "graded" if source.is_dir() else source.with_name(source.stem + ENDING)
+        if not target.exists() and not source.is_dir():
+            _check_earlier_downloads(target, assignment, found)
+        with graded_folder(target) as folder:
             _check_assignment(folder, assignment)
             grader = _Grader(request, found, folder, Runs(request, found.students, folder, workspace))
             grader.grade(progress, on_solution)
@@ -77,16 +84,30 @@ def grade_class(request: Request, progress: Progress, on_solution: Callable[[Sol
             return Outcome([row.grade for row in grader.rows], lines)
 
 
+def _name(assignment: Path | None) -> str:
+    return "/".join(assignment.resolve().parts[-2:]) if assignment else ""
+
+
 def _check_assignment(folder: GradedFolder, assignment: Path | None) -> None:
     """Canvas gives every download the same name, and the marks of one assignment must not pass for those of the next."""
-    name = "/".join(assignment.resolve().parts[-2:]) if assignment else ""
-    before = folder.state("assignment").get("name", name)
-    is_marked = any(folder.state("marks").values()) or not folder.is_as_written(NAME)
-    if before != name and is_marked:
+    before = folder.state("assignment").get("name", _name(assignment))
+    if before != _name(assignment) and has_marks(folder):
         raise InputError(
-            f"{folder.path} holds your marks for {before or 'another assignment'}; to grade another one, rename that folder or the download"
+            f"{folder.path} holds your marks for {before or 'another assignment'};"
+            " to grade another one, rename that folder or the download"
         )
-    folder.state("assignment")["name"] = name
+    folder.state("assignment")["name"] = _name(assignment)
+
+
+def _check_earlier_downloads(target: Path, assignment: Path | None, found: Collection) -> None:
+    """A browser gives a second download another name, and its results would start without the teacher's marks."""
+    for other in map(GradedFolder, sorted(target.parent.glob(f"*{ENDING}"))):
+        is_same = other.state("assignment").get("name") == _name(assignment)
+        if is_same and has_marks(other) and listed_students(other) & {student.key for student in found.students}:
+            raise InputError(
+                f"{other.path} holds your marks for these students; to go on with them, name the download"
+                f" '{other.path.name[: -len(ENDING)]}.zip', or move that folder away to start anew"
+            )
 
 
 class _Grader:
@@ -151,21 +172,29 @@ class _Grader:
             grade.failed = True
 
     def summary(self) -> list[str]:
-        grades, present = [row.grade for row in self.rows], {row.student.key for row in self.rows}
+        grades = [row.grade for row in self.rows]
         what = "students" if any(row.student.owner for row in self.rows) else "notebooks"
         lines = [f"{sum(grade.tests is not None for grade in grades)} of {len(grades)} {what} graded: {self._folder.path / NAME}"]
         if self._reused:
             lines.append(f"results reused: {self._reused}, since nothing has changed; --force runs them again")
         if self._found.other_files:
             lines.append(f"files that are no notebooks: {listed(self._found.other_files, 20)}")
-        if gone := [key for key in self.table.marked_students() if key not in present]:
-            lines.append(f"warning: no longer among the submissions, but your marks for them are kept: {listed(gone)}")
         if waiting := sum(bool(grade.by_hand) for grade in grades):
             where = f"nbgrader's form or {NAME}" if self._form else NAME
             lines.append(f"left to mark by hand: {waiting}; enter the marks in {where}, and run this command again")
-        if self._form and self._form.most() != self._blank.most:
-            lines.append(
-                "warning: nbgrader's form has other cells or points than your assignment;"
-                f" run 'nbgrader generate_assignment {self._form.assignment} --force', or enter marks in {NAME}"
-            )
-        return lines
+        return lines + [f"warning: {text}" for text in self._warnings(grades)]
+
+    def _warnings(self, grades: list[Grade]) -> Iterator[str]:
+        if self._missed:
+            yield f"your own solution misses points, so right answers may lose them too: {listed(self._missed)}"
+        if outdated := [grade for grade in grades if grade.outdated]:
+            yield f"{OUTDATED}, so without a total until you change these marks or delete that note in {NAME}: {students(outdated)}"
+        if gone := sorted(set(self.table.marked_students()) - {row.student.key for row in self.rows}):
+            yield f"no longer among the submissions, but your marks for them are kept: {listed(gone)}"
+        if cells := sorted(self.table.marked_cells() - {cell for grade in grades for cell in grade.most}):
+            yield f"your marks for these cells are kept, but the assignment no longer has them: {listed(cells)}"
+        if self._form and (most := self._form.most()) != self._blank.most:
+            if most.keys() == self._blank.most.keys():
+                yield f"nbgrader's form has the old points; run 'nbgrader generate_assignment {self._form.assignment} --force'"
+            else:
+                yield f"nbgrader's form cannot follow if cells are added, removed or renamed; mark new ones in {NAME}"

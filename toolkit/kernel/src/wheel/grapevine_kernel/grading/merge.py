@@ -36,6 +36,7 @@ def merge(assignment: list[NotebookNode], submitted: list[NotebookNode]) -> Merg
     """Changes neither argument. The assignment must be without its solutions."""
     matches = _match(assignment, submitted)
     added = _place_added_cells(assignment, submitted, matches)
+    _keep_text_in_questions(assignment, submitted, matches, added)
     added_types = {cell.cell_type for cells in added.values() for cell in cells}
     merged = MergedSubmission()
     written: list[bool] = []  # for each merged cell: whether it holds code of the student
@@ -55,7 +56,7 @@ def merge(assignment: list[NotebookNode], submitted: list[NotebookNode]) -> Merg
         written.append(is_code and content is own)
         if is_solution(original) and not changed:
             merged.notes.append(f"missing answer: {name}")
-            cell.metadata[NO_ANSWER] = original.cell_type not in added_types
+            cell.metadata[NO_ANSWER] = not added_types if is_manual(original) else original.cell_type not in added_types
             if is_code:  # a restored stub would replace what the student has declared elsewhere
                 cell.source = "// This answer is missing." if own is None else own.source
         elif own is not None and is_locked(original) and changed and not _is_as_released(own):
@@ -177,6 +178,19 @@ def _place_added_cells(
             place = following  # it was moved together with that answer
         added[place].append(cell)
     return added
+
+
+def _keep_text_in_questions(
+    assignment: list[NotebookNode], submitted: list[NotebookNode], matches: dict[int, int], added: dict[int, list[NotebookNode]]
+) -> None:
+    """What a student typed into a locked text may be an answer, so it becomes an added cell after that text."""
+    for index, position in matches.items():
+        original, own = assignment[index], submitted[position]
+        if original.cell_type == "markdown" and is_locked(original) and not _is_as_released(own):
+            known = {line.strip() for line in original.source.split("\n")} - {""}
+            typed = "\n".join(line for line in own.source.split("\n") if line.strip() not in known).strip()
+            if typed:
+                added[index + 1].insert(0, clean_cell("markdown", NotebookNode({**own, "source": typed}), {}))
 
 
 def _take_replacement(answer: NotebookNode, added: dict[int, list[NotebookNode]], index: int) -> NotebookNode | None:

@@ -147,6 +147,12 @@ def _released_text(source: str) -> str:
     return str(released.source)
 
 
+def is_released(cells: list[NotebookNode]) -> bool:
+    """Whether this is the students' version, untouched: each answer has the checksum that nbgrader gave its placeholder."""
+    answers = list(filter(utils.is_solution, cells))
+    return bool(answers) and all(grade_id(cell) and label(cell).get("checksum") == utils.compute_checksum(cell) for cell in answers)
+
+
 def read_assignment(path: Path) -> list[NotebookNode]:
     """The teacher's cells with all tests. Solutions are removed here, so that no later step can pass them on."""
     try:

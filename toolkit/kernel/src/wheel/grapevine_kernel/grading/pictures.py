@@ -29,13 +29,18 @@ def limit_pictures(cell: NotebookNode) -> None:
 def attach_pictures(cell: NotebookNode, folder: Path) -> None:
     """Puts the picture files that a text refers to into its cell, if they lie in or below the notebook's folder."""
     attached: dict[str, dict[str, str]] = {}
+    found: list[Path] = []
 
     def attach(link: re.Match[str]) -> str:
         path = _picture_file(folder, unquote(link[2]))
-        if path is None or len(attached) == MOST_PICTURES:
+        if path is None or len(found) == MOST_PICTURES:
             return link[0]
-        name = f"file-{len(attached) + 1}{path.suffix.lower()}"
-        attached[name] = {TYPES[path.suffix.lower()]: base64.b64encode(path.read_bytes()).decode()}
+        found.append(path)
+        kind, content = TYPES[path.suffix.lower()], base64.b64encode(path.read_bytes()).decode()
+        if link[1].startswith("<"):  # nbconvert shows attachments in Markdown's syntax only
+            return f"{link[1]}data:{kind};base64,{content}"
+        name = f"file-{len(found)}{path.suffix.lower()}"
+        attached[name] = {kind: content}
         return f"{link[1]}attachment:{name}"
 
     if cell.cell_type == "markdown":

@@ -7,7 +7,8 @@ even if rows were sorted, names were garbled, or the table stayed open in a spre
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from dataclasses import asdict
 from typing import Any, NamedTuple
 
 from .gradebook import Form, FormEntry, student_id
@@ -18,6 +19,7 @@ from .spreadsheets import escape_formula, number, read_rows, to_bytes
 from .versions import Row
 
 NAME = "points.csv"
+OUTDATED = "marked before the work or its points changed"
 SUMS = ("points", "of", "by hand", "total")
 
 
@@ -27,19 +29,35 @@ class Change(NamedTuple):
     student: str
     name: str  # of a cell of the notebook, or of a column that the teacher has added
     value: float | str | None  # a mark, None for a mark that was deleted, or the text in an added column
+    basis: list[object] | None = None
+
+
+def has_marks(folder: GradedFolder) -> bool:
+    """Whether the teacher has entered marks, or may have."""
+    return any(folder.state("marks").values()) or not folder.is_as_written(NAME)
+
+
+def listed_students(folder: GradedFolder) -> set[str]:
+    return {record["student"] for record in folder.state("revisions").values()}
 
 
 class PointsTable:
-    """The teacher's marks are stored with the results, by student and cell, and with a digest of the work they are for."""
+    """The teacher's marks are stored with the results, by student and cell.
+
+    Each has its basis: the digest of the work and the cell's points, as they were when the teacher saw them.
+    """
 
     def __init__(self, folder: GradedFolder, form: Form | None, tests: list[str]) -> None:
         self._folder, self._form, self._tests = folder, form, tests
-        self._marks, self._texts, self._works, self._revisions = map(folder.state, ("marks", "texts", "works", "revisions"))
+        self._marks, self._texts, self._bases, self._revisions = map(folder.state, ("marks", "texts", "bases", "revisions"))
+        self.comments: dict[str, dict[str, str]] = folder.state("comments")  # from the form, by student and cell
         self._has_foreign_text = False
-        self.comments: dict[str, dict[str, str]] = {}  # from the form, by student and cell
 
     def marked_students(self) -> list[str]:
         return [key for key, marks in self._marks.items() if marks]
+
+    def marked_cells(self) -> set[str]:
+        return {cell for marks in self._marks.values() for cell in marks}
 
     def update(self, rows: list[Row], with_form: bool = True) -> None:
         """Gives the grades their marks, and writes the table. Raises InputError, and leaves the table, if a mark is wrong."""
@@ -50,10 +68,10 @@ class PointsTable:
             if isinstance(change.value, str):
                 self._texts.setdefault(change.student, {})[change.name] = change.value
             else:
-                self._set_mark(change.student, change.name, change.value)
+                self._set_mark(change.student, change.name, change.value, change.basis)
         self._give_to_form(entries)
         for row in rows:
-            self._apply(row, entries.get(row.student.key))
+            self._apply(row)
         content = self._content(rows)
         self._folder.save()
         self._folder.write(NAME, content, quietly=not self._has_foreign_text)
@@ -62,54 +80,59 @@ class PointsTable:
         points: float | None = self._marks.get(student, {}).get(cell, {}).get("points")
         return points
 
-    def _set_mark(self, student: str, cell: str, points: float | None) -> None:
+    def _set_mark(self, student: str, cell: str, points: float | None, basis: list[object] | None) -> None:
         if points is None:
             self._marks.get(student, {}).pop(cell, None)
-        elif points != self._mark(student, cell):
-            self._marks.setdefault(student, {})[cell] = {"points": points, "work": self._works.get(student)}
+        else:
+            self._marks.setdefault(student, {})[cell] = {"points": points, "basis": basis}
 
     def _take_from_form(self, rows: list[Row]) -> dict[str, FormEntry]:
-        """Takes what has changed in the form since the last exchange, so that a new gradebook deletes no mark."""
-        found = self._form.entries() if self._form else {}
+        """Takes what has changed in the form since the last exchange, so that a new gradebook deletes nothing."""
+        if self._form is None:
+            return {}
+        found = self._form.entries()
         entries = {row.student.key: found[name] for row in rows if (name := student_id(row.student.key)) in found}
         for student, entry in entries.items():
             last = self._folder.state("form").get(student, {})
-            before = last["marks"] if last.get("id") == entry.id else {}
-            for cell in {*before, *entry.marks}:
-                if before.get(cell) != entry.marks.get(cell):
-                    self._set_mark(student, cell, entry.marks.get(cell))
-            self._folder.state("form")[student] = {"id": entry.id, "marks": entry.marks}
-            self.comments[student] = entry.comments
+            before = FormEntry(**last) if last.get("id") == entry.id else FormEntry()
+            for cell in _changed(before.marks, entry.marks):
+                if entry.marks.get(cell) != self._mark(student, cell):
+                    basis = self._bases.get(student, {}).get(cell) or [self._form.work(student_id(student)), entry.most.get(cell)]
+                    self._set_mark(student, cell, entry.marks.get(cell), basis)
+            for cell in _changed(before.comments, entry.comments):
+                self.comments.setdefault(student, {})[cell] = entry.comments.get(cell, "")
+            if before.extra != entry.extra:
+                self._folder.state("extra")[student] = entry.extra
+            self._folder.state("form")[student] = asdict(entry)
         return entries
 
     def _give_to_form(self, entries: dict[str, FormEntry]) -> None:
         for student, entry in entries.items():
-            marks = {cell: self._mark(student, cell) for cell in entry.cells}
+            marks = {cell: self._mark(student, cell) for cell in entry.most}
             changed = {cell: points for cell, points in marks.items() if points != entry.marks.get(cell)}
             if changed and self._form:
                 self._form.set_marks(student_id(student), changed)
                 self._folder.state("form")[student]["marks"] = {c: points for c, points in marks.items() if points is not None}
 
-    def _apply(self, row: Row, entry: FormEntry | None) -> None:
-        grade, marks = row.grade, self._marks.get(row.student.key, {})
-        if row.results:
-            self._works[row.student.key] = row.results[0].work
+    def _apply(self, row: Row) -> None:
+        key, grade, work = row.student.key, row.grade, row.work
+        marks, tests = self._marks.get(key, {}), grade.tests or {}
         grade.set_marks({cell: mark["points"] for cell, mark in marks.items()})
-        grade.extra = entry.extra if entry else grade.extra
-        tests = grade.tests or {}
+        grade.extra = self._folder.state("extra").get(key, 0.0)
+        if work is not None:
+            self._bases[key] = {cell: [work, most] for cell, most in grade.most.items()}
+            grade.outdated = [cell for cell in grade.most if cell in marks and marks[cell]["basis"] != self._bases[key][cell]]
         grade.remarks = [f"your mark counts: {c} (the test gives {tests[c]:g})" for c in grade.marks if c in tests]
-        grade.remarks += [f"your mark is above the cell's points: {c}" for c in grade.marks if grade.marks[c] > grade.most[c]]
-        outdated = [cell for cell in grade.marks if row.results and marks[cell]["work"] != row.results[0].work]
-        grade.remarks += [f"marked before the notebook changed: {', '.join(outdated)}"] if outdated else []
+        grade.remarks += [f"{OUTDATED}: {', '.join(grade.outdated)}"] if grade.outdated else []
         grade.remarks += [f"{grade.extra:+g} from nbgrader's form"] if grade.extra else []
 
     def _content(self, rows: list[Row]) -> bytes:
         added = list(dict.fromkeys(column for texts in self._texts.values() for column in texts))
         table: list[list[object]] = []
         for row, shown in zip(rows, table_rows([row.grade for row in rows], self._tests)):
-            key, grade = row.student.key, row.grade
+            key, grade, bases = row.student.key, row.grade, self._bases.get(row.student.key, {})
             texts = {column: self._texts.get(key, {}).get(column, "") for column in added if column not in shown}
-            cells = {title(cell): [cell, most, self._mark(key, cell)] for cell, most in grade.most.items()}
+            cells = {title(cell): [cell, most, self._mark(key, cell), bases.get(cell)] for cell, most in grade.most.items()}
             record = {"student": key, "shown": shown, "texts": texts, "cells": cells, "tests": list(map(title, grade.test_names))}
             revision = f"r{digest(record)[:10]}"
             self._revisions[revision] = record
@@ -143,6 +166,7 @@ class PointsTable:
         student, shown = record["student"], record["shown"]
         titles = {str(escape_formula(name)): name for name in shown}
         cells = {titles.get(name, name): text for name, text in cells.items()}
+        is_confirmed = OUTDATED in shown["notes"] and OUTDATED not in cells.get("notes", OUTDATED)
         for column, text in cells.items():
             if column not in shown:
                 if text != record["texts"].get(column, ""):
@@ -150,13 +174,16 @@ class PointsTable:
             elif column in record["cells"]:
                 if not _is_same(text, shown[column]):
                     yield self._changed_mark(student, text, record["cells"][column], f"{place}: '{column}'")
+                elif is_confirmed:
+                    cell, _, _, basis = record["cells"][column]
+                    yield Change(student, cell, self._mark(student, cell), basis)
             elif column in SUMS:
                 _check_sum(column, cells, record, place)
             elif _letters(text) != _letters(str(shown[column] or "")):
-                self._has_foreign_text |= column == "notes" or shown[column] is None
+                self._has_foreign_text |= (column == "notes" and not is_confirmed) or shown[column] is None
 
     def _changed_mark(self, student: str, text: str, written: list[Any], place: str) -> Change:
-        cell, most, before = written
+        cell, most, before, basis = written
         points, now = number(text), self._mark(student, cell)
         if text.strip() and (points is None or not 0 <= points <= most):
             raise InputError(f"{place} needs a number from 0 to {most:g}, got '{text}'")
@@ -166,7 +193,11 @@ class PointsTable:
                 f"{place} is '{text}', but since this table was written, the mark {other} in nbgrader's form or another"
                 " copy of the table; make both the same, and change it after this command if you wish"
             )
-        return Change(student, cell, points)
+        return Change(student, cell, points, basis)
+
+
+def _changed(before: Mapping[str, object], now: Mapping[str, object]) -> list[str]:
+    return [name for name in {**before, **now} if before.get(name) != now.get(name)]
 
 
 def _is_same(text: str, written: float | None) -> bool:

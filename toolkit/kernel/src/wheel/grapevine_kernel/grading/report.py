@@ -25,6 +25,7 @@ class Grade:
     answers: dict[str, float | None] = field(default_factory=dict)  # the cells to mark by hand: 0 if they are missing
     marks: dict[str, float] = field(default_factory=dict)  # the teacher's, which count instead of the others
     extra: float = 0.0  # from nbgrader's form
+    outdated: list[str] = field(default_factory=list)  # cells that were marked for other work, or out of other points
     remarks: list[str] = field(default_factory=list)  # notes about the teacher's marks
 
     @property
@@ -46,9 +47,9 @@ class Grade:
 
     @property
     def total(self) -> float | None:
-        """All points; None until every cell has its mark."""
+        """All points; None until every cell has its mark, and while one is outdated."""
         points = self._sum([*self.test_names, *self.answers])
-        return None if points is None else round(points + self.extra, 10)
+        return None if points is None or self.outdated else round(points + self.extra, 10)
 
     def set_marks(self, marks: dict[str, float]) -> None:
         self.marks = {name: points for name, points in marks.items() if name in self.most}
@@ -65,8 +66,14 @@ def printable(text: str) -> str:
     return "".join(letter if letter.isprintable() else ascii(letter)[1:-1] for letter in text)
 
 
-def listed(names: list[str], most: int = MOST_NAMES) -> str:
-    return ", ".join(names[:most]) + (f" and {len(names) - most:,} more" if len(names) > most else "")
+def listed(names: list[str], most: int = MOST_NAMES, between: str = ", ") -> str:
+    return between.join(names[:most]) + (f" and {len(names) - most:,} more" if len(names) > most else "")
+
+
+def students(grades: list[Grade]) -> str:
+    """With their numbers and between semicolons, since names may be equal and have commas."""
+    names = [f"{grade.student} ({grade.id})" if grade.id else grade.student or grade.submission for grade in grades]
+    return listed(names, 2 * MOST_NAMES, "; ")
 
 
 def title(cell: str) -> str:

@@ -6,7 +6,7 @@ from .feedback import feedback_zip
 from .graded_folder import GradedFolder
 from .layouts import CANVAS, Owner
 from .notebooks import InputError
-from .report import listed
+from .report import students
 from .spreadsheets import number, to_bytes
 from .students import Collection, Student
 from .versions import Row
@@ -43,16 +43,20 @@ def write_upload(
     folder: GradedFolder, rows: list[Row], sheet: Worksheet | None, comments: dict[str, dict[str, str]]
 ) -> list[str]:
     """Returns lines for the teacher."""
-    complete = [row for row in rows if row.grade.total is not None]
-    lines, kept = _fill(folder, rows, sheet) if sheet else (["--worksheet FILE.csv also fills in the platform's table of marks"], [])
+    if sheet:
+        lines, complete = _fill(folder, rows, sheet)
+    else:
+        lines = ["--worksheet FILE.csv also fills in the platform's table of marks"]
+        lines += [f"{folder.path / MARKS} was removed, since it could be out of date"] if (folder.path / MARKS).exists() else []
+        complete = [row for row in rows if row.grade.total is not None]
     folder.write(MARKS, to_bytes(sheet.as_text()) if sheet else None)
-    returned = [row for row in complete if row.returned and row.student.owner and row.student.owner.platform and row not in kept]
-    folder.write(FEEDBACK, feedback_zip(returned, folder.path, comments) if returned else None)
+    returned = [row for row in complete if row.returned and row.student.owner and row.student.owner.platform]
+    folder.write(FEEDBACK, feedback_zip(returned, folder.path, comments, sheet) if returned else None)
     return [f"feedback for {len(returned)} to upload: {folder.path / FEEDBACK}", *lines] if returned else lines
 
 
 def _fill(folder: GradedFolder, rows: list[Row], sheet: Worksheet) -> tuple[list[str], list[Row]]:
-    """A mark that is on the platform already is replaced only if it came from here."""
+    """Returns lines and the rows filled in. A mark that is on the platform already is replaced only if it came from here."""
     filled: list[Row] = []
     kept, missing, waiting = list[Row](), list[Row](), list[Row]()
     of = max(sum(row.grade.most.values()) for row in rows)
@@ -68,13 +72,12 @@ def _fill(folder: GradedFolder, rows: list[Row], sheet: Worksheet) -> tuple[list
         else:
             cells[sheet.column] = mark
             filled.append(row)
-    most = number(sheet.most)
-    scale = f", scaled from {of:g} to {most:g} points" if most and round(most - of, 9) else ""
+    scale = f", scaled from {of:g} to {number(sheet.most):g} points" if sheet.scales(of) else ""
     lines = [f"marks for {len(filled)} of {len(sheet.students)} to upload{scale}: {folder.path / MARKS}"]
     for why, some in (
         ("without a complete mark, so left as they are", waiting),
         ("warning: not in the worksheet", missing),
-        ("warning: the worksheet has another mark already, which stays; empty it there to replace it", kept),
+        ("warning: the worksheet has another mark already, so they get neither mark nor feedback until you empty it there", kept),
     ):
-        lines += [f"{why}: {listed([row.grade.student for row in some])}"] if some else []
-    return lines, kept
+        lines += [f"{why}: {students([row.grade for row in some])}"] if some else []
+    return lines, filled

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 
 from nbformat import NotebookNode
 
+from .graded_folder import digest
 from .merge import shared_cells
 from .notebooks import InputError, is_manual, read_cells
 from .report import Grade, listed
@@ -25,6 +26,13 @@ class Row:
     notes: list[str] = field(default_factory=list)  # about the files
     results: list[Result] = field(default_factory=list)  # the first one counts
     returned: str = ""  # the graded notebook of the one that counts, in the folder of results
+
+    @property
+    def work(self) -> str | None:
+        """A digest of what is to be marked; None while it is not known which notebook counts."""
+        if self.versions:
+            return self.results[0].work if self.results else None
+        return digest([[upload.label, upload.path and upload.path.is_file() and upload.path.stat().st_size] for upload in self.student.uploads])
 
     def set_grade(self, grade: Grade, notes: list[str]) -> None:
         owner = self.student.owner
@@ -49,7 +57,7 @@ def new_row(student: Student, assignment: list[NotebookNode]) -> Row:
     others = [upload.label for upload in student.uploads if not (upload.is_notebook or upload.is_opened or upload.problem)]
     if others:
         row.notes.append(f"{'other files' if row.versions else 'no notebook, only'}: {listed(others)}")
-    row.set_grade(row.grade, ["not graded yet"] if row.versions else [] if student.uploads else ["nothing handed in"])
+    row.set_grade(row.grade, ["not graded yet"] if row.versions else [] if student.uploads else ["nothing in the download"])
     return row
 
 

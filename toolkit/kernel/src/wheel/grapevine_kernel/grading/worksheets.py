@@ -39,10 +39,15 @@ class Worksheet:
             return None
         return row
 
+    def scales(self, of: float) -> bool:
+        """Whether the platform has other points for the assignment. Canvas allows it to have none."""
+        most = number(self.most)
+        return bool(most and of and round(most - of, 9))
+
     def mark(self, points: float, of: float) -> str:
         """Points on the platform's scale. Moodle ignores a mark above its maximum, so it gets that."""
         most = number(self.most) or 0.0
-        scaled = max(0.0, points * most / of if most and of else points)
+        scaled = max(0.0, points * most / of if self.scales(of) else points)
         text = f"{min(scaled, most) if self.platform == MOODLE else scaled:.2f}"
         return text.replace(".", ",") if "," in self.most else text
 
