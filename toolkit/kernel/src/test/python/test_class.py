@@ -2,6 +2,7 @@
 
 import contextlib
 import copy
+import functools
 import io
 import json
 import os
@@ -19,7 +20,7 @@ from unittest import mock
 import nbformat
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_output
 from nbformat.warnings import DuplicateCellId
-from nbgrader.api import Gradebook
+from nbgrader import api
 from nbgrader.preprocessors import Execute
 from nbgrader.utils import compute_checksum
 
@@ -37,6 +38,7 @@ from grapevine_kernel.grading.pictures import attach_pictures, limit_pictures
 from made_up_class import HARD_CODED, RIGHT, WRONG, Canvas, Moodle, Student, read_table, table, work, zipped
 
 ASSIGNMENT, POINTS = "source/averaging/averaging.ipynb", Path("download-graded/points.csv")
+api.get_alembic_version = functools.cache(api.get_alembic_version)  # it starts a process for each new gradebook
 
 
 class Course(unittest.TestCase):
@@ -112,7 +114,7 @@ class Course(unittest.TestCase):
             book.add_solution_cell("reason", "averaging", "averaging")
 
     def book(self):
-        return Gradebook(f"sqlite:///{self.folder}/gradebook.db")
+        return api.Gradebook(f"sqlite:///{self.folder}/gradebook.db")
 
     def in_form(self, cell, student, **values):
         with self.book() as book:
