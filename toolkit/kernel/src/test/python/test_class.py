@@ -121,6 +121,7 @@ class Course(unittest.TestCase):
             grade = book.find_grade(cell, "averaging", "averaging", f"moodle-{student}")
             for name, value in values.items():
                 setattr(grade, name, value)
+                grade.needs_manual_grade = grade.manual_score is None and grade.auto_score is None  # as the form does
             book.db.commit()
             return grade.auto_score, grade.manual_score, grade.needs_manual_grade
 
@@ -383,7 +384,7 @@ class TeachersMarks(Course):
     def setUp(self):
         super().setUp()
         self.generate()
-        self.hand_in(RIGHT, HARD_CODED, {"a.pdf": b""})
+        self.hand_in(RIGHT, HARD_CODED, {"a.pdf": b"text"})
         self.grade()
 
     def test_the_form_gets_the_results_and_its_marks_and_comments_go_to_the_student(self):
@@ -412,11 +413,11 @@ class TeachersMarks(Course):
         self.assertIn("your mark counts: five-clients (the test gives 0)", self.column("notes")[1])
         os.remove("gradebook.db")
         self.generate()
-        self.hand_in(RIGHT, WRONG, {"a.pdf": b""})
+        self.hand_in(RIGHT, WRONG, {"a.pdf": b"text"})
         self.grade()
         self.assertEqual([["", "1.0", "1.0"], ["", "talk to her", ""]], [self.column("plot"), self.column("my remark")])
         self.assertIn("marked before the work or its points changed: five-clients, plot, reason", self.column("notes")[1])
-        self.assertEqual((0, 1.5, False), self.in_form("five-clients", 2))
+        self.assertEqual((0, 1.5, True), self.in_form("five-clients", 2))
         self.enter(1, notes="", **{"five-clients": ""})
         self.grade()
         self.assertEqual(("1.0", (0, None, False)), (self.column("total")[1], self.in_form("five-clients", 2)))
@@ -434,6 +435,33 @@ class TeachersMarks(Course):
         self.enter(0, notes="")
         self.assertNotIn("Zoë A (1)", self.grade())
         self.assertEqual(["8.0", "", ""], self.column("total"))
+
+    def test_the_form_shows_an_outdated_mark_as_unresolved_which_outlasts_the_folder_of_results(self):
+        self.enter(1, plot="1", reason="2")
+        self.enter(2, **dict.fromkeys(["four-clients", "five-clients", "plot", "reason"], "1"))
+        self.grade()
+        self.hand_in(RIGHT, RIGHT, {"a.pdf": b"new!"})
+        self.grade()
+        self.assertEqual((["", "", ""], (None, 1, True)), (self.column("total"), self.in_form("plot", 2)))
+        shutil.rmtree("download-graded")
+        self.grade()
+        self.assertEqual("", self.column("total")[1])
+        for cell in "plot", "reason":
+            self.in_form(cell, 2, needs_manual_grade=False)  # the button Resolve
+        self.grade()
+        self.assertEqual("6.0", self.column("total")[1])
+
+    def test_a_mark_above_its_cells_new_points_cannot_be_confirmed(self):
+        self.enter(0, plot="1", reason="2")
+        self.edit_assignment('"points": 2,', '"points": 1,')
+        self.grade()
+        self.enter(0, notes="")
+        self.assertIn("'reason' needs a number from 0 to 1, got '2.0'", self.grade(status=1))
+
+    def test_a_column_of_marks_with_another_title_is_refused(self):
+        self.enter(0, reason="2")
+        POINTS.write_bytes(POINTS.read_bytes().replace(b",reason,", b",Reason,"))
+        self.assertIn("lacks the column 'reason', and has the new column 'Reason'", self.grade(status=1))
 
     def test_marks_for_a_renamed_cell_are_named_and_come_back_with_its_name(self):
         self.enter(0, reason="2")
@@ -474,7 +502,7 @@ class TeachersMarks(Course):
 
     def test_a_table_that_stayed_open_neither_brings_old_points_back_nor_deletes_marks(self):
         stale = read_table(POINTS)
-        self.hand_in(RIGHT, RIGHT, {"a.pdf": b""})
+        self.hand_in(RIGHT, RIGHT, {"a.pdf": b"text"})
         self.in_form("plot", 1, manual_score=1)
         self.grade()
         self.enter(0, stale, reason="2")
@@ -559,7 +587,7 @@ class Worksheets(Course):
         said = self.fill(german, encode=lambda rows: "\r\n".join(map(";".join, rows)).encode("cp1252"))
         self.assertIn("marks for 2 of 2 to upload, scaled from 6 to 10 points", said)
         self.assertEqual([["10,00", "6,67"], ["'=HYPERLINK(1)"] * 2], [self.column(name, self.MARKS) for name in ("Bewertung", "Onlinetext")])
-        self.fill([["Identifier", "Status", "Grade", "Maximum Grade"], *([f"Participant {n}", "Submitted", "", "6.00"] for n in (1, 2))])
+        self.fill([["Identifier", "Department", "Status", "Grade", "Maximum Grade"], *([f"Participant {n}", "Maths", "Submitted", "", "6.00"] for n in (1, 2))])
         self.assertEqual(["4.00", "6.00"], self.column("Grade", self.MARKS))
 
     def test_a_mark_on_the_platform_stays_unless_it_came_from_here(self):

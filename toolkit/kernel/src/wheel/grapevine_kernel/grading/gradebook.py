@@ -31,6 +31,7 @@ class FormEntry:
     id: str = ""  # another one if the submission, or the whole gradebook, was made anew
     most: dict[str, float] = field(default_factory=dict)  # the points of each cell that the form can mark
     marks: dict[str, float] = field(default_factory=dict)
+    unresolved: list[str] = field(default_factory=list)  # the marks at which the form asks for a second look
     comments: dict[str, str] = field(default_factory=dict)
     extra: float = 0.0  # extra credit, less a penalty for being late
 
@@ -93,7 +94,8 @@ class Form:
             scores = {**row.grade.answers, **(row.grade.tests or {})}
             for grade in book.find_submission_notebook(self._notebook, self.assignment, student).grades:
                 grade.auto_score = scores.get(grade.name)
-                grade.needs_manual_grade = grade.auto_score is None and grade.manual_score is None
+                if grade.manual_score is None:
+                    grade.needs_manual_grade = grade.auto_score is None
             book.db.commit()
         notebook = nbformat.from_dict(counted.notebook)
         schemes = {grade_id(cell): cell.source for cell in read_cells(self._path) if is_manual(cell) and _is_task(cell)}
@@ -126,6 +128,7 @@ class Form:
                 entry = entries[submission.assignment.student_id]
                 entry.id, entry.most = submission.id, {grade.name: grade.max_score for grade in submission.grades}
                 entry.marks = {grade.name: grade.manual_score for grade in submission.grades if grade.manual_score is not None}
+                entry.unresolved = [grade.name for grade in submission.grades if grade.name in entry.marks and grade.needs_manual_grade]
                 entry.comments = {note.name: note.manual_comment for note in submission.comments if note.manual_comment}
                 entry.extra = sum(grade.extra_credit or 0 for grade in submission.grades) - (submission.late_submission_penalty or 0)
         return dict(entries)
@@ -135,12 +138,12 @@ class Form:
         path = self._folder(self._course.submitted_directory, student) / self._path.name
         return work_digest(read_cells(path)) if path.exists() else None
 
-    def set_marks(self, student: str, marks: dict[str, float | None]) -> None:
+    def set_marks(self, student: str, marks: dict[str, float | None], unresolved: list[str]) -> None:
         with self._book() as book:
             for cell, points in marks.items():
                 grade = book.find_grade(cell, self._notebook, self.assignment, student)
                 grade.manual_score = points
-                grade.needs_manual_grade = grade.auto_score is None and points is None
+                grade.needs_manual_grade = cell in unresolved or (grade.auto_score is None and points is None)
             book.db.commit()
 
 

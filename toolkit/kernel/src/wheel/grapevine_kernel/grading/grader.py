@@ -106,7 +106,7 @@ def _check_earlier_downloads(target: Path, assignment: Path | None, found: Colle
         if is_same and has_marks(other) and listed_students(other) & {student.key for student in found.students}:
             raise InputError(
                 f"{other.path} holds your marks for these students; to go on with them, name the download"
-                f" '{other.path.name[: -len(ENDING)]}.zip', or move that folder away to start anew"
+                f" '{other.path.name[: -len(ENDING)]}.zip', or move that folder away"
             )
 
 
@@ -188,7 +188,7 @@ class _Grader:
         if self._missed:
             yield f"your own solution misses points, so right answers may lose them too: {listed(self._missed)}"
         if outdated := [grade for grade in grades if grade.outdated]:
-            yield f"{OUTDATED}, so without a total until you change these marks or delete that note in {NAME}: {students(outdated)}"
+            yield f"{OUTDATED}, so without a total until you change these marks, resolve them in the form or delete that note in {NAME}: {students(outdated)}"
         if gone := sorted(set(self.table.marked_students()) - {row.student.key for row in self.rows}):
             yield f"no longer among the submissions, but your marks for them are kept: {listed(gone)}"
         if cells := sorted(self.table.marked_cells() - {cell for grade in grades for cell in grade.most}):

@@ -69,9 +69,10 @@ class PointsTable:
                 self._texts.setdefault(change.student, {})[change.name] = change.value
             else:
                 self._set_mark(change.student, change.name, change.value, change.basis)
-        self._give_to_form(entries)
         for row in rows:
             self._apply(row)
+            if row.student.key in entries:
+                self._give_to_form(row, entries[row.student.key])
         content = self._content(rows)
         self._folder.save()
         self._folder.write(NAME, content, quietly=not self._has_foreign_text)
@@ -95,9 +96,12 @@ class PointsTable:
         for student, entry in entries.items():
             last = self._folder.state("form").get(student, {})
             before = FormEntry(**last) if last.get("id") == entry.id else FormEntry()
-            for cell in _changed(before.marks, entry.marks):
-                if entry.marks.get(cell) != self._mark(student, cell):
-                    basis = self._bases.get(student, {}).get(cell) or [self._form.work(student_id(student)), entry.most.get(cell)]
+            resolved = [cell for cell in before.unresolved if cell not in entry.unresolved]
+            for cell in (*_changed(before.marks, entry.marks), *resolved):
+                if cell in resolved or entry.marks.get(cell) != self._mark(student, cell):
+                    basis = self._bases.get(student, {}).get(cell)
+                    if basis is None and cell not in entry.unresolved:  # this folder is newer than the mark
+                        basis = [self._form.work(student_id(student)), entry.most.get(cell)]
                     self._set_mark(student, cell, entry.marks.get(cell), basis)
             for cell in _changed(before.comments, entry.comments):
                 self.comments.setdefault(student, {})[cell] = entry.comments.get(cell, "")
@@ -106,13 +110,15 @@ class PointsTable:
             self._folder.state("form")[student] = asdict(entry)
         return entries
 
-    def _give_to_form(self, entries: dict[str, FormEntry]) -> None:
-        for student, entry in entries.items():
-            marks = {cell: self._mark(student, cell) for cell in entry.most}
-            changed = {cell: points for cell, points in marks.items() if points != entry.marks.get(cell)}
-            if changed and self._form:
-                self._form.set_marks(student_id(student), changed)
-                self._folder.state("form")[student]["marks"] = {c: points for c, points in marks.items() if points is not None}
+    def _give_to_form(self, row: Row, entry: FormEntry) -> None:
+        """The form shows an outdated mark as one to resolve."""
+        student = row.student.key
+        marks = {cell: points for cell in entry.most if (points := self._mark(student, cell)) is not None}
+        unresolved = [cell for cell in marks if cell in (entry.unresolved if row.work is None else row.grade.outdated)]
+        changed = {*_changed(entry.marks, marks), *({*unresolved} ^ {*entry.unresolved})}
+        if changed and self._form:
+            self._form.set_marks(student_id(student), {cell: marks.get(cell) for cell in changed}, unresolved)
+            self._folder.state("form")[student].update(marks=marks, unresolved=unresolved)
 
     def _apply(self, row: Row) -> None:
         key, grade, work = row.student.key, row.grade, row.work
@@ -121,7 +127,11 @@ class PointsTable:
         grade.extra = self._folder.state("extra").get(key, 0.0)
         if work is not None:
             self._bases[key] = {cell: [work, most] for cell, most in grade.most.items()}
-            grade.outdated = [cell for cell in grade.most if cell in marks and marks[cell]["basis"] != self._bases[key][cell]]
+            grade.outdated = [
+                cell
+                for cell, most in grade.most.items()
+                if cell in marks and (marks[cell]["basis"] != [work, most] or marks[cell]["points"] > most)
+            ]
         grade.remarks = [f"your mark counts: {c} (the test gives {tests[c]:g})" for c in grade.marks if c in tests]
         grade.remarks += [f"{OUTDATED}: {', '.join(grade.outdated)}"] if grade.outdated else []
         grade.remarks += [f"{grade.extra:+g} from nbgrader's form"] if grade.extra else []
@@ -166,17 +176,19 @@ class PointsTable:
         student, shown = record["student"], record["shown"]
         titles = {str(escape_formula(name)): name for name in shown}
         cells = {titles.get(name, name): text for name, text in cells.items()}
+        lost = [name for name in record["cells"] if name not in cells]
+        new = [name for name in cells if name not in shown and name not in record["texts"]]
+        if lost and new:
+            raise InputError(f"{place} lacks the column '{lost[0]}', and has the new column '{new[0]}'; marks need the old titles")
         is_confirmed = OUTDATED in shown["notes"] and OUTDATED not in cells.get("notes", OUTDATED)
         for column, text in cells.items():
             if column not in shown:
                 if text != record["texts"].get(column, ""):
                     yield Change(student, column, text)
             elif column in record["cells"]:
-                if not _is_same(text, shown[column]):
+                is_marked = record["cells"][column][2] is not None
+                if not _is_same(text, shown[column]) or (is_confirmed and is_marked):
                     yield self._changed_mark(student, text, record["cells"][column], f"{place}: '{column}'")
-                elif is_confirmed:
-                    cell, _, _, basis = record["cells"][column]
-                    yield Change(student, cell, self._mark(student, cell), basis)
             elif column in SUMS:
                 _check_sum(column, cells, record, place)
             elif _letters(text) != _letters(str(shown[column] or "")):

@@ -102,7 +102,7 @@ class Runs:
         return Result(upload, notebook, notes, work_digest(cells))
 
     def _executor(self) -> ExecuteSubmission:
-        return ExecuteSubmission(timeout=self._timeout, startup_timeout=120, record_timing=False)
+        return ExecuteSubmission(timeout=self._timeout, startup_timeout=600, record_timing=False)
 
     def _root(self, student: Student, upload: Upload) -> AbstractContextManager[Path]:
         """Stands for the folder of the student's files while a notebook runs."""

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import os
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from nbformat import NotebookNode
 
-from .graded_folder import digest
+from .graded_folder import digest, file_digest
 from .merge import shared_cells
 from .notebooks import InputError, is_manual, read_cells
 from .report import Grade, listed
@@ -27,12 +29,17 @@ class Row:
     results: list[Result] = field(default_factory=list)  # the first one counts
     returned: str = ""  # the graded notebook of the one that counts, in the folder of results
 
+    @cached_property
+    def _files(self) -> str:
+        paths = [upload.path for upload in self.student.uploads if upload.path and os.access(upload.path, os.R_OK) and not upload.is_opened]
+        return digest(sorted(map(file_digest, paths)))
+
     @property
     def work(self) -> str | None:
         """A digest of what is to be marked; None while it is not known which notebook counts."""
         if self.versions:
             return self.results[0].work if self.results else None
-        return digest([[upload.label, upload.path and upload.path.is_file() and upload.path.stat().st_size] for upload in self.student.uploads])
+        return self._files
 
     def set_grade(self, grade: Grade, notes: list[str]) -> None:
         owner = self.student.owner

@@ -91,7 +91,7 @@ def _moodle(path: Path, rows: list[list[str]], column: str | None) -> Worksheet:
     found = [index for index in range(1, len(header) - 1) if precedes_maximum(index)]
     index = _choose(path, header, found, column or ("Grade" if "Grade" in header else None), set())
     sheet = Worksheet(MOODLE, rows, index, students[0][index + 1])
-    has_names = index > 2 and header[1] != "Status"  # anonymous submissions have none
+    has_names = header[1] == "Full name" if header[0] == "Identifier" else index > 2  # anonymous submissions have none
     for row in students:
         sheet.add_student(PARTICIPANT.sub(r"\1", row[0]), row[1] if has_names else "", row, path)
     return sheet
