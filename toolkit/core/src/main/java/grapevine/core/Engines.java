@@ -6,6 +6,7 @@ import ai.djl.util.ClassLoaderUtils;
 import ai.djl.util.Utils;
 import grapevine.machine.EngineFetcher;
 import grapevine.machine.MxnetSettings;
+import grapevine.machine.internal.JdkAdvice;
 import grapevine.machine.internal.gpu.Devices;
 import java.nio.file.Path;
 import java.util.List;
@@ -98,8 +99,14 @@ public final class Engines {
         String found = known.stream().filter(name::equalsIgnoreCase).findFirst().orElse(null);
         if (found != null && runsHere.test(found)) return found;
         known.removeIf(runsHere.negate());
-        throw new IllegalArgumentException("engine(name) needs one of " + String.join(", ", known) + ", got "
-                + Quoted.of(name) + (found == null ? "" : ", whose native library is missing here"));
+        String cause = found == null
+                ? ""
+                : ", whose native library is missing here"
+                        + JdkAdvice.forEngine(found)
+                                .map(advice -> "; " + advice)
+                                .orElse("");
+        throw new IllegalArgumentException(
+                "engine(name) needs one of " + String.join(", ", known) + ", got " + Quoted.of(name) + cause);
     }
 
     /** Whether models can be trained on the engine, which requires their gradients. */
