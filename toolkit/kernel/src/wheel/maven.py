@@ -21,7 +21,7 @@ CENTRAL = "https://repo.maven.apache.org/maven2"
 
 def run(project: Path, *arguments: str) -> None:
     """Runs Maven in the project's folder, and exits if it fails."""
-    java, _ = find_java()
+    java = find_java().java
     installed = shutil.which("mvn")
     command = [installed] if installed else _without_shell(java, fetch(project / "maven"), project)
     if maven_monitor.call([*command, "-q", "--strict-checksums", *arguments], project):

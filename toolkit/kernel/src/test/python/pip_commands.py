@@ -25,6 +25,14 @@ SWEEP = """
     var sweep = Sweep.of(Experiment.ring(3).data(new Csv(Path.of("my.csv"), "label"))).algorithm("SGD", e -> e.gossipSgd());
     System.out.println("done: " + sweep.seeds(0).on(Cluster.file(Path.of("sweep.jobs"))).run(3).done());
 """
+# Python that imitates a Western Windows for the launcher. .ci/windows tries the real calls.
+AS_ON_WINDOWS = """if True:
+            import os, sys, types
+            from grapevine_kernel import cli, jdk, launch_folder, process
+            process.sys = jdk.sys = types.SimpleNamespace(platform="win32", exit=sys.exit)
+            launch_folder.CODE_PAGE = "cp1252"
+            sys.modules["grapevine_kernel.windows"] = types.SimpleNamespace(
+                make_private_folder=os.mkdir, end_children_with_this_process=lambda: os.environ.update(IN_JOB="yes"))"""
 
 
 class Case(unittest.TestCase):
@@ -88,6 +96,12 @@ class Package(Case):
         (self.folder / name).chmod(0o755)
         self.environment["PATH"] = str(self.folder)
         self.environment.pop("JAVA_HOME", None)
+
+    def fake_jdk(self, script, processor="amd64"):
+        """Its java tells its version and processor as a real one does, and otherwise runs the script."""
+        settings = f"""printf 'Property settings:\\n    os.arch = {processor}\\n\\nopenjdk version "17"\\n' >&2"""
+        self.program("javac", "")
+        self.program("java", f"""[ "$*" != '-XshowSettings:properties -version' ] || {{ {settings}; exit; }}\n{script}""")
 
     def test_help_lists_every_command(self):
         listed = re.findall(r"^  grapevine ([a-z]+)", self.grapevine(), re.MULTILINE)
@@ -158,19 +172,22 @@ class Package(Case):
         self.grapevine("job", "sweep.jobs", "0")
         self.assertRegex(next(self.folder.glob("sweep.jobs.answers/*")).read_text("utf-8"), '"accuracy"')
 
-    def test_each_platform_gets_the_engines_that_are_built_for_it(self):
-        for system, machine, expected in [
-            ("Windows", "AMD64", "PyTorch:win-x86_64 MXNet:win-x86_64"),
-            ("Darwin", "arm64", "PyTorch:osx-aarch64"),
-            ("Darwin", "x86_64", "MXNet:osx-x86_64"),
-            ("Linux", "aarch64", "PyTorch:linux-aarch64"),
-            ("Linux", "riscv64", ""),
+    def test_each_jdk_gets_the_engines_that_are_built_for_it_whatever_pythons_processor_is(self):
+        for system, python, java, expected in [
+            ("Windows", "AMD64", "amd64", "PyTorch:win-x86_64 MXNet:win-x86_64"),
+            ("Windows", "ARM64", "amd64", "PyTorch:win-x86_64 MXNet:win-x86_64"),
+            ("Windows", "AMD64", "aarch64", ""),
+            ("Darwin", "x86_64", "aarch64", "PyTorch:osx-aarch64"),
+            ("Darwin", "arm64", "x86_64", "MXNet:osx-x86_64"),
+            ("Linux", "x86_64", "aarch64", "PyTorch:linux-aarch64"),
+            ("Linux", "riscv64", "riscv64", ""),
         ]:
+            self.fake_jdk("", java)
             said = self.python(f"""if True:
                 import platform, grapevine_kernel.launcher as launcher
-                platform.system, platform.machine = lambda: {system!r}, lambda: {machine!r}
-                print(*(name + ":" + jar.split(":")[3] for name, jar in launcher.native_libraries().items()))""")
-            self.assertEqual(expected, said.strip())
+                platform.system, platform.machine = lambda: {system!r}, lambda: {python!r}
+                print(*launcher.java_command())""")
+            self.assertEqual(expected, " ".join(map(":".join, re.findall(r"fetch\.(\w+)=\S+:jar:([^:]+)", said))))
 
     def test_a_missing_jdk_is_named_with_the_command_that_installs_one(self):
         for system, says, got, remedy in [
@@ -190,16 +207,14 @@ class Package(Case):
 
     def as_on_windows(self, handle_wait, java, status):
         """Starts the launcher with Jupyter's handle 1200, and a script as Java."""
-        self.program("javac", "")
-        self.program("java", f"""[ "$1" != -version ] || {{ echo 'version "17"' >&2; exit; }}\n{java}""")
+        self.fake_jdk(java)
         self.environment["JPY_PARENT_PID"] = "1200"
-        code = f"""if True:
-            import os, sys, time, types, grapevine_kernel.process as process
+        code = f"""{AS_ON_WINDOWS}
+            import time
             def wait(handle, timeout):
                 print("waits for", handle, flush=True)
                 {handle_wait}
             sys.modules["_winapi"] = types.SimpleNamespace(WaitForSingleObject=wait, INFINITE=-1)
-            process.sys = types.SimpleNamespace(platform="win32", exit=sys.exit)
             print("launcher", os.getpid(), flush=True)
             import grapevine_kernel.__main__"""
         return self.python(code, status=status)
@@ -211,6 +226,59 @@ class Package(Case):
     def test_on_windows_the_launcher_ends_when_jupyters_handle_says_so(self):
         java = "exec >/dev/null 2>&1; while kill -0 $PPID 2>/dev/null; do /bin/sleep 0.1; done; exit 3"
         self.assertIn("waits for 1200", self.as_on_windows("time.sleep(0.2)", java, status=0))
+
+    def as_windows_user(self, name):
+        """The user's folder, below which Python finds the package."""
+        home = self.folder / name
+        for folder in home, self.folder / "ProgramData":
+            folder.mkdir()
+        (home / "grapevine_kernel").symlink_to(self.top / "grapevine_kernel")
+        self.environment.update(dict.fromkeys(["PYTHONPATH", "LOCALAPPDATA", "TMP", "TEMP", "DJL_CACHE_DIR"], str(home)))
+        self.environment.update(PROGRAMDATA=str(self.folder / "ProgramData"), LC_ALL="C.UTF-8")
+        self.command = [sys.executable, "-c", f"{AS_ON_WINDOWS}\n            sys.exit(cli.main())"]
+        return home
+
+    def test_on_windows_every_command_starts_java_in_a_job_and_with_letters_of_the_code_page(self):
+        home = self.as_windows_user("Łukasz 李")
+        self.fake_jdk('echo "job: $IN_JOB $0 $* $JAVA_HOME $TMP $TEMP $ENGINE_CACHE_DIR"')
+        for name in "bin", "lib":
+            (home / "jdk" / name).mkdir(parents=True)
+        for name, place in {"java": "bin/java", "javac": "bin/javac", "modules": "lib/modules"}.items():
+            (self.folder / name).touch()
+            (self.folder / name).rename(home / "jdk" / place)
+        self.environment["JAVA_HOME"] = str(home / "jdk")
+        file = home / "jdk/lib/modules"
+        kernel = self.python(f"{AS_ON_WINDOWS}\n            sys.modules['_winapi'] = sys; import grapevine_kernel.__main__")
+        for said in kernel, *(self.grapevine(command, file) for command in ("exec", "job", "peer")):
+            self.assertRegex(said, r"\Ajob: yes [ -~]*/ProgramData/[ -~]*/djl\n\Z")
+        self.assertEqual(1, len(list(self.folder.glob("ProgramData/*/jdk/*"))))
+
+    def test_on_windows_java_finds_a_script_and_the_toolkit_outside_the_code_page(self):
+        script = self.as_windows_user("Łukasz 李") / "1+1 100%.jsh"
+        script.write_text("""
+            var jars = System.getProperty("java.class.path").split(":");
+            var ofChild = new java.net.URLClassLoader(new java.net.URL[] {new File(jars[0]).toURI().toURL()}, null);
+            System.out.println("children read " + jars[0] + " and find " + ofChild.loadClass("grapevine.JobFile"));
+            System.out.println("listed: " + Arrays.stream(jars).anyMatch(jar -> jar.endsWith("李/grapevine_kernel/lib/grapevine.jar")));
+            """, "utf-8")  # fmt: skip
+        said = self.grapevine("exec", script)
+        self.assertRegex(said, r"children read [ -~]* and find class grapevine.JobFile\nlisted: true")
+
+    def test_on_windows_nothing_is_moved_for_a_user_within_the_code_page(self):
+        home = self.as_windows_user("Zoë")
+        self.fake_jdk('echo "$* $TMP"')
+        self.assertIn(f".jar grapevine.JobFile Übung.jobs {home}\n", self.grapevine("job", "Übung.jobs"))
+        self.assertIn("EncodedCommand grapevine.JobFile %C5%81.jobs ", self.grapevine("job", "Ł.jobs"))
+        self.assertEqual([], list(self.folder.glob("ProgramData/*")))
+
+    def test_on_windows_a_launch_folder_of_somebody_else_is_not_used(self):
+        self.as_windows_user("Łukasz")
+        self.fake_jdk('echo "$TMP"')
+        self.grapevine("job")
+        next(self.folder.glob("ProgramData/*/owner")).write_text("another")
+        self.assertRegex(self.grapevine("job", status=1), r"(?s)variable TEMP name it\n.*belongs to another user")
+        self.environment["TEMP"] = str(self.folder)
+        self.assertEqual(self.folder, Path(self.grapevine("job")).parents[1])
 
     def test_maven_is_refused_if_its_checksum_is_wrong(self):
         class Mirror(BaseHTTPRequestHandler):

@@ -8,23 +8,32 @@ import re
 import shutil
 import subprocess
 import sys
+from typing import NamedTuple
+
+from .code_page import usable_java
 
 OLDEST = 17
 
 
-def find_java() -> tuple[str, int]:
-    """The JDK's java and its major version: that of JAVA_HOME if it is set, else that on the PATH. Exits without one."""
+class Jdk(NamedTuple):
+    java: str
+    version: int  # the major one
+    processor: str  # Java's os.arch, which need not be Python's
+
+
+def find_java() -> Jdk:
+    """The JDK of JAVA_HOME if it is set, else that on the PATH. Exits without one."""
     home = os.environ.get("JAVA_HOME") or None
     java = shutil.which("java", path=home and os.path.join(home, "bin"))
-    version = _version(java) if java else None
-    if not java or not version:
+    jdk = _ask(usable_java(java) if sys.platform == "win32" else java) if java else None
+    if not jdk:
         got = "none"
-    elif version < OLDEST:
-        got = f"Java {version} ({java})"
-    elif not shutil.which("javac", path=os.path.dirname(os.path.realpath(java))):
+    elif jdk.version < OLDEST:
+        got = f"Java {jdk.version} ({java})"
+    elif not shutil.which("javac", path=os.path.dirname(os.path.realpath(jdk.java))):
         got = f"a Java without a compiler ({java})"
     else:
-        return java, version
+        return jdk
     where = f"in JAVA_HOME={home}; correct or unset it" if home else "on the PATH"
     sys.exit(
         f"Grapevine needs a JDK {OLDEST} or later, got {got} {where}. This installs one; then open a new terminal:\n"
@@ -32,16 +41,16 @@ def find_java() -> tuple[str, int]:
     )
 
 
-def _version(java: str) -> int | None:
+def _ask(java: str) -> Jdk | None:
     """None for the java of a Mac without a JDK, which only says where to get one."""
-    said = subprocess.run([java, "-version"], capture_output=True, text=True, errors="replace").stderr
-    found = re.search(r'version "(?:1\.)?(\d+)', said)
-    return int(found[1]) if found else None
+    said = subprocess.run([java, "-XshowSettings:properties", "-version"], capture_output=True, text=True, errors="replace").stderr
+    version, processor = re.search(r'version "(?:1\.)?(\d+)', said), re.search(r"(?m)^ *os\.arch = (\S+)", said)
+    return Jdk(java, int(version[1]), processor[1] if processor else "") if version else None
 
 
 def _install_command() -> str:
     if platform.system() == "Windows":
-        return "winget install EclipseAdoptium.Temurin.21.JDK"
+        return "winget install --architecture x64 EclipseAdoptium.Temurin.21.JDK"  # also on ARM, for which there is no engine
     if platform.system() == "Darwin":
         return "brew install --cask temurin@21"
     if shutil.which("apt-get"):

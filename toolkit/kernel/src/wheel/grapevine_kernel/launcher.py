@@ -10,12 +10,12 @@ from .jdk import find_java
 
 HERE = Path(__file__).parent
 ENGINES = {"ai.djl.pytorch": "PyTorch", "ai.djl.mxnet": "MXNet"}
-PLATFORMS = {
-    ("Linux", "x86_64"): "linux-x86_64",
+PLATFORMS = {  # by the system, and the JDK's os.arch
+    ("Linux", "amd64"): "linux-x86_64",
     ("Linux", "aarch64"): "linux-aarch64",
     ("Darwin", "x86_64"): "osx-x86_64",
-    ("Darwin", "arm64"): "osx-aarch64",
-    ("Windows", "AMD64"): "win-x86_64",
+    ("Darwin", "aarch64"): "osx-aarch64",
+    ("Windows", "amd64"): "win-x86_64",
 }
 
 
@@ -24,11 +24,11 @@ def java_command() -> list[str]:
 
     An engine whose native library is neither in the wheel nor in Maven's local repository is fetched at its first use.
     """
-    java, version = find_java()
+    java, version, processor = find_java()
     lines = (line.split() for line in (HERE / "java.args").read_text(encoding="utf-8").splitlines())
     options = [option for oldest, option in lines if int(oldest) <= version]
     jars = sorted(jar for jar in (HERE / "lib").glob("*.jar") if not jar.stem.endswith(("-sources", "-spark")))
-    for index, (engine, coordinates) in enumerate(native_libraries().items()):
+    for index, (engine, coordinates) in enumerate(native_libraries(processor).items()):
         jar = _in_local_repository(coordinates)
         if (HERE / "lib" / jar.name).exists():
             continue
@@ -41,9 +41,9 @@ def java_command() -> list[str]:
     return [java, *options, "-cp", os.pathsep.join(map(str, jars))]
 
 
-def native_libraries() -> dict[str, str]:
-    """The Maven coordinates of the engines that are built for this machine, the default engine first."""
-    here = PLATFORMS.get((platform.system(), platform.machine()))
+def native_libraries(processor: str) -> dict[str, str]:
+    """The Maven coordinates of the engines that are built for this system and a JDK's processor, the default engine first."""
+    here = PLATFORMS.get((platform.system(), processor))
     known = (HERE / "engines.txt").read_text(encoding="utf-8").split()
     return {
         engine: coordinates

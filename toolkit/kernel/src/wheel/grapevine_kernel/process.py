@@ -11,9 +11,17 @@ from typing import NoReturn
 
 
 def replace_process(command: list[str]) -> NoReturn:
-    """The command's exit status becomes that of this process."""
+    """Java's exit status becomes that of this process, and Java does not outlive it."""
     if sys.platform != "win32":
         os.execvp(command[0], command)  # keeps the process number, by which Jupyter and schedulers know it
+    from .code_page import usable_command
+    from .windows import end_children_with_this_process
+
+    command = usable_command(command)
+    try:
+        end_children_with_this_process()
+    except OSError as error:
+        print(f"Java may outlive this command, since Windows refused a job object: {error}", file=sys.stderr)
     signal.signal(signal.SIGINT, lambda *_: None)  # the console sends Ctrl-C to Java, too
     sys.exit(subprocess.call(command))
 
