@@ -101,6 +101,19 @@
         <scope>test</scope>
       </dependency>
       <dependency>
+        <!-- Windows' paths, for tests on any system -->
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>1.3.1</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <!-- Tablesaw's own version calls sun.misc.Unsafe, of which JDK 24 and later warn -->
+        <groupId>io.github.classgraph</groupId>
+        <artifactId>classgraph</artifactId>
+        <version>4.8.201</version>
+      </dependency>
+      <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-simple</artifactId>
         <version>${slf4j.version}</version>
