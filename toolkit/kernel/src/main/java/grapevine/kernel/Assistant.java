@@ -3,6 +3,7 @@ package grapevine.kernel;
 import grapevine.kernel.internal.docs.CompletionFilter;
 import grapevine.kernel.internal.docs.Signature;
 import grapevine.kernel.internal.docs.StringChoices;
+import java.io.File;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Parameter;
 import java.nio.file.Path;
@@ -96,7 +97,7 @@ final class Assistant {
         int start = cursor.offset() - word.length();
         if (!WITH_FILES.contains(cursor.magic().name()) || cursor.magic().whole())
             return completion(cursor.code(), cursor.offset(), cursor.offset(), List.of());
-        int slash = word.lastIndexOf('/') + 1;
+        int slash = Math.max(word.lastIndexOf('/'), word.lastIndexOf(File.separatorChar)) + 1;
         List<Completion.Proposal> proposals = new ArrayList<>();
         for (String path : Environment.files((slash == 0 ? "./" : word.substring(0, slash)) + "*", noPath -> {})) {
             String name = Path.of(path).getFileName().toString();

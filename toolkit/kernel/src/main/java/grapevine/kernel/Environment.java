@@ -3,12 +3,15 @@ package grapevine.kernel;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,6 +31,7 @@ final class Environment {
     private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
     private static final Pattern DURATION = Pattern.compile("(-?\\d{1,15})\\s*([A-Za-z]*)");
+    private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
     private static final Pattern OPTION = Pattern.compile("\"([^\"]*)\"|(\\S+)");
 
     private final Map<String, String> env;
@@ -69,8 +73,10 @@ final class Environment {
     private void read(String path, List<Settings.Script> scripts) {
         try {
             Path file = Path.of(path);
-            String code = Files.readString(file); // fails for a folder, even one without a name
+            String code = ScriptText.read(file); // fails for a folder, even one without a name
             scripts.add(new Settings.Script(file.getFileName().toString(), code));
+        } catch (ScriptText.WrongEncoding e) {
+            refused.add(e.of("JJAVA_STARTUP_SCRIPTS_PATH"));
         } catch (IOException e) {
             refused.add("JJAVA_STARTUP_SCRIPTS_PATH needs readable files, got " + path + " (" + reason(e) + ")");
         }
@@ -135,7 +141,7 @@ final class Environment {
         List<String> files = new ArrayList<>();
         for (String entry : list.split(File.pathSeparator)) {
             try {
-                if (!entry.isBlank()) files.addAll(expanded(entry.strip()));
+                if (!entry.isBlank()) files.addAll(expanded(entry.strip(), FileSystems.getDefault()));
             } catch (IOException | InvalidPathException | PatternSyntaxException e) {
                 refused.accept(entry);
             }
@@ -144,10 +150,14 @@ final class Environment {
     }
 
     /** The files that match a glob, in order; a path without wildcards stands for itself. */
-    private static List<String> expanded(String glob) throws IOException {
-        List<Path> found = new ArrayList<>(List.of(Path.of(glob.startsWith("/") ? "/" : "")));
-        for (String part :
-                Arrays.stream(glob.split("/")).filter(p -> !p.isEmpty()).toList()) {
+    static List<String> expanded(String typed, FileSystem system) throws IOException {
+        String glob = typed.replace(system.getSeparator(), "/");
+        Matcher wildcard = WILDCARD.matcher(glob);
+        int plain = wildcard.find() ? glob.lastIndexOf('/', wildcard.start()) + 1 : glob.length();
+        List<Path> found = List.of(system.getPath(glob.substring(0, plain))); // with its drive or server, if it has one
+        for (String part : Arrays.stream(glob.substring(plain).split("/"))
+                .filter(p -> !p.isEmpty())
+                .toList()) {
             List<Path> deeper = new ArrayList<>();
             for (Path folder : found) deeper.addAll(children(folder, part));
             found = deeper;
@@ -156,13 +166,13 @@ final class Environment {
     }
 
     private static List<Path> children(Path folder, String part) throws IOException {
-        if (!part.matches(".*[*?\\[{].*")) return List.of(folder.resolve(part));
-        Path listed = folder.toString().isEmpty() ? Path.of(".") : folder;
+        if (!WILDCARD.matcher(part).find()) return List.of(folder.resolve(part));
+        Path listed = folder.toString().isEmpty() ? folder.resolve(".") : folder;
         if (!Files.isDirectory(listed)) return List.of();
         try (DirectoryStream<Path> matches = Files.newDirectoryStream(listed, part)) {
             List<Path> sorted = new ArrayList<>();
             for (Path match : matches) sorted.add(match.normalize());
-            sorted.sort(null);
+            sorted.sort(Comparator.comparing(Path::toString)); // Windows compares paths without case
             return sorted;
         }
     }

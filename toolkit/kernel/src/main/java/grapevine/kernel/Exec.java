@@ -3,8 +3,6 @@ package grapevine.kernel;
 import grapevine.kernel.internal.jshell.Failure;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +19,7 @@ public final class Exec {
     private Exec() {}
 
     /**
-     * Runs a script. The exit status is 1 if it fails, 2 if there is none, or {@code n} from its line {@code /exit n}.
+     * Runs a script. The exit status is 1 if it fails, 2 if it cannot be read, or {@code n} from its line {@code /exit n}.
      *
      * @param args a file, or {@code -} for the standard input
      */
@@ -29,7 +27,7 @@ public final class Exec {
         System.exit(run(args, System.err));
     }
 
-    private static int run(String[] args, PrintStream err) throws IOException {
+    static int run(String[] args, PrintStream err) throws IOException {
         if (args.length != 1) {
             err.println("exec needs one argument, a script or - for the standard input, got " + args.length);
             return 2;
@@ -38,6 +36,9 @@ public final class Exec {
             return run(args[0].equals("-") ? "standard input" : args[0], read(args[0]), err);
         } catch (NoSuchFileException e) {
             err.println("exec needs a script that exists, got " + args[0]);
+            return 2;
+        } catch (ScriptText.WrongEncoding e) {
+            err.println(e.of("exec"));
             return 2;
         }
     }
@@ -68,7 +69,7 @@ public final class Exec {
 
     private static String read(String file) throws IOException {
         return file.equals("-")
-                ? new String(System.in.readAllBytes(), StandardCharsets.UTF_8)
-                : Files.readString(Path.of(file));
+                ? ScriptText.decode("standard input", System.in.readAllBytes())
+                : ScriptText.read(Path.of(file));
     }
 }

@@ -51,7 +51,8 @@ final class Libraries {
 
     private static List<Path> existing(String title, String argument) {
         String home = System.getProperty("user.home");
-        String list = argument.startsWith("~/") ? home + argument.substring(1) : argument;
+        boolean atHome = argument.startsWith("~/") || argument.startsWith("~" + File.separator);
+        String list = atHome ? home + argument.substring(1) : argument;
         List<Path> found = Environment.files(list, entry -> {}).stream()
                 .map(Path::of)
                 .filter(Files::exists)

@@ -70,10 +70,12 @@ final class Loading {
     private static List<Settings.Script> cells(Path file) {
         String name = file.getFileName().toString();
         try {
-            String text = Files.readString(file);
+            String text = ScriptText.read(file);
             return name.endsWith(".ipynb")
                     ? notebook(name, text)
                     : List.of(new Settings.Script(name, withoutPackage(text)));
+        } catch (ScriptText.WrongEncoding e) {
+            throw new IllegalArgumentException(e.of("%load"), e);
         } catch (IOException | JsonParseException | IllegalStateException | NullPointerException e) {
             throw new IllegalArgumentException("%load needs a file that can be read, got " + file + ": " + e, e);
         }

@@ -68,7 +68,10 @@ record MagicLine(boolean whole, String name, int argumentsStart, int bodyStart, 
         return end < 0 ? cell.length() : end;
     }
 
-    /** The words after the name; those in double quotes may contain blanks. A backslash escapes only a quote. */
+    /**
+     * The words after the name; those in double quotes may contain blanks. A backslash escapes only a quote, and not the
+     * last closing one, before which it ends the name of a folder on Windows.
+     */
     List<String> arguments() {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
@@ -77,7 +80,8 @@ record MagicLine(boolean whole, String name, int argumentsStart, int bodyStart, 
             if (k == line.length() || !quoted && Character.isWhitespace(line.charAt(k))) {
                 if (!word.isEmpty()) words.add(word.toString());
                 word.setLength(0);
-            } else if (line.startsWith("\\\"", k)) word.append(line.charAt(++k));
+            } else if (line.startsWith("\\\"", k) && !(quoted && line.indexOf('"', k + 2) < 0))
+                word.append(line.charAt(++k));
             else if (line.charAt(k) == '"') quoted = !quoted;
             else word.append(line.charAt(k));
         }

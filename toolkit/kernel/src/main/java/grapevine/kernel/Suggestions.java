@@ -2,6 +2,7 @@ package grapevine.kernel;
 
 import grapevine.kernel.internal.advice.PythonAdvice;
 import grapevine.kernel.internal.advice.TrialCompiler;
+import grapevine.kernel.internal.advice.WindowsPath;
 import grapevine.kernel.internal.docs.Spelling;
 import grapevine.kernel.internal.docs.Types;
 import grapevine.kernel.internal.jshell.Dependencies;
@@ -32,6 +33,8 @@ final class Suggestions {
     private static final Pattern MEMBER_OF_SOMETHING = Pattern.compile("location: +\\w+ +\\S");
     private static final Pattern MEMBER = Pattern.compile("\\s*\\.\\s*\\w+");
     private static final String RECORD = "invalid canonical constructor in record";
+    private static final Set<String> ESCAPES =
+            Set.of("compiler.err.illegal.esc.char", "compiler.err.illegal.unicode.esc");
     private static final int IMPORTS = 3;
 
     private final SourceCodeAnalysis analysis;
@@ -61,12 +64,21 @@ final class Suggestions {
 
         /** The lines to show after an error's message. */
         List<String> of(Diag problem) {
-            return lines(piece, problem, javaForm(problem.getPosition()));
+            return windowsPath(problem)
+                    .map(List::of)
+                    .orElseGet(() -> lines(piece, problem, javaForm(problem.getPosition())));
         }
 
         /** Whether the errors after this one only follow from it. */
         boolean explainsAll(Diag problem) {
-            return javaForm(problem.getPosition()).isPresent() && python.isForeign();
+            return windowsPath(problem).isPresent()
+                    || (javaForm(problem.getPosition()).isPresent() && python.isForeign());
+        }
+
+        private Optional<String> windowsPath(Diag problem) {
+            return ESCAPES.contains(problem.getCode())
+                    ? WindowsPath.advice(piece.source(), problem.getPosition())
+                    : Optional.empty();
         }
 
         /** The Java for names such as {@code True}, for which a declaration would otherwise wait. */
