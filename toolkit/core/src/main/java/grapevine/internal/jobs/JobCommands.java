@@ -9,13 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The commands that do the jobs in a file. They can be pasted into a POSIX shell in any folder. */
+/** The commands that do the jobs in a file. They can be pasted into the system's shell in any folder. */
 public final class JobCommands {
     private static final int LONGEST_ARRAY = 1000; // Slurm's default allows the indices 0 to 1000
 
@@ -27,38 +29,53 @@ public final class JobCommands {
      * @param waiting the numbers of the jobs without an answer, ascending; at least one
      */
     public static String instructions(Path file, int jobs, List<Integer> waiting) {
-        String command = environment()
-                + program(path(
-                        JobCommands.class.getProtectionDomain().getCodeSource().getLocation())) + " "
-                + quoted(file.toAbsolutePath().toString());
+        List<String> words = new ArrayList<>(program(
+                path(JobCommands.class.getProtectionDomain().getCodeSource().getLocation())));
+        words.add(file.toAbsolutePath().toString());
+        boolean windows = file.getFileSystem().getSeparator().equals("\\");
+        return file.toAbsolutePath() + " has " + jobs + (jobs == 1 ? " job" : " jobs") + "; waiting: "
+                + ranges(waiting, 0) + ". "
+                + (windows ? onWindows(words, waiting.get(0)) : onPosix(words, waiting))
+                + "Then run this cell again.";
+    }
+
+    /** Windows has two shells, and no Slurm. */
+    private static String onWindows(List<String> words, int job) {
+        String powerShell = Shell.POWERSHELL.command(environment(), words) + " " + job + "\n",
+                prompt = Shell.COMMAND_PROMPT.command(environment(), words) + " " + job + "\n";
+        if (powerShell.equals(prompt)) return "This does one:\n    " + prompt;
+        return "This does one in PowerShell:\n    " + powerShell + "And this in the Command Prompt:\n    " + prompt;
+    }
+
+    private static String onPosix(List<String> words, List<Integer> waiting) {
+        String command = Shell.POSIX.command(environment(), words);
         String options = Devices.chosen()
                 .filter(device -> device.isGpu())
                 .map(gpu -> " --gpus=" + (gpu.getDeviceId() + 1))
                 .orElse("");
-        StringBuilder text = new StringBuilder(file.toAbsolutePath() + " has " + jobs + (jobs == 1 ? " job" : " jobs")
-                + "; waiting: " + ranges(waiting, 0) + ". This does one:\n    " + command + " " + waiting.get(0)
-                + "\nOn Slurm, this does all:\n");
+        StringBuilder text = new StringBuilder(
+                "This does one:\n    " + command + " " + waiting.get(0) + "\nOn Slurm, this does all:\n");
         waiting.stream()
                 .collect(Collectors.groupingBy(n -> n - n % LONGEST_ARRAY, TreeMap::new, Collectors.toList()))
                 .forEach((first, some) -> {
                     String n = first == 0 ? "$SLURM_ARRAY_TASK_ID" : "$((SLURM_ARRAY_TASK_ID + " + first + "))";
                     text.append("    sbatch --array=" + ranges(some, first) + options + " --wrap "
-                            + quoted(command + " " + n) + "\n");
+                            + Shell.POSIX.quoted(command + " " + n) + "\n");
                 });
-        return text + "Then run this cell again.";
+        return text.toString();
     }
 
     /** Passes on this process's device, and the folders that it was told to keep models and features in. */
-    private static String environment() {
-        List<String> words = new ArrayList<>();
-        Devices.chosen().ifPresent(device -> words.add("GRAPEVINE_DEVICE=" + Devices.shortName(device)));
+    private static Map<String, String> environment() {
+        Map<String, String> variables = new LinkedHashMap<>();
+        Devices.chosen().ifPresent(device -> variables.put("GRAPEVINE_DEVICE", Devices.shortName(device)));
         for (String variable : List.of("HF_HOME", "HF_HUB_CACHE", "HUGGINGFACE_HUB_CACHE", "GRAPEVINE_FEATURES")) {
             String property = variable.equals("GRAPEVINE_FEATURES") ? "grapevine.features" : variable;
             String folder = System.getProperty(property, System.getenv(variable));
             if (folder == null || folder.isBlank()) continue;
-            words.add(quoted(variable + "=" + (folder.startsWith("~") ? folder : new File(folder).getAbsolutePath())));
+            variables.put(variable, folder.startsWith("~") ? folder : new File(folder).getAbsolutePath());
         }
-        return words.isEmpty() ? "" : "env " + String.join(" ", words) + " ";
+        return variables;
     }
 
     /** Such as {@code 0-3,7}. */
@@ -80,8 +97,8 @@ public final class JobCommands {
     }
 
     /** The command of the checkout or pip installation that this jar belongs to; in another program, Java itself. */
-    static String program(Path jar) {
-        return script(jar).map(script -> quoted(script.toString()) + " job").orElseGet(JobCommands::java);
+    static List<String> program(Path jar) {
+        return script(jar).map(script -> List.of(script.toString(), "job")).orElseGet(JobCommands::java);
     }
 
     private static Optional<Path> script(Path jar) {
@@ -95,7 +112,7 @@ public final class JobCommands {
                 .findFirst();
     }
 
-    private static String java() {
+    private static List<String> java() {
         Stream<URL> loaded = JobCommands.class.getClassLoader() instanceof URLClassLoader loader // as in mvn exec:java
                 ? Arrays.stream(loader.getURLs())
                 : Stream.empty();
@@ -105,11 +122,10 @@ public final class JobCommands {
                 .map(entry -> new File(entry).getAbsolutePath())
                 .distinct()
                 .collect(Collectors.joining(File.pathSeparator));
-        return quoted(Path.of(System.getProperty("java.home"), "bin", "java").toString()) + " -cp " + quoted(classPath)
-                + " grapevine.JobFile";
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w/.:+=@,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                classPath,
+                "grapevine.JobFile");
     }
 }

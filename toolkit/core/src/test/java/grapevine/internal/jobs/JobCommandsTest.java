@@ -3,9 +3,14 @@ package grapevine.internal.jobs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import java.io.IOException;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,10 +36,31 @@ class JobCommandsTest {
     void theCommandIsThatOfTheInstallation() throws IOException {
         Path lab = Files.createFile(folder.resolve("lab"));
         Path pip = Files.createFile(Files.createDirectory(folder.resolve("bin")).resolve("grapevine"));
-        assertEquals(lab + " job", JobCommands.program(folder.resolve("build/lib/grapevine.jar")));
+        assertEquals(List.of(lab.toString(), "job"), JobCommands.program(folder.resolve("build/lib/grapevine.jar")));
         assertEquals(
-                pip + " job",
+                List.of(pip.toString(), "job"),
                 JobCommands.program(folder.resolve("lib/python3.12/site-packages/grapevine_kernel/lib/grapevine.jar")));
+    }
+
+    @Test
+    void windowsGetsCommandsForItsTwoShells() throws IOException {
+        try (FileSystem windows = Jimfs.newFileSystem(Configuration.windows())) {
+            String text = JobCommands.instructions(windows.getPath("C:\\Zoe's runs\\s.jobs"), 2, List.of(1));
+            assertTrue(text.contains(" 'C:\\Zoe''s runs\\s.jobs' 1\nAnd this in the Command Prompt:\n"), text);
+            assertTrue(text.endsWith(" \"C:\\Zoe's runs\\s.jobs\" 1\nThen run this cell again."), text);
+        }
+    }
+
+    @Test
+    void eachShellStartsAProgramWithBlanksInItsPathAndSetsVariables() {
+        Map<String, String> variables = Map.of("HF_HOME", "D:\\my models");
+        List<String> words = List.of("C:\\Program Files\\grapevine.exe", "job", "C:\\runs\\s.jobs");
+        assertEquals(
+                "$env:HF_HOME = 'D:\\my models'; & 'C:\\Program Files\\grapevine.exe' job C:\\runs\\s.jobs",
+                Shell.POWERSHELL.command(variables, words));
+        assertEquals(
+                "set \"HF_HOME=D:\\my models\" && \"C:\\Program Files\\grapevine.exe\" job C:\\runs\\s.jobs",
+                Shell.COMMAND_PROMPT.command(variables, words));
     }
 
     @Test
