@@ -9,6 +9,7 @@ import grapevine.core.Quoted;
 import grapevine.core.UserCache;
 import grapevine.core.WholeFile;
 import grapevine.internal.Arguments;
+import grapevine.internal.files.HeldFiles;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.FigureFolder;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -89,7 +91,7 @@ public final class Reproduction {
         Path own = earlier.resolveSibling("paper-" + hash.substring(0, HASH));
         if (Files.exists(own) || !Files.isDirectory(earlier)) return own;
         try {
-            Files.move(earlier, own, StandardCopyOption.ATOMIC_MOVE);
+            HeldFiles.move(earlier, own, StandardCopyOption.ATOMIC_MOVE);
             UserNotes.print("The results in " + earlier + " now belong to " + folder + ", and are in " + own
                     + ". Delete that folder if another paper computed them.");
         } catch (IOException e) {
@@ -216,7 +218,7 @@ public final class Reproduction {
         if (!Files.isDirectory(folder)) return List.of();
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.toString().endsWith(SWEEP))
-                    .sorted()
+                    .sorted(Comparator.comparing(Path::toString))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException("Reproduction needs a folder that can be read, got " + folder + ": " + e, e);

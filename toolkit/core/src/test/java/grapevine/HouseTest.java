@@ -367,6 +367,7 @@ class HouseTest {
     private static boolean livesIn(JavaClass type, DescribedPredicate<JavaClass> packages) {
         return type.getBaseComponentType().isPrimitive()
                 || type.getPackageName().equals("grapevine.internal.stored") // any record may be stored
+                || type.getPackageName().equals("grapevine.internal.files")
                 || type.getPackageName().equals("grapevine.internal.names")
                 || type.getPackageName().equals("grapevine.internal.notes")
                 || type.getPackageName().equals("grapevine.internal.libraries")

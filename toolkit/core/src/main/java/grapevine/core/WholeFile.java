@@ -1,5 +1,6 @@
 package grapevine.core;
 
+import grapevine.internal.files.HeldFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
@@ -30,9 +31,24 @@ public final class WholeFile {
 
     /**
      * Writes a file, or the target of a symbolic link, and creates its folder if needed. Only one file is written at a
-     * time, so other temporary files with this process id are left over from an earlier process.
+     * time, so other temporary files with this process id are left over from earlier writes.
+     *
+     * @throws IOException also if another program keeps the file open, as Windows lets it; the file is then unchanged
      */
-    public static synchronized void write(Path path, Content content) throws IOException {
+    public static void write(Path path, Content content) throws IOException {
+        write(
+                path,
+                content,
+                (from, to) ->
+                        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
+    }
+
+    /** How the system puts one file in the place of another. */
+    interface Renaming {
+        void rename(Path from, Path to) throws IOException;
+    }
+
+    static synchronized void write(Path path, Content content, Renaming system) throws IOException {
         Path target = end(path.toAbsolutePath()), folder = target.getParent();
         if (folder == null || Files.isDirectory(target)) throw new IOException("it is a folder");
         if (Files.exists(target) && !Files.isRegularFile(target)) throw new IOException("it is no plain file");
@@ -46,10 +62,10 @@ public final class WholeFile {
             try (RandomAccessFile file = new RandomAccessFile(beside.toFile(), "rw")) {
                 file.getFD().sync();
             }
-            Files.move(beside, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            HeldFiles.retry(target, () -> system.rename(beside, target));
             settle(folder);
         } finally {
-            Files.deleteIfExists(beside);
+            discard(beside);
         }
     }
 
@@ -69,8 +85,17 @@ public final class WholeFile {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
             for (Path file : files) {
                 Matcher left = part.matcher(file.getFileName().toString());
-                if (left.matches() && !writing(Long.parseLong(left.group(1)))) Files.deleteIfExists(file);
+                if (left.matches() && !writing(Long.parseLong(left.group(1)))) discard(file);
             }
+        }
+    }
+
+    /** A temporary file that another program holds must neither prevent a write nor hide why one failed. */
+    private static void discard(Path temporary) {
+        try {
+            Files.deleteIfExists(temporary);
+        } catch (IOException held) {
+            return; // the next write of this file tries again
         }
     }
 

@@ -6,6 +6,7 @@ import grapevine.data.internal.io.Download;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
+import grapevine.internal.files.HeldFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -123,7 +124,7 @@ public final class DataFolder {
             try {
                 Archive.unpack(archive, archive.getParent(), sums);
             } finally {
-                if (!given) Files.delete(archive);
+                if (!given) HeldFiles.delete(archive);
             }
         });
     }

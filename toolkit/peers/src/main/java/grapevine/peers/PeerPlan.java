@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.Experiment;
 import grapevine.core.Records;
 import grapevine.inference.TrainedModel;
+import grapevine.internal.files.HeldFiles;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.peers.internal.run.PeerGraph;
@@ -196,7 +197,7 @@ public final class PeerPlan {
         try {
             return Files.readAllBytes(model.save(file));
         } finally {
-            Files.deleteIfExists(file);
+            HeldFiles.delete(file);
         }
     }
 

@@ -3,6 +3,7 @@ package grapevine.inference.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import grapevine.core.WholeFile;
+import grapevine.internal.files.HeldFiles;
 import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,8 @@ public final class AdapterFolder {
         byte[] bytes = json.getBytes(UTF_8);
         if (Files.isRegularFile(config)) {
             if (Files.size(config) == bytes.length && Arrays.equals(bytes, Files.readAllBytes(config))) return;
-            Path kept = Files.move(config, unused(config));
+            Path kept = unused(config);
+            HeldFiles.move(config, kept);
             UserNotes.print(config + " had other contents; they are kept as " + kept.getFileName());
         }
         WholeFile.write(config, beside -> Files.write(beside, bytes));

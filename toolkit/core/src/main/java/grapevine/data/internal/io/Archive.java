@@ -1,5 +1,6 @@
 package grapevine.data.internal.io;
 
+import grapevine.internal.files.HeldFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -85,7 +86,7 @@ public final class Archive {
     /** Moves a folder in one step or, if the target exists, file by file. */
     private static void move(Path from, Path to) throws IOException {
         if (!Files.isDirectory(from) || !Files.isDirectory(to)) {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            HeldFiles.move(from, to, StandardCopyOption.ATOMIC_MOVE);
             return;
         }
         try (Stream<Path> files = Files.list(from)) {

@@ -1,5 +1,6 @@
 package grapevine.data.internal.io;
 
+import grapevine.internal.files.HeldFiles;
 import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -87,7 +88,7 @@ public final class Download {
                 if (announced)
                     UserNotes.stream()
                             .printf(Locale.ROOT, "\r%s: %.1f MB%n", remote.file(), (double) size(part) / MEGABYTE);
-                Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+                HeldFiles.move(part, target, StandardCopyOption.ATOMIC_MOVE);
                 return;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -108,7 +109,7 @@ public final class Download {
                 break;
             } catch (IOException e) {
                 if (tooLarge(part)) {
-                    Files.delete(part);
+                    HeldFiles.delete(part);
                     throw e;
                 }
                 if (size(part) >= begun + MEGABYTE) attempt = 1;
@@ -118,7 +119,7 @@ public final class Download {
         try {
             Remote.check(part, remote.checksum());
         } catch (IOException e) {
-            Files.delete(part);
+            HeldFiles.delete(part);
             if (anew) throw e;
             fetch(address, part); // the old part may belong to another file
         }
@@ -158,7 +159,7 @@ public final class Download {
             }
             if (answer.join().body() != null || status == RANGE_NOT_SATISFIABLE) return; // the latter if complete
             Retries.requireReady(answer.join());
-            if (status == PARTIAL) Files.delete(part); // another part than the one asked for
+            if (status == PARTIAL) HeldFiles.delete(part); // another part than the one asked for
             throw new IOException(status == OK ? "a web page" : "HTTP status " + status);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() instanceof UncheckedIOException full ? full.getCause() : e.getCause();

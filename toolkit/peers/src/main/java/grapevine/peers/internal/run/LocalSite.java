@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Source;
+import grapevine.internal.files.HeldFiles;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.metrics.ClientScores;
 import grapevine.peers.internal.run.PlanFile.Site;
@@ -97,7 +98,7 @@ public record LocalSite(PlanFile plan, KeyPair keys, int client, Path key, Choic
                                 weights,
                                 plan.contents().sites().size());
             } finally {
-                if (weights != null) Files.deleteIfExists(weights);
+                if (weights != null) HeldFiles.delete(weights);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("a peer needs a temporary file for its start weights, got " + e, e);

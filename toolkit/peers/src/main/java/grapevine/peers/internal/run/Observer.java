@@ -1,5 +1,6 @@
 package grapevine.peers.internal.run;
 
+import grapevine.internal.files.HeldFiles;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.peers.internal.wire.Absence;
 import grapevine.peers.internal.wire.Contact;
@@ -92,7 +93,7 @@ public final class Observer {
                     && folder.reported().stream().noneMatch(later -> later > round)) pause(peers);
             if (!Files.exists(folder.report(round))) continue;
             latest[client] = Report.read(folder.report(round));
-            Files.delete(folder.report(round));
+            HeldFiles.delete(folder.report(round));
             measured.tookGradients(client, latest[client].gradients());
         }
         measured.sent(total(Count.SENT), total(Count.BYTES));

@@ -3,6 +3,7 @@ package grapevine.peers.internal.run;
 import static grapevine.core.Records.require;
 
 import grapevine.core.WholeFile;
+import grapevine.internal.files.HeldFiles;
 import grapevine.peers.internal.wire.Outbox;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -33,7 +34,7 @@ final class OutboxFile {
     /** Without messages, there is no file. */
     static void write(Path file, List<Outbox.Message> messages) throws IOException {
         if (messages.isEmpty()) {
-            Files.deleteIfExists(file);
+            HeldFiles.delete(file);
             return;
         }
         WholeFile.write(file, beside -> {

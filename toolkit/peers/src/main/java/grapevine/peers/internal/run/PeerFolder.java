@@ -1,5 +1,6 @@
 package grapevine.peers.internal.run;
 
+import grapevine.internal.files.HeldFiles;
 import grapevine.peers.internal.wire.Contact;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +68,7 @@ record PeerFolder(Path path) {
                 contacts.stream()
                         .map(one -> one.address() + " " + one.publicKey())
                         .toList());
-        Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
+        HeldFiles.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     static List<Contact> read(Path file) throws IOException {

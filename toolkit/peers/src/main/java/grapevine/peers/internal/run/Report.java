@@ -1,5 +1,6 @@
 package grapevine.peers.internal.run;
 
+import grapevine.internal.files.HeldFiles;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -44,7 +45,7 @@ record Report(double seconds, long gradients, long[] counts, long[] absences, Ma
                 out.write(numbers.array());
             }
         }
-        Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
+        HeldFiles.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     static Report read(Path file) throws IOException {

@@ -8,6 +8,7 @@ import grapevine.data.internal.io.FileLocks;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
 import grapevine.data.internal.io.Retries;
+import grapevine.internal.files.HeldFiles;
 import grapevine.internal.notes.UserNotes;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.io.IOException;
@@ -140,7 +141,7 @@ public final class Hub {
                 new Download(remote, settings.downloadTimeout(), connections(), file.endsWith(".safetensors")).to(blob);
             long got = Files.size(blob);
             if (bytes >= 0 && got != bytes) {
-                Files.delete(blob);
+                HeldFiles.delete(blob);
                 throw new IOException(got + " bytes of " + file + " instead of " + bytes);
             }
             cache.link(commit, file, blob);

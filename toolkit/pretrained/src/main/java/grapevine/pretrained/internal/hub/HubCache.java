@@ -1,5 +1,6 @@
 package grapevine.pretrained.internal.hub;
 
+import grapevine.internal.files.HeldFiles;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,7 @@ public final class HubCache {
         if (commit(revision).equals(Optional.of(commit))) return;
         Path ref = inFolder(root.resolve("refs").resolve(revision)), draft = root.resolve(UUID.randomUUID() + ".part");
         Files.writeString(draft, commit);
-        Files.move(draft, ref, StandardCopyOption.ATOMIC_MOVE);
+        HeldFiles.move(draft, ref, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Whether the file is there, or known not to exist. */
@@ -108,11 +109,11 @@ public final class HubCache {
     /** Puts a blob into a snapshot. Where links cannot be made, as on Windows by default, it is moved there. */
     void link(String commit, String file, Path blob) throws IOException {
         Path link = inFolder(snapshot(commit).path().resolve(file));
-        Files.deleteIfExists(link); // a link whose blob was deleted
+        HeldFiles.delete(link); // a link whose blob was deleted
         try {
             Files.createSymbolicLink(link, link.getParent().relativize(blob));
         } catch (IOException | UnsupportedOperationException noLinks) {
-            if (!Files.isRegularFile(link)) Files.move(blob, link, StandardCopyOption.ATOMIC_MOVE);
+            if (!Files.isRegularFile(link)) HeldFiles.move(blob, link, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 
