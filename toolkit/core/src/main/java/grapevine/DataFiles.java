@@ -1,6 +1,7 @@
 package grapevine;
 
 import grapevine.core.Records;
+import grapevine.internal.names.StoredPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,11 @@ final class DataFiles {
             part.setValue(after);
         }
         return same ? made : Records.rebuild(made.getClass(), parts);
+    }
+
+    /** Stored settings with the paths that they mean on this system. */
+    static Setup onThisSystem(Setup stored) {
+        return (Setup) moved(stored, StoredPaths::onThisSystem);
     }
 
     static boolean namesFiles(Object value) {
@@ -57,14 +63,20 @@ final class DataFiles {
     static String withoutFolders(String text, Object value) {
         String[] bare = {text};
         moved(value, file -> {
-            if (!isBelow(file)) bare[0] = replaced(bare[0], file.toString(), "" + file.getFileName());
+            if (!isBelow(file)) bare[0] = replaced(bare[0], file, "" + file.getFileName());
             return file;
         });
         return bare[0];
     }
 
+    /** Replaces a path as code and files spell it, and as the system's messages do. */
+    static String replaced(String text, Path path, String name) {
+        String stored = StoredPaths.text(path), shorter = replaced(text, stored, name);
+        return stored.equals(path.toString()) ? shorter : replaced(shorter, path.toString(), name);
+    }
+
     /** Paths are quoted in calls, and quoted twice in texts that contain calls. */
-    static String replaced(String text, String path, String name) {
+    private static String replaced(String text, String path, String name) {
         String once = quoted(path);
         return text.replace(quoted(once), quoted(quoted(name)))
                 .replace(once, quoted(name))

@@ -6,6 +6,7 @@ import grapevine.core.WholeFile;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.jobs.EarlierJobs;
 import grapevine.internal.jobs.JobCommands;
+import grapevine.internal.names.StoredPaths;
 import grapevine.internal.stored.Persistent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,12 +28,13 @@ record JobFile(Path file) implements Cluster {
     public void run(Supplier<List<byte[]>> ready, BiConsumer<Integer, String> answered) {
         try {
             List<byte[]> jobs = ready.get();
-            while (take(jobs, answered)) jobs = ready.get();
+            while (take(jobs, answered) || takeEarlier(jobs, ready, answered)) jobs = ready.get();
             if (jobs.isEmpty()) return;
             List<ByteBuffer> waiting = jobs.stream().map(ByteBuffer::wrap).toList();
             FileLocks.update(file, () -> write(waiting));
         } catch (IOException e) {
-            throw new UncheckedIOException("Cluster.file(path) needs a place that can be written, got " + file, e);
+            throw new UncheckedIOException(
+                    "Cluster.file(path) needs a place that can be written, got " + file + ": " + e, e);
         }
     }
 
@@ -61,8 +63,18 @@ record JobFile(Path file) implements Cluster {
         return some;
     }
 
+    /** On Windows, release 0.4 gave jobs that name files other bytes, and so their answers other names. */
+    private boolean takeEarlier(List<byte[]> jobs, Supplier<List<byte[]>> ready, BiConsumer<Integer, String> answered)
+            throws IOException {
+        return !jobs.isEmpty() && Files.isDirectory(answers()) && take(StoredPaths.asEarlierOnWindows(ready), answered);
+    }
+
+    private Path answers() {
+        return Path.of(file + ".answers");
+    }
+
     private Path answer(byte[] job) {
-        return Path.of(file + ".answers", UUID.nameUUIDFromBytes(job) + ".json");
+        return answers().resolve(UUID.nameUUIDFromBytes(job) + ".json");
     }
 
     /** Does one job: {@code ./lab job FILE N}. Exits with 1 if its run fails; one that diverges is a result. */

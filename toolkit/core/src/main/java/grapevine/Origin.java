@@ -16,13 +16,17 @@ import grapevine.core.Quoted;
 import grapevine.data.DataFolder;
 import grapevine.internal.Arguments;
 import grapevine.internal.Version;
+import grapevine.internal.names.StoredPaths;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.FinalNumbers;
+import grapevine.internal.report.Platform;
+import grapevine.internal.report.Tolerance;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.EarlierChannels;
 import grapevine.internal.stored.Persistent;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +57,7 @@ import java.util.stream.Stream;
  * @param revision see {@link Corrections}
  * @param runs the runs, or the cells of a sweep row by row; null if they cannot be written
  * @param sweep the sweep of which the runs are cells; null: none
+ * @param platform the system and processor; null: the picture is from release 0.4 or earlier
  */
 @Persistent("pictures")
 record Origin(
@@ -62,7 +67,8 @@ record Origin(
         Map<String, String> versions,
         int revision,
         List<Part> runs,
-        SweepParts sweep) {
+        SweepParts sweep,
+        @Added String platform) {
     private static final String OF_SWEEPS = "Results.from(path)";
     private static final int LONGEST = 1 << 23; // characters; small enough to fit into memory once parsed
     private static final int LARGEST = 1 << 28; // bytes of a picture
@@ -112,7 +118,8 @@ record Origin(
                     OwnCode.of(runs.stream().flatMap(Origin::setups).toArray(Setup[]::new)),
                     name -> {});
             try {
-                text = gson.toJson(new Origin(repeat, call, null, versions(runs), Corrections.REVISION, runs, sweep));
+                text = gson.toJson(new Origin(
+                        repeat, call, null, versions(runs), Corrections.REVISION, runs, sweep, Platform.CURRENT));
                 String written = text;
                 DataFolder.readOnly(() -> gson.fromJson(written, Origin.class)); // published runs need no download
                 if (text.length() > LONGEST)
@@ -123,12 +130,19 @@ record Origin(
             if (refused != null) {
                 boolean fits = text != null && text.length() <= LONGEST;
                 text = gson.toJson(new Origin(
-                        repeat, call, refused, versions(runs), Corrections.REVISION, fits ? runs : null, sweep));
+                        repeat,
+                        call,
+                        refused,
+                        versions(runs),
+                        Corrections.REVISION,
+                        fits ? runs : null,
+                        sweep,
+                        Platform.CURRENT));
             }
             for (Part run : runs)
                 text = DataFiles.withoutFolders(text, run.experiment().setup());
             String home = System.getProperty("user.home");
-            return home.length() > 1 ? DataFiles.replaced(text, home, "~") : text; // some containers have /
+            return home.length() > 1 ? DataFiles.replaced(text, Path.of(home), "~") : text; // some containers have /
         };
     }
 
@@ -272,8 +286,13 @@ record Origin(
     }
 
     /** Looks for a data file beside the picture, then in the current folder. */
-    private static Path beside(String call, Path picture, Path file) {
+    private static Path beside(String call, Path picture, Path stored) {
+        Path file = StoredPaths.onThisSystem(stored, name -> found(picture, name));
         require(DataFiles.isBelow(file), call + " needs data beside the picture, got " + Quoted.of(file.toString()));
+        return found(picture, file);
+    }
+
+    private static Path found(Path picture, Path file) {
         Path beside = picture.resolveSibling(file);
         return Files.exists(beside) ? beside : file;
     }
@@ -327,11 +346,38 @@ record Origin(
     /** Prints how near the repeated runs came to the picture's final numbers, unless they were interrupted. */
     void compare(List<Part> repeated) {
         if (Thread.currentThread().isInterrupted()) return;
+        for (int k = 0; k < repeated.size(); k++)
+            if (repeated.get(k).rounds() < runs.get(k).rounds()) return;
+        FinalNumbers numbers = finalNumbers(repeated);
+        FinalNumbers.Match match = numbers.match();
+        PrintStream out = match == FinalNumbers.Match.DIFFERENT ? System.err : UserNotes.stream();
+        out.println(numbers.verdict());
+        if (match == FinalNumbers.Match.UP_TO_ROUNDING) out.println(platforms());
+        else if (match == FinalNumbers.Match.DIFFERENT && !Platform.CURRENT.equals(platform))
+            out.println(platforms() + " Systems round differently, and a long or unstable run can amplify that.");
+    }
+
+    /** The picture's final numbers beside those of the repeated runs. */
+    FinalNumbers finalNumbers(List<Part> repeated) {
         FinalNumbers numbers = new FinalNumbers();
         for (int k = 0; k < repeated.size(); k++) {
-            if (repeated.get(k).rounds() < runs.get(k).rounds()) return;
-            numbers.add(runs.get(k).name(), runs.get(k).last(), repeated.get(k).last());
+            Part stored = runs.get(k);
+            numbers.add(stored.name(), stored.last(), repeated.get(k).last(), tolerance(stored));
         }
-        (numbers.differ() ? System.err : UserNotes.stream()).println(numbers.verdict());
+        return numbers;
+    }
+
+    private static Tolerance tolerance(Part run) {
+        Setup setup = run.experiment().setup();
+        int clients = setup.topology().clients();
+        return TaskStarts.inFloat64(setup) ? Tolerance.ofFloat64(clients) : Tolerance.ofFloat32(run.rounds(), clients);
+    }
+
+    private String platforms() {
+        if (Platform.CURRENT.equals(platform)) return "Both were computed on " + platform + ".";
+        return (platform == null
+                        ? "The picture does not name its system"
+                        : "The picture was made on " + Quoted.of(platform))
+                + "; this is " + Platform.CURRENT + ".";
     }
 }

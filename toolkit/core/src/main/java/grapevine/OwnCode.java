@@ -57,7 +57,7 @@ record OwnCode(Function<String, List<Class<?>>> named, boolean olderVersions) {
                 .filter(type -> type.isRecord() && expected.isAssignableFrom(type))
                 .toList();
         return fitting.stream()
-                .filter(type -> olderVersions && CodeHash.of(type).equals(Optional.of(hash)))
+                .filter(type -> olderVersions && CodeHash.matches(type, hash))
                 .findFirst()
                 .or(() -> fitting.stream().findFirst())
                 .map(type -> type.asSubclass(Record.class));
@@ -92,16 +92,16 @@ record OwnCode(Function<String, List<Class<?>>> named, boolean olderVersions) {
 
     /** The names of the records in stored settings that have other code in a setup. */
     static List<String> edited(JsonElement stored, Setup setup) {
-        List<Map.Entry<String, String>> now = records(setup)
-                .map(made -> Map.entry(
-                        Text.name(made.getClass()), CodeHash.of(made.getClass()).orElse("")))
-                .toList();
+        List<Class<?>> now =
+                records(setup).<Class<?>>map(Record::getClass).distinct().toList();
         return objects(stored)
                 .filter(json -> json.has(SettingsJson.HASH))
                 .map(json -> Map.entry(
                         json.get(SettingsJson.NAME).getAsString(),
                         json.get(SettingsJson.HASH).getAsString()))
-                .filter(then -> !now.contains(then))
+                .filter(then -> now.stream()
+                        .noneMatch(type ->
+                                Text.name(type).equals(then.getKey()) && CodeHash.matches(type, then.getValue())))
                 .map(Map.Entry::getKey)
                 .distinct()
                 .toList();

@@ -9,6 +9,7 @@ import grapevine.data.internal.tables.Scaling;
 import grapevine.graph.Topology;
 import grapevine.internal.code.CellCode;
 import grapevine.internal.code.Text;
+import grapevine.internal.names.StoredPaths;
 import grapevine.internal.stored.Persistent;
 import grapevine.internal.stored.StoredComponents;
 import java.io.ByteArrayInputStream;
@@ -45,7 +46,7 @@ final class Parcel {
         static Made of(Object value) {
             if (value instanceof Record made) return new Made(made.getClass(), stored(made));
             if (value instanceof Path path)
-                return new Made(Path.class, Map.of("", path.toAbsolutePath().toString()));
+                return new Made(Path.class, Map.of("", StoredPaths.text(path.toAbsolutePath())));
             if (value instanceof Optional<?> some)
                 return new Made(Optional.class, some.isEmpty() ? Map.of() : Map.of("", some.get()));
             String kind = Text.isLambda(value) ? "a lambda" : "a " + Text.name(value.getClass());

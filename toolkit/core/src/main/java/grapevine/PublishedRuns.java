@@ -6,6 +6,7 @@ import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.Subject;
 import grapevine.core.WholeFile;
+import grapevine.internal.names.StoredPaths;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
 import java.io.IOException;
@@ -185,7 +186,9 @@ final class PublishedRuns {
 
     /** The entries with a key, which is computed only if there are any runs. */
     Stream<Entry> find(Supplier<String> key) {
-        return runs.isEmpty() ? Stream.empty() : runs.getOrDefault(key.get(), List.of()).stream();
+        if (runs.isEmpty()) return Stream.empty();
+        List<Entry> found = runs.get(key.get());
+        return (found != null ? found : runs.getOrDefault(StoredPaths.asEarlierOnWindows(key), List.of())).stream();
     }
 
     /** The entries of the run, those with most measurements first. */

@@ -786,9 +786,9 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     /**
-     * Repeats the run shown in a PNG, PDF or SVG that {@code run.chart().save(path)} wrote. The numbers are the same,
-     * bit for bit on the same kind of processor. It prints which versions differ from the picture's, and how near
-     * the final numbers came. Other data files are rejected.
+     * Repeats the run shown in a PNG, PDF or SVG that {@code run.chart().save(path)} wrote. The numbers are the same:
+     * bit for bit on the same system and processor, and up to rounding elsewhere. It prints which versions differ from
+     * the picture's, and how near the final numbers came. Other data files are rejected.
      */
     public static Run from(Path picture) {
         Origin origin = Origin.from(Run.class, picture);

@@ -14,6 +14,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import grapevine.checkpoint.internal.Format3;
 import grapevine.checkpoint.internal.SettingsMatcher;
+import grapevine.internal.names.StoredPaths;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.EarlierChannels;
@@ -97,7 +98,12 @@ final class Saved {
         if (typed != null && typed.channel().staleness() == 0 && EarlierChannels.isLegacy(saved))
             typed = typed.with("channel", typed.channel().legacy(true));
         Setup setup;
-        if (typed == null) setup = read(saved, file, stored -> EarlierReaders.ofRun(stored, saved), OwnCode.NOTEBOOK);
+        if (typed == null)
+            setup = read(
+                    saved,
+                    file,
+                    stored -> EarlierReaders.ofRun(DataFiles.onThisSystem(stored), saved),
+                    OwnCode.NOTEBOOK);
         else {
             setup = EarlierReaders.ofRun(
                     Format3Defaults.applyTo(saved) ? Format3Defaults.apply(typed, saved) : typed, saved);
@@ -121,12 +127,9 @@ final class Saved {
 
     /** Rejects an experiment whose results would differ from those of the saved one. */
     private static void requireSame(JsonObject saved, Setup now) {
-        JsonObject other = JsonParser.parseString(GSON.toJson(write(now, Path.of(""))))
-                .getAsJsonObject(); // as when read from a file: infinity is a string
-        if (Format3.isMigrated(saved) && model(saved) == null && model(other) == null)
-            other.getAsJsonObject("defaults").remove("model"); // format 3 does not name the default model
-        if (new SettingsMatcher(saved)
-                .matches(OwnCode.withoutHashes(numbers(saved)), OwnCode.withoutHashes(numbers(other)))) return;
+        JsonObject other = comparable(now, saved);
+        if (matches(saved, other) || matches(saved, StoredPaths.asEarlierOnWindows(() -> comparable(now, saved))))
+            return;
         String before = engine(saved), after = engine(other);
         throw new IllegalArgumentException("resume(path) needs the experiment that was saved, "
                 + call(saved) + (after.equals(before) || call(saved).contains(before) ? "" : before) + ", got "
@@ -134,6 +137,20 @@ final class Saved {
                 + (after.equals(before) && call(saved).equals(call(other))
                         ? "; a file or value that the call does not show has changed"
                         : ""));
+    }
+
+    /** The settings as the file of the saved run would hold them. */
+    private static JsonObject comparable(Setup now, JsonObject saved) {
+        JsonObject other = JsonParser.parseString(GSON.toJson(write(now, Path.of(""))))
+                .getAsJsonObject(); // as when read from a file: infinity is a string
+        if (Format3.isMigrated(saved) && model(saved) == null && model(other) == null)
+            other.getAsJsonObject("defaults").remove("model"); // format 3 does not name the default model
+        return other;
+    }
+
+    private static boolean matches(JsonObject saved, JsonObject other) {
+        return new SettingsMatcher(saved)
+                .matches(OwnCode.withoutHashes(numbers(saved)), OwnCode.withoutHashes(numbers(other)));
     }
 
     /**
@@ -228,7 +245,7 @@ final class Saved {
         JsonObject same = json.deepCopy();
         same.getAsJsonObject("chosen").add("learning", element(later.learning()));
         same.getAsJsonObject("defaults").remove("model");
-        return read(same, null, stored -> stored, new SettingsJson(own), later);
+        return read(same, null, DataFiles::onThisSystem, new SettingsJson(own), later);
     }
 
     private static Setup read(JsonObject json, Path file, UnaryOperator<Setup> data, SettingsJson reader, Setup like) {

@@ -7,6 +7,7 @@ import grapevine.core.History;
 import grapevine.core.NotFinite;
 import grapevine.core.WholeFile;
 import grapevine.data.internal.io.FileLocks;
+import grapevine.internal.names.StoredPaths;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
@@ -175,8 +176,12 @@ final class SavedRuns {
         return runs.containsKey(name(job));
     }
 
+    /** Its key, or the one that release 0.4 gave it on Windows if the file has only that. */
     private String name(Key job) {
-        return file == null ? null : job.key();
+        String name = file == null ? null : job.key();
+        if (name == null || runs.isEmpty() || runs.containsKey(name)) return name;
+        String earlier = StoredPaths.asEarlierOnWindows(job::key);
+        return runs.containsKey(earlier) ? earlier : name;
     }
 
     /** How many runs were found in the file. */

@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.core.Records.require;
 
 import grapevine.internal.Arguments;
+import grapevine.internal.names.StoredPaths;
 import grapevine.internal.stored.Persistent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +26,8 @@ record Saving(int rounds, Path path) {
         path = Arguments.required("checkpointEvery", path).toAbsolutePath();
         require(
                 !Files.isDirectory(path),
-                "checkpointEvery(rounds, path) needs a file, got the folder " + path + "; Path.of(\"" + path
-                        + "\", \"run\") is a file in it");
+                "checkpointEvery(rounds, path) needs a file, got the folder " + path + "; Path.of(\""
+                        + StoredPaths.text(path) + "\", \"run\") is a file in it");
     }
 
     boolean due(int round) {

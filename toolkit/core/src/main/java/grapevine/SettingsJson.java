@@ -11,6 +11,7 @@ import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.Text;
+import grapevine.internal.names.StoredPaths;
 import grapevine.internal.stored.StoredComponents;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
@@ -74,7 +75,7 @@ final class SettingsJson {
                     .forEach((name, part) -> json.add(name, element(part)));
             return json;
         }
-        if (value instanceof Path path) return new JsonPrimitive(path.toString());
+        if (value instanceof Path path) return new JsonPrimitive(StoredPaths.text(path));
         if (value instanceof Optional<?> perhaps) return element(perhaps.orElse(null));
         if (value instanceof List<?> list) {
             JsonArray array = new JsonArray();

@@ -2,6 +2,7 @@ package grapevine;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.DataType;
 import grapevine.core.Engines;
 import grapevine.core.Task;
 import grapevine.machine.Windows;
@@ -27,5 +28,13 @@ record TaskStarts(boolean fixed, boolean equal) {
         return setup.learning() instanceof OwnTask own
                 ? of(setup, own.task()).equal()
                 : !setup.training().differentStarts();
+    }
+
+    /** Whether the models are in float64. Those that learn from data are in float32. */
+    static boolean inFloat64(Setup setup) {
+        if (!(setup.learning() instanceof OwnTask own)) return false;
+        try (NDManager scope = Engines.manager(setup.runsOn())) {
+            return own.task().start(scope, setup.streams().of("start")).getDataType() == DataType.FLOAT64;
+        }
     }
 }

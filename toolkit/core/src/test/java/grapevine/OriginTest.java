@@ -22,13 +22,17 @@ import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.TestSize;
 import grapevine.internal.Version;
+import grapevine.internal.report.Platform;
+import grapevine.tasks.Agreement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -186,6 +190,49 @@ class OriginTest {
                 .chart()
                 .save(picture());
         assertEquals("All 14 final numbers equal the picture's.", notes(() -> Results.from(picture())));
+    }
+
+    @Test
+    void everyKindOfPictureFromAnotherSystemAgreesUpToRoundingAndNamesBoth() throws IOException {
+        saved(SMALL);
+        assertAgrees(7, picture -> Run.from(picture).close());
+        try (Comparison both =
+                SMALL.compare(new GossipSgd(), new GossipSgd(0.01)).run(1)) {
+            both.chart().save(picture());
+        }
+        assertAgrees(14, picture -> Comparison.from(picture).close());
+        Sweep.of(SMALL).algorithm("sgd", e -> e).seeds(1).run(1).chart().save(picture());
+        assertAgrees(7, Results::from);
+    }
+
+    private void assertAgrees(int numbers, Consumer<Path> repeat) throws IOException {
+        Path other = changed(text -> Pattern.compile("(?<=\"loss\":)[\\d.]+")
+                .matcher(text.replace(Platform.CURRENT, "Windows 11 (amd64)"))
+                .replaceAll(loss -> "" + Double.parseDouble(loss.group()) * (1 + 1e-7)));
+        assertEquals(
+                List.of(
+                        "All " + numbers + " final numbers agree with the picture's up to rounding.",
+                        "The picture was made on Windows 11 (amd64); this is " + Platform.CURRENT + "."),
+                notes(() -> repeat.accept(other)).lines().toList());
+    }
+
+    @Test
+    void anotherSeedOrRateIsADifference() throws IOException {
+        saved(SMALL);
+        assertDiffers("loss", text -> text.replace("\"seed\":0,\"centralized\"", "\"seed\":1,\"centralized\""));
+        assertDiffers("loss", text -> text.replace("\"learningRate\":0.1", "\"learningRate\":0.1001"));
+    }
+
+    @Test
+    void anotherDatumIsADifferenceAlsoIfAllNumbersAreNearZero() throws IOException {
+        saved(Experiment.ring(4).task(Agreement.from(1e-9, 2e-9, 3e-9, 4e-9)));
+        assertDiffers("consensusDistance", text -> text.replace("[4.0E-9]", "[4.1E-9]"));
+    }
+
+    private void assertDiffers(String metric, UnaryOperator<String> change) throws IOException {
+        Path other = changed(change);
+        String said = notes(() -> Run.from(other).close());
+        assertTrue(said.startsWith("The repetition differs in ") && said.contains("  " + metric + ": "), said);
     }
 
     @Test

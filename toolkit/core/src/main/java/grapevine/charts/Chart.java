@@ -20,6 +20,7 @@ import grapevine.charts.internal.render.Png;
 import grapevine.charts.internal.render.Sized;
 import grapevine.charts.internal.render.Still;
 import grapevine.internal.names.FileNames;
+import grapevine.internal.names.StoredPaths;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -252,8 +253,8 @@ public final class Chart implements Drawable {
         Path folder = file.toAbsolutePath().getParent();
         require(
                 folder == null || Files.isDirectory(folder),
-                "save(file) needs a folder that is there, got " + file + "; Files.createDirectories(Path.of(\"" + folder
-                        + "\")) makes it");
+                "save(file) needs a folder that is there, got " + file + "; Files.createDirectories(Path.of(\""
+                        + StoredPaths.text(folder) + "\")) makes it");
         return Paper.save("a chart needs", file, bytes(file));
     }
 

@@ -29,7 +29,7 @@ final class TablePage {
         for (int i = 0; i < rows; i++) row(page, table.columns(), "td", i);
         page.append("</table>\n");
         if (rows < table.rowCount())
-            page.append(String.format(Locale.ROOT, "<p>the first %d of %,d rows</p>%n", rows, table.rowCount()));
+            page.append(String.format(Locale.ROOT, "<p>the first %d of %,d rows</p>\n", rows, table.rowCount()));
         return page.append("</div>\n").toString();
     }
 

@@ -6,6 +6,7 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
@@ -25,7 +26,7 @@ record Picture(BufferedImage image) {
         Path path = DataFolder.path().resolve(folder);
         try (Stream<Path> files = Files.list(path)) {
             List<Path> pictures = files.filter(file -> file.toString().endsWith(ending))
-                    .sorted()
+                    .sorted(Comparator.comparing(Path::toString)) // Windows compares paths without case
                     .toList();
             if (pictures.size() >= least) return pictures;
             throw DataFolder.broken(path, "at least " + least + " pictures *" + ending, pictures.size());

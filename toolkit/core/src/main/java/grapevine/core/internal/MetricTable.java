@@ -137,6 +137,16 @@ public final class MetricTable {
                 .orElseGet(() -> new MetricInfo(metric, guess(metric), LINEAR, false));
     }
 
+    /** The distance between models that a value of a metric stands for; NaN if the metric is no such distance. */
+    public static double asDistance(String metric, double value, int clients) {
+        return switch (metric) {
+            case "consensusDistance" -> value;
+            case "V", "E_t" -> Math.sqrt(value / clients);
+            case "error", "meanModelError" -> Math.sqrt(value);
+            default -> Double.NaN;
+        };
+    }
+
     /** The entry of the score that follows a prefix, with words before and after its label. */
     private static Optional<MetricInfo> prefixed(String metric, String prefix, String before, String after) {
         int first = prefix.length();

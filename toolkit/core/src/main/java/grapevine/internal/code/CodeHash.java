@@ -1,6 +1,7 @@
 package grapevine.internal.code;
 
 import grapevine.core.Records;
+import grapevine.internal.names.StoredPaths;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,6 +65,12 @@ public final class CodeHash {
     public static Optional<String> of(Class<?> type) {
         return new CodeHash().ofClass(type).map(text -> DigestUtils.sha256Hex(text)
                 .substring(0, DIGITS));
+    }
+
+    /** Whether a stored hash is that of the class, whichever system and release stored it. */
+    public static boolean matches(Class<?> type, String hash) {
+        return of(type).equals(Optional.of(hash))
+                || StoredPaths.asEarlierOnWindows(() -> of(type)).equals(Optional.of(hash));
     }
 
     /** Whether the code of a value, such as a lambda, was typed into a cell. */
@@ -168,8 +175,13 @@ public final class CodeHash {
         Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
         Optional<String> kind = SNIPPET.matcher(type.getName()).find() && !type.isArray()
                 ? ofClass(type)
-                : Optional.of(value instanceof Collection<?> || value instanceof Map<?, ?> ? "" : type.getSimpleName());
+                : Optional.of(typeName(value, type));
         return kind.flatMap(name -> content(value, depth).map(text -> name + "(" + text + ")"));
+    }
+
+    private static String typeName(Object value, Class<?> type) {
+        if (value instanceof Path) return StoredPaths.typeName();
+        return value instanceof Collection<?> || value instanceof Map<?, ?> ? "" : type.getSimpleName();
     }
 
     private Optional<String> content(Object value, int depth) {
@@ -179,8 +191,8 @@ public final class CodeHash {
         boolean whole =
                 value instanceof Number && value.getClass().getPackageName().equals("java.lang");
         if (whole || value instanceof Boolean || value instanceof Character) return Optional.of(value.toString());
-        if (value instanceof String || value instanceof Path)
-            return Optional.of(DigestUtils.sha256Hex(value.toString()));
+        if (value instanceof String text) return Optional.of(DigestUtils.sha256Hex(text));
+        if (value instanceof Path path) return Optional.of(DigestUtils.sha256Hex(StoredPaths.text(path)));
         if (value.getClass().isArray() && value.getClass().getComponentType().isPrimitive())
             return Optional.of(DigestUtils.sha256Hex(serialised(value)));
         return parts(value).flatMap(parts -> {

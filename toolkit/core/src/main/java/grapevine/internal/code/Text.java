@@ -2,6 +2,7 @@ package grapevine.internal.code;
 
 import grapevine.core.Records;
 import grapevine.graph.MixingMatrix;
+import grapevine.internal.names.StoredPaths;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
@@ -61,7 +62,7 @@ public final class Text {
         if (value instanceof Long number) return number + (number == number.intValue() ? "" : "L");
         if (value instanceof Float number) return number + "f";
         if (value instanceof Character letter) return "'" + letter + "'";
-        if (value instanceof Path path) return "Path.of(" + quoted(path.toString()) + ")";
+        if (value instanceof Path path) return "Path.of(" + quoted(StoredPaths.text(path)) + ")";
         if (value instanceof Optional<?> perhaps)
             return perhaps.map(part -> "Optional.of(" + of(part) + ")").orElse("Optional.empty()");
         if (value instanceof Enum<?> constant) return name(constant.getDeclaringClass()) + "." + constant.name();

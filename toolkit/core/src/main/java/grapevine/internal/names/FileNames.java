@@ -20,8 +20,13 @@ public final class FileNames {
         try {
             return Path.of(name, more);
         } catch (InvalidPathException impossible) {
+            boolean escapes = name.chars().anyMatch(letter -> "\b\t\n\f\r".indexOf(letter) >= 0);
             throw new IllegalArgumentException(
-                    needs + "one that this system refuses: " + impossible.getReason(), impossible);
+                    needs + "one that this system refuses: " + impossible.getReason()
+                            + (escapes
+                                    ? "; in a string, \\t is a tab and \\n a line break, so write paths with /"
+                                    : ""),
+                    impossible);
         }
     }
 }

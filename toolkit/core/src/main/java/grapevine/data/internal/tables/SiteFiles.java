@@ -3,7 +3,6 @@ package grapevine.data.internal.tables;
 import grapevine.core.Records;
 import grapevine.data.internal.io.Reading;
 import grapevine.internal.names.NaturalOrder;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -160,7 +159,7 @@ public final class SiteFiles {
                     .filter(entry -> excluded == null || root.startsWith(excluded) || !entry.startsWith(excluded))
                     .map(root::relativize)
                     .filter(entry -> Stream.of(slashed(entry).split("/", -1)).noneMatch(HIDDEN.asMatchPredicate()))
-                    .sorted()
+                    .sorted(Comparator.comparing(SiteFiles::slashed))
                     .toList();
         } catch (IOException e) {
             throw Reading.unreadable(place, e);
@@ -170,7 +169,7 @@ public final class SiteFiles {
     }
 
     private static String slashed(Path entry) {
-        return entry.toString().replace(File.separatorChar, '/');
+        return entry.toString().replace(entry.getFileSystem().getSeparator(), "/");
     }
 
     /** Names what lies beside the chosen files. Tables among that get a warning, unless the user chose the files. */

@@ -1,0 +1,189 @@
+package grapevine;
+
+import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
+import static grapevine.fixtures.StoredFiles.file;
+import static grapevine.fixtures.StoredFiles.notes;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
+import grapevine.charts.PictureText;
+import grapevine.data.Csv;
+import grapevine.data.internal.tables.SiteFiles;
+import grapevine.fixtures.NotebookCells;
+import grapevine.internal.code.CodeHash;
+import grapevine.internal.names.StoredPaths;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Files go from Windows to other systems and back. Jimfs gives the paths of Windows. */
+class StoredOnWindowsTest {
+    private static final Path STORED = file(FOURTH_RELEASE, "windows");
+    private static final Experiment TABLE = on(STORED.resolve("data/t.csv"));
+
+    private final FileSystem windows = Jimfs.newFileSystem(Configuration.windows());
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void close() throws IOException {
+        windows.close();
+    }
+
+    private static Experiment on(Path table) {
+        return Experiment.ring(3).data(new Csv(table, "label")).model("softmax");
+    }
+
+    private Experiment onWindows(String name) throws IOException {
+        Path table = windows.getPath(name);
+        Files.createDirectories(table.getParent());
+        return on(Files.copy(STORED.resolve("data/t.csv"), table));
+    }
+
+    private static Sweep sweep() {
+        return Sweep.of(TABLE).algorithm("sgd", e -> e.gossipSgd()).seeds(0);
+    }
+
+    @Test
+    void settingsKeysAndCodeAreTheSameOnBothSystems() throws IOException {
+        Experiment there = onWindows(STORED + "\\data\\t.csv"), here = TABLE;
+        assertTrue(there.toString().contains("/windows/data/t.csv\")"), there.toString());
+        assertEquals(SettingsJson.element(here.setup()), SettingsJson.element(there.setup()));
+        assertEquals(Saved.name(here.setup(), ""), Saved.name(there.setup(), ""));
+    }
+
+    @Test
+    void aPictureFromWindowsAgreesUpToRounding() {
+        String said = notes(() -> Run.from(STORED.resolve("subfolder.png")).close());
+        assertTrue(said.matches("(?s).*All 7 final numbers (equal|agree with) the picture's.*"), said);
+    }
+
+    @Test
+    void aRunWithBackslashesGoesOn() {
+        assertEquals("", notes(() -> {
+            try (Run read = Run.resume(STORED.resolve("table.run"));
+                    Run typed = TABLE.resume(STORED.resolve("table.run"))) {
+                assertEquals(TABLE, read.experiment());
+                assertArrayEquals(read.run(1).models(), typed.run(1).models());
+            }
+        }));
+    }
+
+    @Test
+    void aSavedSweepWithBackslashesIsReused() throws IOException {
+        Path copy = Files.copy(STORED.resolve("sweep.json"), folder.resolve("sweep.json"));
+        assertTrue(sweep().saveTo(copy).run(2).succeeded());
+        assertEquals(-1, Files.mismatch(STORED.resolve("sweep.json"), copy));
+    }
+
+    @Test
+    void aPublishedSweepWithBackslashesAndCarriageReturnsIsReused() throws IOException {
+        String text = Files.readString(STORED.resolve("sweep.csv")).replace("\n", "\r\n");
+        Path published = Files.writeString(folder.resolve("sweep.csv"), text), computed = folder.resolve("new.json");
+        assertTrue(sweep().reuse(published).saveTo(computed).run(2).succeeded());
+        assertEquals(0, Files.size(computed));
+    }
+
+    @Test
+    void answersToJobsWithBackslashesAreTaken() throws IOException {
+        JobFile jobs = new JobFile(folder.resolve("sweep.jobs"));
+        Path table = windows.getPath("C:\\data\\t.csv");
+        byte[] earlier = StoredPaths.asEarlierOnWindows(() -> Parcel.pack(table));
+        assertTrue(new String(earlier, ISO_8859_1).contains("C:\\data\\t.csv"));
+        assertTrue(new String(Parcel.pack(table), ISO_8859_1).contains("C:/data/t.csv"));
+        Path answers = Files.createDirectory(folder.resolve("sweep.jobs.answers"));
+        Files.writeString(answers.resolve(UUID.nameUUIDFromBytes(earlier) + ".json"), "done");
+        List<String> taken = new ArrayList<>();
+        jobs.run(() -> taken.isEmpty() ? List.of(Parcel.pack(table)) : List.of(), (k, answer) -> taken.add(answer));
+        assertEquals(List.of("done"), taken);
+    }
+
+    @Test
+    void aFileWhoseNameHasABackslashIsNotTakenForOneInAFolder() throws IOException {
+        try (FileSystem linux = Jimfs.newFileSystem(Configuration.unix())) {
+            Path odd = linux.getPath("data\\t.csv"), inFolder = linux.getPath("data/t.csv");
+            Files.createDirectory(inFolder.getParent());
+            Files.createFile(inFolder);
+            assertEquals(inFolder, StoredPaths.onThisSystem(odd));
+            Files.createFile(odd);
+            assertEquals(odd, StoredPaths.onThisSystem(odd));
+            assertEquals("data\\t.csv", StoredPaths.text(odd));
+            Path missing = linux.getPath("/home/data\\t.csv");
+            assertEquals(missing, StoredPaths.onThisSystem(missing));
+        }
+    }
+
+    @Test
+    void aPictureCannotLeaveItsFolderWithBackslashes() throws IOException {
+        String text = PictureText.read(Files.readAllBytes(STORED.resolve("subfolder.png")));
+        Path picture = TABLE.topologyChart()
+                .from(() -> text.replace("data\\\\t.csv", "..\\\\t.csv"))
+                .save(folder.resolve("up.svg"));
+        assertEquals(
+                "Run.from(path) needs data beside the picture, got " + Path.of("../t.csv"),
+                assertThrows(IllegalArgumentException.class, () -> Run.from(picture))
+                        .getMessage());
+    }
+
+    @Test
+    void foldersThatNameTheUserAreLeftOutInBothSpellings() throws IOException {
+        Experiment own = onWindows("C:\\Users\\zoe\\t.csv");
+        String text = own + " " + SettingsJson.element(own.setup()) + " no file C:\\Users\\zoe\\t.csv";
+        assertFalse(DataFiles.withoutFolders(text, own.setup()).contains("zoe"));
+    }
+
+    @Test
+    void theHashOfOwnCodeIsTheSameWithWindowsPathsAndLineEnds() throws IOException {
+        String code =
+                "record Reader() {\n  String text() {\n    return file + \"\"\"\n      a\n      b\"\"\";\n  }\n}\n";
+        String here = hashes("Path.of(\"data/t.csv\")", code).get(0);
+        String path =
+                "com.google.common.jimfs.Jimfs.newFileSystem(com.google.common.jimfs.Configuration.windows()).getPath(\"data\", \"t.csv\")";
+        List<String> there = hashes(path, code.replace("\n", "\r\n"));
+        assertEquals(here, there.get(0));
+        assertNotEquals(here, there.get(1));
+    }
+
+    /** Today's hash of a record that reads a path, and that of release 0.4 on Windows, which is recognised too. */
+    private static List<String> hashes(String path, String code) throws IOException {
+        try (NotebookCells cells = new NotebookCells()) {
+            cells.run("import java.nio.file.Path;\nPath file = " + path + ";\n" + code);
+            cells.run("System.getProperties().put(\"reader\", Reader.class);");
+            Class<?> type = (Class<?>) System.getProperties().remove("reader");
+            String earlier =
+                    StoredPaths.asEarlierOnWindows(() -> CodeHash.of(type)).orElseThrow();
+            assertTrue(CodeHash.matches(type, earlier));
+            return List.of(CodeHash.of(type).orElseThrow(), earlier);
+        }
+    }
+
+    @Test
+    void theFilesOfAFolderComeInOneOrder() throws IOException {
+        for (Path sites : List.of(windows.getPath("sites"), folder.resolve("sites"))) {
+            Files.createDirectory(sites);
+            for (String name : List.of("east.csv", "North.csv", "West.csv"))
+                Files.writeString(sites.resolve(name), "a,label\n");
+            assertEquals(
+                    List.of("North.csv", "West.csv", "east.csv"),
+                    new SiteFiles(sites, null, List.of(), true)
+                            .all().stream()
+                                    .map(file -> file.getFileName().toString())
+                                    .toList());
+        }
+    }
+}
