@@ -62,7 +62,7 @@ class User(unittest.TestCase):
 
     def test_quick_start_gives_the_numbers_of_linux_and_no_warning(self) -> None:
         self.grapevine("notebooks")
-        self.assertRegex(self.grapevine("run"), r"ok +\d+ s  quickstart.ipynb")
+        self.assertRegex(self.grapevine("run"), r"\Aok +\d+ s  quickstart.ipynb .*\n\Z")
         cells = json.loads((self.folder / "build/notebooks/quickstart.ipynb").read_text("utf-8"))["cells"]
         outputs = [output for cell in cells for output in cell.get("outputs", [])]
         self.assertEqual([], [output for output in outputs if output.get("name") == "stderr"])

@@ -47,6 +47,7 @@ class Windows:
             "LANG": "C.UTF-8",
             "JAVA_HOME": rf"{home}\conda\Library\lib\jvm",
             "JAVA_TOOL_OPTIONS": " ".join([*JAVA_OPTIONS, os.environ.get("JAVA_TOOL_OPTIONS", "")]),
+            "PYTHONWARNINGS": "ignore:Unexpected error discovering local network",  # Wine: that needs winedevice.exe
             "KMP_AFFINITY": "disabled",  # Wine: no GetNumaNodeProcessorMaskEx, so PyTorch's OpenMP aborts
         }
 

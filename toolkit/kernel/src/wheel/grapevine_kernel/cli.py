@@ -9,6 +9,7 @@ import shutil
 import signal
 import sys
 import tempfile
+import warnings
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -173,6 +174,8 @@ def dispatch(installation: Installation, arguments: Sequence[str]) -> int:
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(errors="backslashreplace")  # a pipe on Windows is not UTF-8
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # instead of dying and leaving a kernel behind
+    # On Windows, pyzmq announces that it waits for messages in a thread of its own. That works, and needs no action.
+    warnings.filterwarnings("ignore", "Proactor event loop does not implement add_reader", RuntimeWarning)
     # jsonschema imports this optional parser of IRIs, which takes a second. Notebooks are validated without it.
     sys.modules.setdefault("rfc3987_syntax", None)  # type: ignore[arg-type]
     try:
