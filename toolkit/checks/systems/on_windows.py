@@ -107,15 +107,21 @@ class User(unittest.TestCase):
 
     def test_grade_gives_a_class_its_known_marks(self) -> None:
         def notebook(answer: str) -> str:
-            parts = [
+            parts: list[tuple[str, dict[str, int]]] = [
                 (f"double f(double x) {{\n{answer}\n}}", {"solution": True, "locked": False, "grade": False}),
                 ("Check.near(f(2), 4, 1e-9)", {"solution": False, "locked": True, "grade": True, "points": 1}),
                 ('Check.near(f(3), Double.parseDouble(Files.readString(Path.of("nine.txt"))), 1e-9)',
                  {"solution": False, "locked": True, "grade": True, "points": 2}),
             ]  # fmt: skip
-            cells = [
-                {"cell_type": "code", "id": f"c{n}", "source": source, "outputs": [], "execution_count": None}
-                | {"metadata": {"nbgrader": {"schema_version": 3, "grade_id": f"c{n}", **role}}}
+            cells: list[dict[str, object]] = [
+                {
+                    "cell_type": "code",
+                    "id": f"c{n}",
+                    "source": source,
+                    "outputs": [],
+                    "execution_count": None,
+                    "metadata": {"nbgrader": {"schema_version": 3, "grade_id": f"c{n}", **role}},
+                }
                 for n, (source, role) in enumerate(parts)
             ]
             kernel = {"name": "grapevine", "display_name": "Grapevine (Java)", "language": "java"}
@@ -196,15 +202,15 @@ class Western(User):
         self.exchange(self.java, lambda code: on_linux(self.folder, code))
 
     def exchange(self, here: Callable[[str], str], there: Callable[[str], str]) -> None:
-        def distances(said: str) -> dict[str, float]:
+        def sizes(said: str) -> dict[str, float]:
             return {name: float(value) for name, value in re.findall(r"(?m)^(\w+) after 22: (.*)", said)}
 
-        expected = distances(here(EXCHANGE + "write();"))
+        expected = sizes(here(EXCHANGE + "write();"))
         sweep = (self.folder / "sweep.json").read_bytes()
         said = there(EXCHANGE + "resume(); sweep(); repeat();")
-        self.assertEqual(["averaging", "first", "sites", "table"], list(distances(said)))
-        for name, distance in distances(said).items():
-            self.assertAlmostEqual(1, distance / expected[name], delta=1e-5, msg=name)
+        self.assertEqual(["averaging", "first", "sites", "table"], list(sizes(said)))
+        for name, size in sizes(said).items():
+            self.assertAlmostEqual(1, size / expected[name], delta=1e-5, msg=name)
         self.assertEqual(sweep, (self.folder / "sweep.json").read_bytes(), "the sweep was computed again")
         verdicts = re.findall(r"All \d+ final numbers (equal|agree with) the picture's.*\n(.*)", said)
         self.assertEqual(4, len(verdicts), said)

@@ -19,9 +19,11 @@ void sweep() {
     Sweep.of(experiments.get("table").get()).algorithm("sgd", e -> e.gossipSgd()).seeds(0).saveTo(Path.of("sweep.json")).run(5);
 }
 void report(String name, Run run) {
-    System.out.println("\n" + name + " after " + run.rounds() + ": " + run.value("consensusDistance"));
+    double squares = 0;
+    for (double weight : run.models()[0]) squares += weight * weight;
+    System.out.println("\n" + name + " after " + run.rounds() + ": " + squares);
 }
-// Saves each after 20 rounds, and reports where it stands two rounds later.
+// Saves each after 20 rounds, and reports the size of a client's model two rounds later.
 void write() throws IOException {
     int seed = 0;
     for (var name : List.of("t", "sites/east", "sites/North", "sites/West")) table("data/" + name + ".csv", seed++);

@@ -280,6 +280,20 @@ class Package(Case):
         self.environment["TEMP"] = str(self.folder)
         self.assertEqual(self.folder, Path(self.grapevine("job")).parents[1])
 
+    def test_on_windows_a_new_folder_waits_for_the_virus_scanner_and_yields_to_a_faster_kernel(self):
+        self.python("""if True:
+            from pathlib import Path
+            from unittest import mock
+            from grapevine_kernel.launch_folder import make_once
+            with mock.patch.object(Path, "rename", autospec=True) as rename:
+                def busy_at_first(new, path):
+                    rename.side_effect = lambda new, path: new.replace(path)
+                    raise PermissionError
+                rename.side_effect = busy_at_first
+                make_once(Path("scanned"), Path.mkdir)
+            make_once(Path("raced"), lambda new: [(new / "mine").mkdir(parents=True), Path("raced/theirs").mkdir(parents=True)])""")
+        self.assertEqual(["raced", "scanned", "theirs"], sorted(path.name for path in self.folder.rglob("*")))
+
     def test_maven_is_refused_if_its_checksum_is_wrong(self):
         class Mirror(BaseHTTPRequestHandler):
             def do_GET(self):

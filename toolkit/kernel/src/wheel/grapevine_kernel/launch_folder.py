@@ -11,11 +11,13 @@ import os
 import secrets
 import shutil
 import sys
+import time
 from collections.abc import Callable
 from pathlib import Path
 
 CODE_PAGE = "mbcs"  # Python's name for that of the system
 PLACES = ("PROGRAMDATA", "PUBLIC", "TEMP")
+PAUSES = (0.1, 0.2, 0.5, 1, 2, 4, 8)  # seconds between tries to rename
 
 
 def can_spell(text: str) -> bool:
@@ -54,14 +56,26 @@ def make_once(path: Path, make: Callable[[Path], object]) -> None:
     new = path.with_name(f"{path.name}.{secrets.token_hex(4)}.part")
     try:
         make(new)
-        new.rename(path)  # on Windows, this never replaces anything
+        _rename(new, path)
     except OSError:
         if not path.exists():
             raise
     finally:
         if new.is_dir():
-            shutil.rmtree(new)
-        new.unlink(missing_ok=True)
+            shutil.rmtree(new, ignore_errors=True)  # what stays is never used, and must not stop the start
+        else:
+            new.unlink(missing_ok=True)
+
+
+def _rename(new: Path, path: Path) -> None:
+    """Windows never replaces the path. It also refuses while a virus scanner reads the new files, so that is waited for."""
+    for pause in PAUSES:
+        try:
+            new.rename(path)
+            return
+        except PermissionError:
+            time.sleep(pause)
+    new.rename(path)
 
 
 def _own_folder(place: Path) -> Path:

@@ -15,7 +15,7 @@ def replace_process(command: list[str]) -> NoReturn:
     if sys.platform != "win32":
         os.execvp(command[0], command)  # keeps the process number, by which Jupyter and schedulers know it
     from .code_page import usable_command
-    from .windows import end_children_with_this_process
+    from .windows import end_children_with_this_process  # type: ignore[attr-defined]
 
     command = usable_command(command)
     try:

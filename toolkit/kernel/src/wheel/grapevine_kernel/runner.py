@@ -21,6 +21,7 @@ from traitlets.config import Config
 
 from .ports import reserve_ports
 
+STARTUP = 600  # seconds for a kernel to start on a busy laptop; one that dies is noticed at once
 COLORS = re.compile(r"\x1b\[[0-9;]*m")
 # The kernel's warnings about code and its notes on stale or lost values, which no shipped notebook may have.
 REMARK = re.compile(r"Warning in .*, line \d+\n| computed with the earlier `|` is gone, since ")
@@ -117,7 +118,7 @@ class _Execute(preprocessors.ExecutePreprocessor):
     def __init__(self, runner: Runner, log: IO[bytes]) -> None:
         config = Config({"KernelManager": {"cache_ports": False, **reserve_ports()}})
         super().__init__(
-            config=config, kernel_name=runner.kernel, timeout=runner.timeout, startup_timeout=120, record_timing=False
+            config=config, kernel_name=runner.kernel, timeout=runner.timeout, startup_timeout=STARTUP, record_timing=False
         )
         self.solved, self.kernel_log, self.where = runner.solved, log, ""
 
