@@ -269,10 +269,14 @@ class Western(User):
         self.assertEqual(["ok"] * len(patterns), [cell["status"] for cell in added], added)
         self.assertIn("found: [a, b, c, d, e, f]", last["text"])
 
-    def test_scripts_run_in_the_encodings_of_windows_editors(self) -> None:
-        for encoding in "utf-8-sig", "utf-16", "cp1252":
+    def test_scripts_of_windows_editors_run_or_are_told_the_encoding(self) -> None:
+        for encoding, status, expected in [
+            ("utf-8-sig", 0, "Zoë: 5 €\n"),
+            ("utf-16", 0, "Zoë: 5 €\n"),
+            ("cp1252", 2, "whose line 2 is in another encoding, such as Windows-1252; save it as UTF-8"),
+        ]:
             (self.folder / "a.jsh").write_bytes('// Notepad\r\nSystem.out.println("Zoë: 5 €");\r\n'.encode(encoding))
-            self.assertIn("Zoë: 5 €\n", self.grapevine("exec", "a.jsh"), encoding)
+            self.assertIn(expected, self.grapevine("exec", "a.jsh", status=status), encoding)
 
     def test_a_jdk_for_arm_is_told_which_one_to_install(self) -> None:
         options = self.windows.environment["JAVA_TOOL_OPTIONS"] + " -Dos.arch=aarch64"
