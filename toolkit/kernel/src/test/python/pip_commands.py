@@ -263,6 +263,7 @@ class Package(Case):
             """, "utf-8")  # fmt: skip
         said = self.grapevine("exec", script)
         self.assertRegex(said, r"children read [ -~]* and find class grapevine.JobFile\nlisted: true")
+        self.assertIn("Łódź.jobs", self.grapevine("job", "Łódź.jobs", "0", status=2))
 
     def test_on_windows_nothing_is_moved_for_a_user_within_the_code_page(self):
         home = self.as_windows_user("Zoë")

@@ -32,8 +32,9 @@ public final class EncodedCommand {
                 .skip(1)
                 .map(argument -> URLDecoder.decode(argument, StandardCharsets.UTF_8))
                 .toArray(String[]::new);
-        MethodHandles.publicLookup()
-                .findStatic(Class.forName(args[0]), "main", MethodType.methodType(void.class, String[].class))
+        Class<?> command = Class.forName(args[0]); // as for java.exe, it need not be public
+        MethodHandles.privateLookupIn(command, MethodHandles.lookup())
+                .findStatic(command, "main", MethodType.methodType(void.class, String[].class))
                 .invokeExact(decoded);
     }
 
