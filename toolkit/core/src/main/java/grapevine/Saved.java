@@ -162,7 +162,11 @@ final class Saved {
         JsonObject written = write(setup, Path.of(""), ""); // the call is no part of the name, and slow to find
         JsonObject json = JsonParser.parseString(GSON.toJson(written)).getAsJsonObject();
         try {
-            read(json, null, stored -> stored, OwnCode.of(setup));
+            read(
+                    json,
+                    null,
+                    stored -> stored.with("learning", setup.learning()),
+                    OwnCode.of(setup)); // opens no stored path
         } catch (IllegalArgumentException typed) {
             return null;
         }

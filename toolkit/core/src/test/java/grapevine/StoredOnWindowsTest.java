@@ -92,6 +92,19 @@ class StoredOnWindowsTest {
     }
 
     @Test
+    void aSweepWithTheDefaultModelIsAddedToSuchAFile() throws IOException {
+        Path copy = Files.copy(STORED.resolve("sweep.json"), folder.resolve("sweep.json"));
+        Experiment other = Experiment.ring(3).data(new Csv(STORED.resolve("data/t.csv"), "label"));
+        assertTrue(Sweep.of(other)
+                .algorithm("sgd", e -> e)
+                .seeds(0)
+                .saveTo(copy)
+                .run(1)
+                .succeeded());
+        assertTrue(Files.readString(copy).contains("/windows/data/t.csv"));
+    }
+
+    @Test
     void aPublishedSweepWithBackslashesAndCarriageReturnsIsReused() throws IOException {
         String text = Files.readString(STORED.resolve("sweep.csv")).replace("\n", "\r\n");
         Path published = Files.writeString(folder.resolve("sweep.csv"), text), computed = folder.resolve("new.json");
