@@ -35,6 +35,7 @@ public final class HeldFiles {
         }
 
         @Override
+        @SuppressWarnings("OverrideThrowableToString") // callers print the exception, and its class tells users nothing
         public String toString() {
             return getMessage();
         }
