@@ -168,9 +168,12 @@ class User(unittest.TestCase):
             for said in both.map(join, files):
                 self.assertIn("round 5", said)
 
-    def test_mxnet_learns_as_pytorch_does(self) -> None:
-        said = self.java(TWO_CLIENTS + 'Check.near(two.engine("MXNet").run(5).models(), two.run(5).models(), 1e-4)')
-        self.assertIn("Right", said)
+    def test_mxnet_continues_a_run_to_the_weights_of_linux(self) -> None:
+        go_on = 'System.out.println("\\nweights " + Arrays.toString(Run.resume(Path.of("a.run")).run(4).models()[0]));'
+        both = on_linux(self.folder, TWO_CLIENTS + 'two.engine("MXNet").run(1).save("a.run");' + go_on), self.java(go_on)
+        expected, got = (json.loads(re.findall("weights (.*)", said)[0]) for said in both)
+        self.assertEqual(len(expected), len(got))
+        self.assertLess(max(abs(a - b) for a, b in zip(expected, got)), 1e-4)
 
     def test_java_and_its_children_end_with_their_launcher(self) -> None:
         (self.folder / "Sleep.java").write_text(
