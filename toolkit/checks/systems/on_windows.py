@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import csv
 import json
 import re
 import shutil
@@ -13,10 +12,14 @@ import unittest
 import zlib
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from importlib import import_module
 from xml.etree import ElementTree
 
 import wine
 from harness import PROGRAMS, ROOT, emptied, main, on_linux
+
+sys.path.append(str(ROOT / "toolkit/kernel/src/test/python"))
+made_up = import_module("made_up_class")
 
 EXCHANGE = (PROGRAMS / "exchange.jsh").read_text("utf-8")
 TWO_CLIENTS = 'var two = Experiment.complete(2).data(new Csv(Path.of("my.csv"), "label")).model("softmax");\n'
@@ -27,6 +30,7 @@ class User(unittest.TestCase):
 
     user: str
     course: str  # the name of a folder, in the user's language
+    platform: type  # from which the user downloads a class
 
     def setUp(self) -> None:
         self.windows = wine.started(type(self).__name__, self.user)
@@ -105,37 +109,21 @@ class User(unittest.TestCase):
         self.assertIn("kept: true", after["text"])
         self.assertIn("QuasiGlobalMomentum", completed["text"])
 
-    def test_grade_gives_a_class_its_known_marks(self) -> None:
-        def notebook(answer: str) -> str:
-            parts: list[tuple[str, dict[str, int]]] = [
-                (f"double f(double x) {{\n{answer}\n}}", {"solution": True, "locked": False, "grade": False}),
-                ("Check.near(f(2), 4, 1e-9)", {"solution": False, "locked": True, "grade": True, "points": 1}),
-                ('Check.near(f(3), Double.parseDouble(Files.readString(Path.of("nine.txt"))), 1e-9)',
-                 {"solution": False, "locked": True, "grade": True, "points": 2}),
-            ]  # fmt: skip
-            cells: list[dict[str, object]] = [
-                {
-                    "cell_type": "code",
-                    "id": f"c{n}",
-                    "source": source,
-                    "outputs": [],
-                    "execution_count": None,
-                    "metadata": {"nbgrader": {"schema_version": 3, "grade_id": f"c{n}", **role}},
-                }
-                for n, (source, role) in enumerate(parts)
-            ]
-            kernel = {"name": "grapevine", "display_name": "Grapevine (Java)", "language": "java"}
-            return json.dumps({"nbformat": 4, "nbformat_minor": 5, "metadata": {"kernelspec": kernel}, "cells": cells})
-
-        source = emptied(self.folder / "source")
-        (source / "a.ipynb").write_text(notebook("/// BEGIN SOLUTION\nreturn x * x;\n/// END SOLUTION"), "utf-8")
-        (source / "nine.txt").write_text("9")
-        for student, answer in {"José": "return x * x;", "Łucja": "return x + x;"}.items():
-            (emptied(self.folder / "in" / student) / "a.ipynb").write_text(notebook(answer), "utf-8")
-        self.grapevine("grade", "in", r"source\a.ipynb", "--timeout", "600")
-        with (self.folder / "in/graded/points.csv").open(encoding="utf-8-sig") as table:
-            marks = {re.split(r"[/\\]", next(iter(row.values())))[0]: float(row["points"]) for row in csv.DictReader(table)}
-        self.assertEqual({"José": 3, "Łucja": 1}, marks)
+    def test_grade_takes_a_class_from_its_download_to_the_files_to_upload(self) -> None:
+        shutil.copytree(ROOT / "docs/homework", self.folder, dirs_exist_ok=True)
+        emptied(self.folder / "source/averaging")
+        (self.folder / "averaging.py").write_text(made_up.guide_blocks("python")[0], "utf-8")
+        for command in ["averaging.py"], ["-m", "nbgrader", "generate_assignment", "averaging"]:
+            self.windows.run("python.exe", *command, folder=self.folder)
+        everybody = made_up.students(json.loads((self.folder / "release/averaging/averaging.ipynb").read_bytes()))
+        few = {number: everybody[number] for number in (101, 103, 104, 105, 117, 129, 131)}
+        arguments = made_up.download(self.folder, self.platform, few)
+        self.assertNotIn("warning", self.grapevine("grade", *arguments, "--timeout", "600").lower())
+        made_up.check_points(self.folder, few)
+        made_up.enter_marks(self.folder, few)
+        self.assertIn("cannot be replaced; if a program such as Excel has it open", self.python("while_open.py", *arguments))
+        self.assertIn("results reused: 5,", self.grapevine("grade", *arguments))
+        made_up.check_upload(self.folder, self.platform, few)
 
     def test_job_does_a_run_by_the_printed_command(self) -> None:
         sweep = (
@@ -190,13 +178,13 @@ class User(unittest.TestCase):
 class Foreign(User):
     """A user whose name the code page cannot spell. Windows turns Ł into L for older programs, and 李 into a question mark."""
 
-    user, course = "Łukasz 李", "Ćwiczenia"
+    user, course, platform = "Łukasz 李", "Ćwiczenia", made_up.Moodle
 
 
 class Western(User):
     """A user whose name the code page can spell. Checks for which the name does not matter stand here."""
 
-    user, course = "Zoë Müller", "Übungen"
+    user, course, platform = "Zoë Müller", "Übungen", made_up.Canvas
 
     def test_files_of_linux_are_reused_on_windows(self) -> None:
         self.exchange(lambda code: on_linux(self.folder, code), self.java)
@@ -280,6 +268,9 @@ class Western(User):
         ]:
             (self.folder / "a.jsh").write_bytes('// Notepad\r\nSystem.out.println("Zoë: 5 €");\r\n'.encode(encoding))
             self.assertIn(expected, self.grapevine("exec", "a.jsh", status=status), encoding)
+
+    def test_errors_are_printed_in_utf_8_like_everything_else(self) -> None:
+        self.assertIn("ε of Zoë\n", self.java('System.err.println("ε of Zoë");'))
 
     def test_a_jdk_for_arm_is_told_which_one_to_install(self) -> None:
         options = self.windows.environment["JAVA_TOOL_OPTIONS"] + " -Dos.arch=aarch64"
