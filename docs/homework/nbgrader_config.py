@@ -2,7 +2,12 @@
 import os
 import sys
 
+from alembic.script import ScriptDirectory
 from jupyter_client.kernelspec import find_kernel_specs, get_kernel_spec
+from nbgrader import api, dbutil
+
+# For a new gradebook, nbgrader writes its own path into a file in Windows' code page, which cannot spell every user's name.
+api.get_alembic_version = lambda: ScriptDirectory(dbutil.ALEMBIC_DIR).get_current_head()
 
 os.environ["GRAPEVINE_RESERVED"] = "java.lang grapevine grapevine.teaching"  # students cannot replace what tests use
 
