@@ -18,6 +18,7 @@ from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 sys.path.insert(0, str(Path(__file__).parent))
 import maven  # noqa: E402
+import wheel_size  # noqa: E402
 
 ENGINES = ("pytorch-native-", "mxnet-native-")  # the jars that are built for one platform
 
@@ -35,13 +36,16 @@ class JarsHook(BuildHookInterface):  # type: ignore[type-arg]
         else:
             jars = {name: jar for name, jar in jars.items() if not name.startswith(ENGINES)}
         for name, jar in jars.items():
-            build_data["force_include"][str(jar)] = f"grapevine_kernel/lib/{name}"
+            packed = wheel_size.repacked(jar, Path(self.work.name))
+            build_data["force_include"][str(packed)] = f"grapevine_kernel/lib/{name}"
         engines = Path(self.work.name, "engines.txt")
         engines.write_text("\n".join(native_libraries(Path(self.root))), encoding="utf-8")
         build_data["force_include"][str(engines)] = "grapevine_kernel/engines.txt"
 
     def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:
         self.work.cleanup()
+        if not os.environ.get("GRAPEVINE_WHEEL_ENGINES"):  # a wheel with engines is passed on by hand
+            wheel_size.check(Path(artifact_path))
 
     def build(self) -> dict[str, Path]:
         """The jars by their names in the wheel."""

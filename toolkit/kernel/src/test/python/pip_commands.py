@@ -7,14 +7,18 @@ import csv
 import json
 import os
 import re
+import runpy
 import shutil
 import subprocess
 import sys
 import tempfile
 import threading
 import unittest
+import zipfile
+import zlib
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
+from types import SimpleNamespace
 
 from effort import load_tests, long, quick_java  # noqa: F401
 
@@ -254,6 +258,35 @@ class Installed(Case):
         self.grapevine("run", self.notebook("ten.ipynb", *lines, on_csv))
         self.assertTrue((self.folder / "ring.run").exists())
         self.assertIn("round 100", (self.folder / "build/notebooks/ten.html").read_text("utf-8"))
+
+
+class WheelSize(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+        self.wheel_size = SimpleNamespace(**runpy.run_path(str(SOURCES / "wheel_size.py")))
+
+    def test_a_repacked_jar_has_the_same_files_and_takes_half_the_room_in_a_wheel(self):
+        jar = next(ROOT.glob("toolkit/core/target/lib/fastutil-*.jar"))
+        copy = self.wheel_size.repacked(jar, self.folder)
+        with zipfile.ZipFile(jar) as before, zipfile.ZipFile(copy) as after:
+            sums = [{entry.filename: entry.CRC for entry in files.infolist()} for files in (before, after)]
+            self.assertEqual(*sums)
+            self.assertIn("META-INF/MANIFEST.MF", after.namelist()[:2])
+        self.assertLess(len(zlib.compress(copy.read_bytes(), 1)), jar.stat().st_size / 2)
+
+    def test_a_wheel_above_the_limit_ends_the_build_and_is_removed(self):
+        wheel = self.folder / "a.whl"
+        with zipfile.ZipFile(wheel, "w") as files:
+            files.writestr("lib/small.jar", bytes(2**20))
+            files.writestr("lib/large.jar", bytes(2**21))
+        self.wheel_size.check(wheel, wheel.stat().st_size)
+        with self.assertRaises(SystemExit) as ended:
+            self.wheel_size.check(wheel, 2**21)
+        said = "The wheel needs at most 2 MiB for PyPI, got 3.0; its largest files are large.jar (2.0), small.jar (1.0)"
+        self.assertEqual(said, ended.exception.code)
+        self.assertFalse(wheel.exists())
 
 
 @long
