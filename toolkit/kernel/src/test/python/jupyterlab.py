@@ -263,6 +263,24 @@ class JupyterLab(ControlTests, unittest.TestCase):
         self.until(f"{edge('.grapevine-chart')} < 1200 && {edge('.main-svg')} <= {edge('.grapevine-chart')} + 1")
         self.picture("film-narrow")
 
+    def test_a_styled_chart_has_its_formulas_and_minor_ticks_and_fits_a_narrow_page(self):
+        self.addCleanup(self.page.set_viewport_size, self.page.viewport_size)
+        chart = 'Experiment.ring(4).consensusOnly().run(5).chart("consensusDistance").legend(Legend.RIGHT)'
+        self.open_cells(chart + r'.names("a$\\rule{3em}{1ex}$b").y(y -> y.range(1, 10)).style(Style.SERIF.math(true))')
+        self.run_cells(1)
+        self.assert_live(1)
+        self.page.wait_for_selector(".legend path.formula")
+        box = "document.querySelector('{}').getBoundingClientRect()".format
+        rule, name = (self.page.evaluate(box(part) + ".toJSON()") for part in (".legend path.formula", ".legendtext"))
+        self.assertAlmostEqual(3 * 13, rule["width"], delta=1)
+        self.assertAlmostEqual(6, rule["left"] - name["left"], delta=2)  # the letters a and b
+        self.assertAlmostEqual(6, name["right"] - rule["right"], delta=2)
+        self.assertEqual(10, self.page.locator(".overaxes-above path.ticks").count())
+        spare = self.page.evaluate(box(".grapevine-chart") + ".width") - 680
+        self.page.set_viewport_size({"width": round(self.page.viewport_size["width"] - spare), "height": 1000})
+        self.until(f"{box('.grapevine-chart')}.width < 720 && {box('.main-svg')}.right <= {box('.grapevine-chart')}.right + 1")
+        self.picture("styled")
+
     def test_errors_notes_and_charts_are_readable_in_both_themes(self):
         (self.folder / "noted.csv").write_text("x;label\n" + "".join(f"{i * i % 7};{'ab'[i % 2]}\n" for i in range(20)))
         self.addCleanup(self.page.set_viewport_size, self.page.viewport_size)

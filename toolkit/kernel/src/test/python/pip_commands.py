@@ -267,6 +267,7 @@ class WheelSize(unittest.TestCase):
         self.folder = Path(folder.name)
         self.wheel_size = SimpleNamespace(**runpy.run_path(str(SOURCES / "wheel_size.py")))
 
+    @long
     def test_a_repacked_jar_has_the_same_files_and_takes_half_the_room_in_a_wheel(self):
         jar = next(ROOT.glob("toolkit/core/target/lib/fastutil-*.jar"))
         copy = self.wheel_size.repacked(jar, self.folder)

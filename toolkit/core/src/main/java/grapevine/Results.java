@@ -415,11 +415,21 @@ public final class Results implements Drawable {
 
     /** {@link #latex(String)} with a label for references, such as {@code tab:accuracy}; empty for none. */
     public String latex(String metric, String label) {
+        return latexTable(metric, label, null);
+    }
+
+    /** The same with another text for each number, such as {@code x -> String.format("%.1f", 100 * x)} for percentages. */
+    public String latex(String metric, String label, DoubleFunction<String> format) {
+        Arguments.required("latex", format);
+        return latexTable(metric, label, format);
+    }
+
+    private String latexTable(String metric, String label, DoubleFunction<String> format) {
         Arguments.required("latex", label);
         requireMeasured(metric);
         Map<String, Map<String, LatexTable.Entry>> entries = new LinkedHashMap<>();
         cells.forEach((setting, row) -> entries.put(setting, new LinkedHashMap<>(row)));
-        return new LatexTable(metric, sweep.parts.goal(), entries)
+        return new LatexTable(metric, sweep.parts.goal(), entries, format)
                 .text(rounds, !sweep.parts.budgets().isEmpty(), sweep.parts.seeds().length, label);
     }
 

@@ -146,7 +146,9 @@ record SweepCharts(Sweep sweep, Map<String, Map<String, Cell>> cells) {
         Map<String, SortedMap<Double, double[]>> scores = new LinkedHashMap<>();
         for (String algorithm : runs.keySet())
             scores.put(algorithm, cells.get(setting).get(algorithm).tried());
-        return Scores.along(metric, "learning rate", scores, runs);
+        Chart chart = Scores.along(metric, "learning rate", scores, runs);
+        boolean positive = scores.values().stream().allMatch(rates -> rates.isEmpty() || rates.firstKey() > 0);
+        return positive ? chart.x(x -> x.log()) : chart;
     }
 
     private static List<String> order(Stream<String> names, ToDoubleFunction<String> score, boolean highest) {

@@ -248,6 +248,7 @@ class HouseTest {
                         "grapevine.graph..",
                         "tech.tablesaw..",
                         "org.jfree..",
+                        "org.scilab.forge.jlatexmath..",
                         "org.apache.batik..",
                         "org.apache.fontbox..",
                         "org.apache.pdfbox..",

@@ -6,8 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.Chart;
+import grapevine.charts.Size;
+import grapevine.charts.Style;
+import grapevine.graph.Topology;
 import grapevine.tasks.Quadratic;
+import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Charts of sweeps whose axis is a number. */
 class SweepLinesTest {
@@ -36,6 +42,37 @@ class SweepLinesTest {
                 .algorithm("more", e -> e.gossipSgd())
                 .run(1)
                 .along("x"));
+    }
+
+    @Test
+    void learningRatesStandOnALogarithmicAxisHoweverCloseTheyAre() throws Exception {
+        Results results = Sweep.of(BOWL)
+                .algorithm("SGD", e -> e.gossipSgd())
+                .rates(0.5, 1, 1.5)
+                .seeds(0)
+                .run(1);
+        assertEquals("log", json(results.tuning()).at("/layout/xaxis/type").asText());
+    }
+
+    @Test
+    void aStyledChartOfSeveralSettingsRepeatsFromItsPdf(@TempDir Path folder) throws Exception {
+        Results results = Sweep.of(Experiment.ring(4).consensusOnly())
+                .setting("$n = 4$", e -> e)
+                .setting("star", e -> e.topology(Topology.star(4)))
+                .algorithm("SGD", e -> e.gossipSgd())
+                .seeds(0)
+                .run(5);
+        UnaryOperator<Chart> styled = chart -> chart.y(y -> y.linear())
+                .panel(1, p -> p.y(y -> y.log()))
+                .style(Style.SERIF.math(true))
+                .size(Size.TWO_COLUMNS);
+        Chart chart = styled.apply(results.chart("consensusDistance", "rounds"));
+        assertEquals("linear", json(chart).at("/layout/yaxis/type").asText());
+        assertEquals("log", json(chart).at("/layout/yaxis2/type").asText());
+        Results again = Results.from(chart.save(folder.resolve("a.pdf")));
+        assertEquals(
+                chart.json(),
+                styled.apply(again.chart("consensusDistance", "rounds")).json());
     }
 
     @Test

@@ -82,6 +82,6 @@ final class Against {
                 .toArray();
         Range exactly = Range.exactly(numbers);
         boolean far = exactly.low() > 0 && exactly.high() >= FAR * exactly.low();
-        return far ? Range.decades(numbers) : Range.of(metric, numbers);
+        return far ? Range.logarithmic(numbers) : Range.of(metric, numbers);
     }
 }

@@ -4,7 +4,7 @@ import static grapevine.core.Records.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.charts.internal.figure.CurveColors;
+import grapevine.charts.internal.figure.NamedCurve;
 import grapevine.charts.internal.figure.Panel;
 import grapevine.charts.internal.figure.PlotlyText;
 import grapevine.charts.internal.figure.StrictJson;
@@ -14,6 +14,8 @@ import grapevine.charts.internal.render.Grid;
 import grapevine.charts.internal.render.GridPage;
 import grapevine.charts.internal.render.Labels;
 import grapevine.charts.internal.render.MissingGlyphs;
+import grapevine.charts.internal.render.PageLayout;
+import grapevine.charts.internal.render.PageSize;
 import grapevine.charts.internal.render.Palette;
 import grapevine.charts.internal.render.Paper;
 import grapevine.charts.internal.render.Png;
@@ -23,6 +25,7 @@ import grapevine.internal.names.FileNames;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -52,16 +55,36 @@ public final class Chart implements Drawable {
     private final ObjectNode figure; // drawn by plotly
     private final List<Panel> still; // the figures of the still image, several for a film or a grid
     private final Grid grid; // null for all but a grid
-    private final Size size;
-    private final Supplier<String> origin;
+    private final Film film; // null for all but a film
+    private final Export export;
+    private int height;
     private String base64;
 
-    private Chart(ObjectNode figure, List<Panel> still, Grid grid, Size size, Supplier<String> origin) {
+    /**
+     * What the files of a chart hold besides its picture.
+     *
+     * @param chosen the size on paper; null if none was chosen
+     * @param fontSize that of a style, which overrules that of the size; NaN if there is none
+     */
+    private record Export(Size chosen, double fontSize, Supplier<String> origin) {
+        static final Export SCREEN = new Export(null, Double.NaN, NOWHERE);
+
+        Export from(Supplier<String> other) {
+            return new Export(chosen, fontSize, other);
+        }
+
+        /** The chosen size in the style's font; null if there is none. */
+        Size size() {
+            return chosen == null || Double.isNaN(fontSize) ? chosen : chosen.fontSize(fontSize);
+        }
+    }
+
+    private Chart(ObjectNode figure, List<Panel> still, Grid grid, Film film, Export export) {
         this.figure = figure;
         this.still = still;
         this.grid = grid;
-        this.size = size != null ? size : Size.screen(width(), height());
-        this.origin = origin;
+        this.film = film;
+        this.export = export;
     }
 
     /** A tablesaw figure in the colours and fonts of this toolkit, unless it has its own. */
@@ -72,12 +95,12 @@ public final class Chart implements Drawable {
     /** A figure that plotly can read, in the colours and fonts of this toolkit. */
     static Chart of(ObjectNode figure) {
         ObjectNode dressed = Theme.dressed(figure);
-        return new Chart(dressed, List.of(new Panel(dressed, 0, 0)), null, null, NOWHERE);
+        return new Chart(dressed, List.of(new Panel(dressed, 0, 0)), null, null, Export.SCREEN);
     }
 
     /** A film, whose still image is made of other figures. */
-    static Chart of(ObjectNode live, List<Panel> still) {
-        return new Chart(live, still, null, null, NOWHERE);
+    static Chart of(Film film) {
+        return new Chart(film.live(), film.still(), null, film, Export.SCREEN);
     }
 
     /** Charts side by side, with letters and one legend: {@code Chart.row(a, b).size(Size.TWO_COLUMNS)}. */
@@ -85,7 +108,7 @@ public final class Chart implements Drawable {
         return joined("row(charts)", charts.length, charts);
     }
 
-    /** Charts in rows and columns, with letters and one legend. Equal axes are shared. */
+    /** Charts in rows and columns, with letters and one legend. Neighbours share an equal axis. */
     public static Chart grid(int columns, Chart... charts) {
         return joined("grid(columns, charts)", columns, charts);
     }
@@ -95,26 +118,35 @@ public final class Chart implements Drawable {
         require(columns > 0, call + " needs at least 1 column, got " + columns + "; Chart.grid(2, a, b, c, d) has two");
         for (Chart chart : charts) {
             String other = chart.grid != null ? "a grid; Chart.grid(2, a, b, c, d) takes all at once" : "a film";
-            require(
-                    chart.still.size() == 1 && chart.grid == null,
-                    call + " needs charts of one plot each, got " + other);
+            require(chart.film == null && chart.grid == null, call + " needs charts of one plot each, got " + other);
             Still.require(chart.figure);
         }
         Grid grid = new Grid(
                 Math.min(columns, charts.length),
-                Arrays.stream(charts).map(chart -> chart.figure).toList());
-        return of(grid, WIDTH * grid.columns(), HEIGHT * grid.rows(), null, () -> common(charts));
+                Arrays.stream(charts).map(chart -> chart.figure).toList(),
+                "");
+        double fontSize = charts[0].export.fontSize;
+        return of(call, grid, new Export(null, fontSize, () -> common(charts)));
     }
 
-    private static Chart of(Grid grid, int width, int height, Size size, Supplier<String> origin) {
-        List<Panel> panels = grid.panels(width, height);
-        return new Chart(GridPage.of(panels, width, height), panels, grid, size, origin);
+    private static Chart of(String call, Grid grid, Export export) {
+        Size size = export.size();
+        int width = size == null ? WIDTH * grid.columns() : size.across();
+        Grid.Page page = grid.page(width, size == null ? HEIGHT * grid.rows() : size.down())
+                .orElseThrow(() -> tooNarrow(call, size));
+        return new Chart(GridPage.of(page.panels(), width, page.height()), page.panels(), grid, null, export);
+    }
+
+    private static IllegalArgumentException tooNarrow(String call, Size size) {
+        return new IllegalArgumentException(call + " needs room for the plots beside their texts, got too little"
+                + (size == null ? "" : " in a width of " + size.width() + " inches")
+                + "; choose a wider size, fewer columns, shorter names or legend(Legend.BELOW)");
     }
 
     /** The origin that all panels share; empty if they differ. */
     private static String common(Chart... charts) {
         List<String> origins = Arrays.stream(charts)
-                .map(chart -> chart.origin.get())
+                .map(chart -> chart.export.origin.get())
                 .distinct()
                 .toList();
         return origins.size() == 1 ? origins.get(0) : "";
@@ -135,9 +167,14 @@ public final class Chart implements Drawable {
         return figure.at("/layout/width").asInt();
     }
 
-    /** The height of the picture in pixels of the page. */
-    public int height() {
-        return figure.at("/layout/height").asInt();
+    /** The height of the picture in pixels of the page. It grows if the texts leave too little for the plot. */
+    public synchronized int height() {
+        if (height == 0) {
+            height = figure.at("/layout/height").asInt();
+            if (grid == null)
+                for (Panel panel : still) height = Math.max(height, panel.top() + PageLayout.height(panel.figure()));
+        }
+        return height;
     }
 
     /** The figure as plotly reads it, strict JSON: {@code data, layout, config}, and the {@code frames} of a film. */
@@ -145,15 +182,17 @@ public final class Chart implements Drawable {
         return PlotlyText.escape(Labels.live(figure)).toString();
     }
 
-    /** The same chart under another title; empty for none. */
+    /** The same chart under another title, which stands above all panels if there are several; empty for none. */
     public Chart title(String text) {
-        return change("title(text)", figure -> Words.title(figure.withObject("/layout"), Words.text(text)));
+        if (grid != null) return of("title(text)", new Grid(grid.columns(), grid.figures(), Words.text(text)), export);
+        return changeEach("title(text)", figure -> Words.title(figure.withObject("/layout"), Words.text(text)));
     }
 
     /** The same chart with another line below its title, where it says what its bands span; empty for none. */
     public Chart subtitle(String text) {
         require(text != null, "subtitle(text) needs a text, got null; subtitle(\"\") is none");
-        return change("subtitle(text)", figure -> Words.subtitle(figure.withObject("/layout"), text));
+        requireNoFilm("subtitle(text)");
+        return changeEach("subtitle(text)", figure -> Words.subtitle(figure.withObject("/layout"), text));
     }
 
     /**
@@ -162,7 +201,7 @@ public final class Chart implements Drawable {
      * @param colors one for each curve, in the order of the legend: {@code #rrggbb}, {@code rgb(r,g,b)} or a basic name
      */
     public Chart colors(String... colors) {
-        return change("colors(colors)", figure -> CurveColors.set(figure, colors));
+        return change("colors(colors)", figures -> NamedCurve.paint(figures, colors));
     }
 
     /**
@@ -170,67 +209,131 @@ public final class Chart implements Drawable {
      * "black"))}. Other curves keep their colours.
      */
     public Chart colors(Map<String, String> byName) {
-        return change("colors(byName)", figure -> CurveColors.set(figure, byName));
+        return change("colors(byName)", figures -> NamedCurve.paint(figures, byName));
     }
 
     /** The same chart with other names of its curves, in the order of the legend. */
     public Chart names(String... names) {
-        return change("names(names)", figure -> Words.names(figure, names));
+        return change("names(names)", figures -> NamedCurve.rename(figures, names));
     }
 
-    /** The same chart with its legend at another place. */
+    /** The same chart with its legend at another place. Panels have one legend; a corner is that of the last panel. */
     public Chart legend(Legend place) {
-        return change("legend(place)", figure -> place.place(figure.withObject("/layout")));
+        require(place != null, "legend(place) needs a place, got null; legend(Legend.NONE) is none");
+        requireNoFilm("legend(place)");
+        return changeEach("legend(place)", figure -> place.place(figure.withObject("/layout")));
     }
 
     /** The same chart with a changed horizontal axis: {@code chart.x(x -> x.title("round").range(0, 50))}. */
     public Chart x(UnaryOperator<ChartAxis> change) {
-        return change("x(change)", figure -> change.apply(ChartAxis.SAME).change(figure, "x"));
+        return change("x(change)", figures -> change.apply(ChartAxis.SAME).change(figures, "x"));
     }
 
     /** The same chart with a changed vertical axis: {@code chart.y(y -> y.log())}. */
     public Chart y(UnaryOperator<ChartAxis> change) {
-        return change("y(change)", figure -> change.apply(ChartAxis.SAME).change(figure, "y"));
+        return change("y(change)", figures -> change.apply(ChartAxis.SAME).change(figures, "y"));
     }
 
     /** The same heat map with a star at the cell of these two values: {@code map.star("0.9", "0.3")}. */
     public Chart star(String down, String across) {
-        return change("star(down, across)", figure -> HeatMap.star(figure, down, across));
+        return changeEach("star(down, across)", figure -> HeatMap.star(figure, down, across));
     }
 
-    private Chart change(String call, Consumer<ObjectNode> change) {
-        int plots = grid == null ? 1 : grid.figures().size();
+    /**
+     * The same chart in the style of a paper: {@code chart.style(Style.SERIF.lineWidth("ours", 2))}. The style finds
+     * curves by their present names, so call {@link #names} first.
+     */
+    public Chart style(Style style) {
+        require(style != null, "style(style) needs a style, got null; style(Style.SERIF)");
+        return change("style(style)", style::apply, new Export(export.chosen, style.points(), export.origin));
+    }
+
+    /**
+     * The same chart with one of its panels changed, while the other calls change all of them:
+     * {@code chart.panel(2, p -> p.y(y -> y.log()))}.
+     *
+     * @param index 0 for panel (a), 1 for (b); a chart of one plot has only panel 0
+     */
+    public Chart panel(int index, UnaryOperator<Chart> change) {
+        String call = "panel(index, change)";
+        requireNoFilm(call);
+        int count = plots().size();
+        require(index >= 0 && index < count, call + " needs an index from 0 to " + (count - 1) + ", got " + index);
+        require(change != null, call + " needs a change, got null; panel(0, p -> p.title(\"ring\"))");
+        if (grid == null) return change.apply(this);
+        ObjectNode own = plots().get(index);
+        Chart panel = change.apply(
+                new Chart(own, List.of(new Panel(own, 0, 0)), null, null, Export.SCREEN.from(export.origin)));
         require(
-                grid == null,
-                call + " needs a chart of one plot, got " + plots + " of them; change each before Chart.row(a, b)");
-        require(
-                still.size() == 1,
-                call + " needs a chart without frames, got a film; run.trajectories(metric) draws the same numbers");
-        ObjectNode changed = figure.deepCopy();
-        change.accept(changed);
-        JsonNode layout = changed.path("layout");
-        int width = layout.path("width").asInt(), height = layout.path("height").asInt();
-        if (Sized.is(changed)) Sized.fit(changed, width, height); // room and letters for new titles
-        return new Chart(changed, List.of(new Panel(changed, 0, 0)), null, size, origin);
+                panel != null && panel.grid == null && panel.film == null,
+                call + " needs a change that returns a chart of one plot, got " + panel);
+        Still.require(panel.figure);
+        List<ObjectNode> figures = new ArrayList<>(plots());
+        figures.set(index, panel.figure);
+        Export shared = panel.export.origin == export.origin ? export : export.from(() -> common(this, panel));
+        return of(call, new Grid(grid.columns(), figures, grid.heading()), shared);
     }
 
     /** The same chart in the size in which it will be printed: {@code chart.size(Size.ONE_COLUMN)}. */
     public Chart size(Size size) {
-        if (grid != null) return of(grid, size.across(), size.down(), size, origin);
-        Chart sized = change("size(size)", figure -> Sized.fit(figure, size.across(), size.down()));
-        return new Chart(sized.figure, sized.still, null, size, origin);
+        require(size != null, "size(size) needs a size, got null; size(Size.ONE_COLUMN)");
+        requireNoFilm("size(size)");
+        return change("size(size)", figures -> {}, new Export(size, export.fontSize, export.origin));
+    }
+
+    private void requireNoFilm(String call) {
+        require(
+                film == null,
+                call + " needs a chart without frames, got a film; run.trajectories(metric) draws the same numbers");
+    }
+
+    /** The figures that calls change: the only one, those of all panels, or the curves of a film. */
+    private List<ObjectNode> plots() {
+        return grid != null ? grid.figures() : List.of(film != null ? film.lines() : figure);
+    }
+
+    private Chart changeEach(String call, Consumer<ObjectNode> change) {
+        return change(call, figures -> figures.forEach(change));
+    }
+
+    private Chart change(String call, Consumer<List<ObjectNode>> change) {
+        return change(call, change, export);
+    }
+
+    private Chart change(String call, Consumer<List<ObjectNode>> change, Export next) {
+        List<ObjectNode> changed = plots().stream().map(ObjectNode::deepCopy).toList();
+        change.accept(changed);
+        changed.forEach(Words::requireFormulas);
+        if (grid != null) return of(call, new Grid(grid.columns(), changed, grid.heading()), next);
+        ObjectNode plot = changed.get(0);
+        if (film != null) {
+            Film other = film.with(plot);
+            return new Chart(other.live(), other.still(), null, other, next);
+        }
+        Size size = next.size();
+        if (size != null) {
+            Sized.fit(plot, size.across(), size.down());
+            if (!PageLayout.fits(plot)) throw tooNarrow(call, size);
+        }
+        return new Chart(plot, List.of(new Panel(plot, 0, 0)), null, null, next);
+    }
+
+    /** The page of its files. */
+    private PageSize paper() {
+        Size size = export.size();
+        return (size != null ? size : Size.screen(width(), height(), export.fontSize)).page(height());
     }
 
     /** The still image, with two dots per pixel of the page unless {@link #size} chose another resolution. */
     public byte[] png() {
-        return Png.of(Paper.image(still, size.page()), size.dots(), "");
+        return Png.of(Paper.image(still, paper()), paper().dots(), "");
     }
 
     /** The still image for pages and notebooks, in few colours; drawn once. */
     synchronized String base64() {
         if (base64 == null) {
-            Size screen = Size.screen(width(), height());
-            byte[] png = Png.of(Palette.reduce(Paper.image(still, screen.page())), screen.dots(), "");
+            PageSize screen = Size.screen(width(), height(), Double.NaN).page(height());
+            byte[] png = Png.of(Palette.reduce(Paper.image(still, screen)), screen.dots(), "");
             base64 = Base64.getEncoder().encodeToString(png);
         }
         return base64;
@@ -265,11 +368,11 @@ public final class Chart implements Drawable {
     private byte[] bytes(Path file) {
         String name = String.valueOf(file.getFileName());
         return switch (name.substring(name.lastIndexOf('.') + 1)) {
-            case "pdf" -> Paper.pdf(still, size.page(), origin.get());
-            case "svg" -> Paper.svg(still, size.page(), origin.get());
+            case "pdf" -> Paper.pdf(still, paper(), export.origin.get());
+            case "svg" -> Paper.svg(still, paper(), export.origin.get());
             case "png" -> {
                 MissingGlyphs.reportPng(still);
-                yield Png.of(Paper.image(still, size.page()), size.dots(), origin.get());
+                yield Png.of(Paper.image(still, paper()), paper().dots(), export.origin.get());
             }
             case "html" -> Page.whole(this).getBytes(StandardCharsets.UTF_8);
             case "json" -> json().getBytes(StandardCharsets.UTF_8);
@@ -281,7 +384,7 @@ public final class Chart implements Drawable {
 
     /** The same chart, whose PNG, PDF and SVG files contain this text in their metadata. */
     public Chart from(Supplier<String> origin) {
-        return new Chart(figure, still, grid, size, origin);
+        return new Chart(figure, still, grid, film, export.from(origin));
     }
 
     /** The same chart, whose files do not say how it was made. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.internal.figure.Range;
 import grapevine.charts.internal.figure.Words;
+import grapevine.charts.internal.render.Shapes;
 import grapevine.charts.internal.render.StillAxis;
 import grapevine.core.Quoted;
 import java.util.Arrays;
@@ -21,13 +22,15 @@ import java.util.List;
 public final class ChartAxis {
 
     /** Nothing to change. */
-    static final ChartAxis SAME = new ChartAxis(null, null, null);
+    static final ChartAxis SAME = new ChartAxis(null, null, null, null);
 
     private final String title;
     private final Range range;
     private final Boolean log;
+    private final List<Double> ticks;
 
-    private ChartAxis(String title, Range range, Boolean log) {
+    private ChartAxis(String title, Range range, Boolean log, List<Double> ticks) {
+        this.ticks = ticks;
         this.title = title;
         this.range = range;
         this.log = log;
@@ -35,7 +38,7 @@ public final class ChartAxis {
 
     /** The title of the axis; empty for none. */
     public ChartAxis title(String text) {
-        return new ChartAxis(Words.text(text), range, log);
+        return new ChartAxis(Words.text(text), range, log, ticks);
     }
 
     /** The numbers at the two ends. */
@@ -43,46 +46,71 @@ public final class ChartAxis {
         if (!(low < high) || Double.isInfinite(high - low))
             throw new IllegalArgumentException("range(low, high) needs two numbers, the smaller one first, got " + low
                     + " and " + high + "; " + (high < low ? "range(" + high + ", " + low + ")" : "range(0, 1)"));
-        return new ChartAxis(title, new Range(low, high), log);
+        return new ChartAxis(title, new Range(low, high), log, ticks);
     }
 
     /** A logarithmic axis, which leaves out zeros and negative numbers. */
     public ChartAxis log() {
-        return new ChartAxis(title, range, true);
+        return new ChartAxis(title, range, true, ticks);
     }
 
     /** A linear axis. */
     public ChartAxis linear() {
-        return new ChartAxis(title, range, false);
+        return new ChartAxis(title, range, false, ticks);
     }
 
-    /** Changes the axis of a figure. */
-    void change(ObjectNode figure, String letter) {
-        ObjectNode axis = figure.withObject("/layout/" + letter + "axis");
-        if (!axis.path("visible").asBoolean(true))
+    /** Ticks at these numbers only, as far as they lie in the range of the axis: {@code ticks(0, 50, 100)}. */
+    public ChartAxis ticks(double... numbers) {
+        if (numbers == null || !Arrays.stream(numbers).allMatch(Double::isFinite))
+            throw new IllegalArgumentException(
+                    "ticks(numbers) needs finite numbers, got " + Arrays.toString(numbers) + "; ticks(0, 50, 100)");
+        return new ChartAxis(
+                title,
+                range,
+                log,
+                Arrays.stream(numbers).sorted().distinct().boxed().toList());
+    }
+
+    /** Changes this axis in all figures that have axes, of which there must be one. */
+    void change(List<ObjectNode> figures, String letter) {
+        List<ObjectNode> plots = figures.stream()
+                .filter(figure ->
+                        figure.at("/layout/" + letter + "axis/visible").asBoolean(true))
+                .toList();
+        if (plots.isEmpty())
             throw new IllegalArgumentException(letter + "(change) needs a chart with axes, got \""
-                    + Words.title(figure.path("layout")) + "\" without");
+                    + Words.title(figures.get(0).path("layout")) + "\" without");
+        for (ObjectNode plot : plots) change(plot, letter);
+    }
+
+    private void change(ObjectNode figure, String letter) {
+        ObjectNode axis = figure.withObject("/layout/" + letter + "axis");
         if (title != null) Words.title(axis, title);
-        if (range == null && log == null) return;
-        if (!StillAxis.names(figure, letter).isEmpty())
-            throw new IllegalArgumentException(letter + "(change) needs an axis of numbers for a range or a scale, got "
-                    + "one of names: " + String.join(", ", StillAxis.names(figure, letter)));
+        if (range == null && log == null && ticks == null) return;
+        JsonNode drawn = Shapes.of(figure);
+        if (!StillAxis.names(drawn, letter).isEmpty())
+            throw new IllegalArgumentException(letter + "(change) needs an axis of numbers for "
+                    + (range == null && log == null ? "ticks" : "a range or a scale") + ", got " + "one of names: "
+                    + String.join(", ", StillAxis.names(drawn, letter)));
         if (log == Boolean.TRUE && figure.at("/layout/barmode").asText().matches("stack|relative"))
             throw new IllegalArgumentException("log() needs bars side by side, got bars on top of each other");
+        if (ticks != null) ticks.forEach(axis.put("tickmode", "array").putArray("tickvals")::add);
         boolean was = axis.path("type").asText().equals("log"), now = log == null ? was : log;
         if (range == null && now == was) return;
-        double[] numbers = StillAxis.numbers(figure, letter);
+        double[] numbers = StillAxis.numbers(drawn, letter);
         if (range == null && now && Arrays.stream(numbers).noneMatch(number -> number > 0))
             throw new IllegalArgumentException("log() needs numbers above 0, got none; linear() shows all numbers");
-        Range ends = range != null ? range : now ? Range.decades(numbers) : Range.around(numbers);
+        Range ends = range != null ? range : now ? Range.logarithmic(numbers) : Range.around(numbers);
         if (now && ends.low() <= 0)
             throw new IllegalArgumentException("range(low, high) needs numbers above 0 on a logarithmic axis, got "
                     + ends.low() + " and " + ends.high() + "; linear() shows all numbers");
         axis.remove(List.of("dtick", "autorange"));
         new Range(ends.low(), ends.high(), now).write(axis);
-        for (JsonNode trace : figure.path("data")) {
+        if (range != null) axis.put("autorange", false); // so that only panels with the same range share the axis
+        for (JsonNode trace : StillAxis.traces(figure, letter)) {
             if (range != null) ((ObjectNode) trace).put("cliponaxis", true);
-            if (now) positive((ObjectNode) trace, letter, ends.low());
+            if (now && trace.path("type").asText("scatter").equals("scatter"))
+                positive((ObjectNode) trace, letter, ends.low());
         }
     }
 
@@ -101,6 +129,7 @@ public final class ChartAxis {
     public String toString() {
         return "ChartAxis" + (title == null ? "" : " " + Quoted.of(title))
                 + (range == null ? "" : " from " + range.low() + " to " + range.high())
-                + (log == null ? "" : log ? ", logarithmic" : ", linear");
+                + (log == null ? "" : log ? ", logarithmic" : ", linear")
+                + (ticks == null ? "" : ", ticks " + ticks);
     }
 }

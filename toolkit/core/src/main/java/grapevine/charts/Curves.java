@@ -90,7 +90,7 @@ public final class Curves {
                 .flatMap(curve -> curve.points().stream())
                 .mapToDouble(Series.Point::x)
                 .toArray();
-        if (log) Range.decades(places).write(plot.axis("x", unit.words()));
+        if (log) Range.logarithmic(places).write(plot.axis("x", unit.words()));
         else if (axis.equals("rounds")) plot.rounds((int) Math.max(until, last));
         else Range.upTo(last / unit.size()).write(plot.axis("x", unit.words()));
         return Chart.of(plot.figure);

@@ -12,8 +12,9 @@ import grapevine.charts.internal.figure.Thinned;
 import grapevine.charts.internal.figure.Words;
 import grapevine.charts.internal.render.Frame;
 import grapevine.charts.internal.render.GridPage;
-import grapevine.charts.internal.render.Labels;
 import grapevine.charts.internal.render.Sized;
+import grapevine.charts.internal.render.StillAxis;
+import grapevine.charts.internal.text.Typesetter;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import java.util.ArrayList;
@@ -44,15 +45,15 @@ public final class Film {
     private final String metric;
     private final List<Measurement> frames;
     private final JsonNode graph;
-    private final JsonNode lines;
-    private final boolean log;
+    private final ObjectNode lines;
+    private final boolean log; // whether the colours are
     private final Range colors;
 
     private Film(History history, String metric, List<List<Integer>> neighbors) {
         List<Measurement> rows = Curves.measured(history, metric);
         this.metric = metric;
         this.frames = Thinned.evenly(rows, FRAMES);
-        this.lines = Trajectories.of(history, metric, neighbors.size()).figure();
+        this.lines = Trajectories.of(history, metric, neighbors.size()).figure().deepCopy();
         this.log = lines.at("/layout/yaxis/type").asText().equals("log");
         String legend = (log ? "log₁₀ of " : "") + Quantity.words(metric);
         this.graph = TopologyDrawing.of("", neighbors, new double[neighbors.size()], legend)
@@ -61,6 +62,28 @@ public final class Film {
         this.colors = Range.exactly(
                 rows.stream().flatMapToDouble(row -> Arrays.stream(shades(row))).toArray());
         graph.withObject("/data/1/marker").put("cmin", colors.low()).put("cmax", colors.high());
+    }
+
+    private Film(Film film, ObjectNode lines) {
+        this.metric = film.metric;
+        this.frames = film.frames;
+        this.lines = lines;
+        this.log = film.log;
+        this.colors = film.colors;
+        ObjectNode inSameFont = film.graph.deepCopy();
+        inSameFont.withObject("/layout").set("font", lines.at("/layout/font").deepCopy());
+        Typesetter.of(lines).write(inSameFont);
+        this.graph = inSameFont;
+    }
+
+    /** The figure of its curves. */
+    ObjectNode lines() {
+        return lines;
+    }
+
+    /** The same film with a changed figure of its curves. */
+    Film with(ObjectNode changed) {
+        return new Film(this, changed);
     }
 
     /**
@@ -72,8 +95,7 @@ public final class Film {
      */
     public static Chart of(History history, String metric, List<List<Integer>> neighbors) {
         Trajectories.require("film", history, metric, neighbors.size());
-        Film film = new Film(history, metric, neighbors);
-        return Chart.of(film.live(), film.still());
+        return Chart.of(new Film(history, metric, neighbors));
     }
 
     /** The numbers that become colours. */
@@ -93,10 +115,9 @@ public final class Film {
         return TopologyDrawing.colors(row.values().get(metric), shades(row), colors);
     }
 
-    private ObjectNode live() {
+    ObjectNode live() {
         ObjectNode left = graph(frames.get(0)), right = lines.deepCopy();
         Sized.shrink(left, 0.7);
-        Labels.axes(right, WIDTH - GRAPH - 114, HEIGHT - 52 - CONTROLS);
         new Frame(16, 20, 52, CONTROLS).write(left.withObject("/layout").put("width", GRAPH));
         new Frame(90, 24, 52, CONTROLS).write(right.withObject("/layout").put("width", WIDTH - GRAPH));
         for (ObjectNode part : List.of(left, right))
@@ -129,8 +150,8 @@ public final class Film {
     private ObjectNode cursor(Measurement row) {
         Plot plot = new Plot("", WIDTH, HEIGHT);
         List<double[]> ends = new ArrayList<>();
-        for (JsonNode end : lines.at("/layout/yaxis/range"))
-            ends.add(new double[] {row.round(), log ? Math.pow(10, end.asDouble()) : end.asDouble()});
+        Range height = StillAxis.range(lines, "y");
+        for (double end : new double[] {height.low(), height.high()}) ends.add(new double[] {row.round(), end});
         return plot.silent("round", ends, Theme.LINE, 1.4);
     }
 
@@ -165,7 +186,7 @@ public final class Film {
                 milliseconds);
     }
 
-    private List<Panel> still() {
+    List<Panel> still() {
         List<Panel> panels = new ArrayList<>();
         ObjectNode below = lines.deepCopy();
         List<Measurement> shown = Thinned.evenly(frames, STILLS);

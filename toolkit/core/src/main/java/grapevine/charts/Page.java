@@ -46,6 +46,7 @@ final class Page {
                 + (chart.isDrawn() ? image(chart) : "<p>" + Html.escaped(chart.toString()) + "</p>")
                 + "</div>\n"
                 + (library ? "<script>" + library() + "</script>\n" : "")
+                + (json.contains("\"formulas\":[") ? "<script>" + resource("formulas.js") + "</script>\n" : "")
                 + "<script>"
                 + resource("chart.js").replace("\"CHART\"", "\"" + id + "\"").replace("\"FIGURE\"", json)
                 + "</script>\n";

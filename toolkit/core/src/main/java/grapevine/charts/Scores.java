@@ -85,7 +85,7 @@ public final class Scores {
         double[] places =
                 points(lines).stream().mapToDouble(Series.Point::x).sorted().toArray();
         boolean log = places[0] > 0 && places[places.length - 1] >= FAR * places[0];
-        (log ? Range.decades(places) : Range.around(places)).write(plot.axis("x", across));
+        (log ? Range.logarithmic(places) : Range.around(places)).write(plot.axis("x", across));
         return Chart.of(plot.figure);
     }
 
@@ -105,10 +105,10 @@ public final class Scores {
         double[] numbers = points(scores).stream()
                 .flatMapToDouble(point -> {
                     double[] ends = band.around(point.numbers());
-                    return DoubleStream.of(log ? point.mean() : ends[0], ends[1]);
+                    return DoubleStream.of(log && ends[0] <= 0 ? point.mean() / 2 : ends[0], ends[1]);
                 })
                 .toArray();
-        Range height = log ? Range.decades(numbers) : Range.linear(metric, numbers);
+        Range height = log ? Range.logarithmic(numbers) : Range.linear(metric, numbers);
         for (Series series : scores) {
             series.bars(plot, band, height);
             series.means(plot, mode, height, 2, mode.equals(Plot.DOTS) ? 9 : 7);

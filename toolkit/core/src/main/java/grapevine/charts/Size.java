@@ -98,9 +98,14 @@ public record Size(double width, double height, double letters, int dots) {
         return dpi(perInch);
     }
 
-    /** A chart on a screen: 96 pixels to an inch, and two dots to a pixel. */
-    static Size screen(int width, int height) {
-        return new Size(width / 96.0, height / 96.0, 9, 192);
+    /**
+     * A chart on a screen, with two dots to a pixel.
+     *
+     * @param fontSize in points; NaN for 9, which gives 96 pixels to an inch
+     */
+    static Size screen(int width, int height, double fontSize) {
+        double points = Double.isNaN(fontSize) ? 9 : fontSize, perInch = POINTS * Theme.PIXELS / points;
+        return new Size(width / perInch, height / perInch, points, (int) Math.round(2 * perInch));
     }
 
     /** The width in pixels of the page. */
@@ -113,7 +118,8 @@ public record Size(double width, double height, double letters, int dots) {
         return (int) Math.round(height * POINTS * Theme.PIXELS / letters);
     }
 
-    PageSize page() {
-        return new PageSize(width, height, dots, across(), down());
+    /** The page of a chart that is this many pixels high, which may be more than {@link #down}. */
+    PageSize page(int pixels) {
+        return new PageSize(width, pixels == down() ? height : height * pixels / down(), dots, across(), pixels);
     }
 }

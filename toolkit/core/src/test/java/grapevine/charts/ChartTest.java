@@ -33,7 +33,7 @@ import tech.tablesaw.plotly.components.Figure;
 import tech.tablesaw.plotly.components.Layout;
 import tech.tablesaw.plotly.traces.BarTrace;
 import tech.tablesaw.plotly.traces.HeatmapTrace;
-import tech.tablesaw.plotly.traces.HistogramTrace;
+import tech.tablesaw.plotly.traces.PieTrace;
 import tech.tablesaw.plotly.traces.ScatterTrace;
 
 @Tag("slow")
@@ -228,12 +228,12 @@ class ChartTest {
 
     @Test
     void aKindWithoutStillImageIsShownLive() {
-        Chart chart = Chart.of(
-                new Figure(HistogramTrace.builder(new double[] {1, 2, 2}).build()));
+        Chart chart = Chart.of(new Figure(
+                PieTrace.builder(new Object[] {"a", "b"}, new double[] {1, 2}).build()));
         assertFalse(chart.html().contains("<img"));
         Exception e = assertThrows(IllegalArgumentException.class, chart::png);
         assertEquals(
-                "a still image needs scatter traces, bars or a heat map, got histogram; "
+                "a still image needs scatter traces, bars, histograms, box plots or a heat map, got pie; "
                         + "chart.save(Path.of(\"chart.html\")) writes the live chart",
                 e.getMessage());
     }

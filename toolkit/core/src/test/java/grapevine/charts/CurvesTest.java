@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.charts.internal.figure.Look;
 import grapevine.core.History;
+import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -48,8 +50,12 @@ class CurvesTest {
         JsonNode json = json(SampleHistories.chart(history));
         assertEquals("log", json.at("/layout/yaxis/type").asText());
         assertEquals("[null,0.5,0.02]", json.at("/data/0/y").toString());
-        assertEquals("[-2.03,0.03]", json.at("/layout/yaxis/range").toString()); // two decades, and 1.5 % at each end
-        assertTrue(SampleHistories.chart(history).png().length > 0);
+        double air = (0.04 + 0.015 * 1.08) * Math.log10(0.5 / 0.02); // 4 %, and then 1.5 % for whole dots
+        assertEquals(Math.log10(0.02) - air, json.at("/layout/yaxis/range/0").asDouble(), 1e-12);
+        assertEquals(Math.log10(0.5) + air, json.at("/layout/yaxis/range/1").asDouble(), 1e-12);
+        PrintedChart printed = PrintedChart.of(SampleHistories.chart(history));
+        assertEquals(
+                printed.x("1") - 3, printed.area(Look.color("D-SGD"), 0, 720).getMinX(), 1); // the dot of round 1
     }
 
     private static JsonNode decades(double... ends) throws Exception {
@@ -59,8 +65,8 @@ class CurvesTest {
 
     @Test
     void aLogarithmicAxisIsLabelledAtDecadesOrOnAShortOneAtOneTwoAndFive() throws Exception {
-        assertEquals("\"D2\"", decades(0.2, 0.7).toString());
-        assertEquals("1", decades(0.02, 0.7).toString());
+        assertEquals("\"D2\"", decades(0.1, 0.7).toString());
+        assertEquals("1", decades(0.002, 0.7).toString());
         assertEquals("1", decades(1e-9, 1).toString());
         assertEquals("4", decades(1e-20, 1e15).toString());
     }
@@ -113,7 +119,9 @@ class CurvesTest {
         assertEquals(
                 "[1.0,null,3.0]",
                 json(SampleHistories.chart(history)).at("/data/0/y").toString());
-        assertTrue(SampleHistories.chart(history).png().length > 0);
+        PrintedChart printed = PrintedChart.of(SampleHistories.chart(history));
+        assertEquals(0, printed.area(Look.color("D-SGD"), 200, 600).getWidth());
+        assertEquals(printed.y("3"), printed.area(Look.color("D-SGD"), 600, 720).getCenterY(), 1.5);
     }
 
     @Test

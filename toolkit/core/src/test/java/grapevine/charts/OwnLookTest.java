@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import grapevine.charts.internal.figure.Look;
+import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
+import java.awt.geom.Rectangle2D;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -98,7 +101,9 @@ class OwnLookTest {
     void anyMetricCanStandOnALogarithmicAxisAndBack() {
         Chart log = CHART.y(y -> y.log()), linear = log.y(y -> y.linear());
         assertEquals("log", log.figure().at("/layout/yaxis/type").asText());
-        assertEquals(-1, log.figure().at("/layout/yaxis/range/0").asDouble(), 0.02); // a tenth
+        assertEquals(
+                Math.log10(0.1), log.figure().at("/layout/yaxis/range/0").asDouble(), 0.06); // the numbers and some air
+        assertEquals(Math.log10(0.9), log.figure().at("/layout/yaxis/range/1").asDouble(), 0.06);
         assertEquals("linear", linear.figure().at("/layout/yaxis/type").asText());
         assertFalse(linear.figure().at("/layout/yaxis").has("dtick"));
     }
@@ -108,7 +113,10 @@ class OwnLookTest {
         Chart log = SampleHistories.chart(SampleHistories.of("loss", new double[] {0}, new double[] {2}))
                 .y(y -> y.log());
         assertEquals("[null,2.0]", log.figure().at("/data/0/y").toString());
-        assertTrue(log.png().length > 0);
+        PrintedChart printed = PrintedChart.of(log);
+        Rectangle2D dot = printed.area(Look.color("D-SGD"), 0, log.width());
+        assertEquals(printed.y("2"), dot.getCenterY(), 1.5);
+        assertTrue(dot.getWidth() < 8, "one dot and no line: " + dot);
     }
 
     @Test

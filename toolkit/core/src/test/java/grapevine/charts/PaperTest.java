@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.charts.internal.render.PaperFont;
 import grapevine.fixtures.SampleHistories;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import javax.imageio.ImageIO;
 import org.apache.pdfbox.Loader;
@@ -149,12 +147,13 @@ class PaperTest {
     }
 
     @Test
-    void aChartOfManyCurvesMayBeHigherThanAnyPaper() {
+    void aChartOfManyCurvesMayBeHigherThanAnyPaper() throws Exception {
         Layout high = Layout.builder("high").width(300).height(12_000).build();
         double[] places = {1, 2};
         Chart chart =
                 Chart.of(new Figure(high, ScatterTrace.builder(places, places).build()));
-        assertTrue(chart.png().length > 0);
+        BufferedImage image = ImageIO.read(new ByteArrayInputStream(chart.png()));
+        assertEquals(List.of(600, 24_000), List.of(image.getWidth(), image.getHeight()));
     }
 
     @Test
@@ -184,14 +183,6 @@ class PaperTest {
                     Files.readAllBytes(
                             SampleHistories.chart(SampleHistories.accuracy()).save(folder.resolve(name))),
                     name);
-    }
-
-    @Test
-    void whereDejaVuSansIsMissingAnotherFontIsEmbedded() throws Exception {
-        try (PDDocument pdf = new PDDocument();
-                PaperFont font = new PaperFont(pdf, Optional.empty())) {
-            assertTrue(font.mapFont(null, null).getName().endsWith("LiberationSans"));
-        }
     }
 
     @Test

@@ -7,14 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.internal.render.StillAxis;
-import grapevine.charts.internal.render.StillTraces;
 import grapevine.core.History;
 import grapevine.core.Subject;
+import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jfree.chart.plot.XYPlot;
 import org.junit.jupiter.api.Test;
 
 /** The pictures of a sweep: dots, heat maps and ranks. */
@@ -45,7 +44,11 @@ class ScoresTest {
         assertEquals(1.07, json.at("/data/3/x/0").asDouble(), 1e-12);
         assertEquals("#0072B2", json.at("/data/3/marker/color").asText());
         assertEquals("Chart: accuracy by setting (SGD, KL)", chart.toString());
-        assertTrue(chart.png().length > 0);
+        PrintedChart printed = PrintedChart.of(chart);
+        assertEquals(
+                printed.y("0.8"),
+                printed.area("#0072B2", printed.x("mild"), printed.x("KL") - 40).getCenterY(),
+                1.5);
     }
 
     @Test
@@ -53,9 +56,9 @@ class ScoresTest {
         Map<String, Map<String, History>> scores = Map.of("KL", Map.of("harsh", seeds("KlAdam", 0.8, 0.8)));
         JsonNode json = json(Scores.of(List.of("mild", "harsh"), scores, "accuracy", Band.RANGE));
         assertEquals(List.of("mild", "harsh"), StillAxis.names(json, "x"));
-        assertEquals(-0.5, StillAxis.of(json, "x").getLowerBound());
-        assertEquals(1.5, StillAxis.of(json, "x").getUpperBound());
-        assertArrayEquals(new double[] {1}, new StillTraces(new XYPlot(), json).places(json.at("/data/1"), "x"));
+        assertEquals(-0.5, StillAxis.range(json, "x").low());
+        assertEquals(1.5, StillAxis.range(json, "x").high());
+        assertArrayEquals(new double[] {1}, StillAxis.places(json, json.at("/data/1"), "x"));
     }
 
     @Test
@@ -64,7 +67,11 @@ class ScoresTest {
         JsonNode json =
                 json(Scores.of(List.of("only"), Map.of("SGD", Map.of("only", history)), "error", Band.DEVIATION));
         assertEquals("log", json.at("/layout/yaxis/type").asText());
-        assertEquals(0.1, json.at("/data/0/y/0").asDouble(), 1e-12);
+        double lowest = 0.255 / 2, highest = 0.255 + 0.49 / Math.sqrt(2);
+        assertEquals(
+                lowest / Math.pow(highest / lowest, 0.04),
+                json.at("/data/0/y/0").asDouble(),
+                1e-12);
         assertEquals(0.255, json.at("/data/1/y/0").asDouble(), 1e-12);
     }
 
@@ -96,6 +103,8 @@ class ScoresTest {
         assertEquals("[\"KL\",\"SGD\"]", json.at("/layout/yaxis/ticktext").toString()); // upwards
         assertEquals(
                 "[\"the paper\",\"here\"]", json.at("/layout/xaxis/ticktext").toString());
-        assertTrue(chart.png().length > 0);
+        PrintedChart printed = PrintedChart.of(chart);
+        assertTrue(printed.x("the paper") < printed.x("here"));
+        assertTrue(printed.y("SGD") < printed.y("KL")); // the names at the left
     }
 }

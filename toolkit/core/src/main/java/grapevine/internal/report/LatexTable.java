@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,8 +19,10 @@ import java.util.stream.Stream;
  *
  * @param goal a metric, and whether its highest or lowest value is best, if the sweep defines this; else null
  * @param cells a row per setting, a column per algorithm
+ * @param format the text of each number; null for three decimals
  */
-public record LatexTable(String metric, Goal goal, Map<String, Map<String, Entry>> cells) {
+public record LatexTable(
+        String metric, Goal goal, Map<String, Map<String, Entry>> cells, DoubleFunction<String> format) {
     private static final double SMALL = 1e-3; // numbers below it are written with a power of ten
     private static final double CHARACTER = 5, BETWEEN_COLUMNS = 12; // points
     private static final double ALWAYS_FITS = 160; // into any column, also in capitals or a font of 12 points
@@ -103,7 +106,8 @@ public record LatexTable(String metric, Goal goal, Map<String, Map<String, Entry
         for (int column = 0; column < rows.get(0).size(); column++) {
             int longest = 0;
             for (List<String> row : rows) {
-                String printed = row.get(column).replace("\\mathbf", "").replaceAll("\\\\[a-zA-Z]+", "x");
+                String printed =
+                        row.get(column).replaceAll("\\\\(math|text)bf", "").replaceAll("\\\\[a-zA-Z]+", "x");
                 longest = Math.max(longest, printed.replaceAll("[${}^]", "").length());
             }
             width += CHARACTER * longest + BETWEEN_COLUMNS;
@@ -136,11 +140,19 @@ public record LatexTable(String metric, Goal goal, Map<String, Map<String, Entry
         double mean = cell.mean(metric);
         if (!Double.isFinite(mean)) return LatexText.escape(cell.text(metric));
         String number = number(mean, cell.deviation(metric));
+        if (format != null) return number(mean, Double.NaN).equals(top) ? "\\textbf{" + number + "}" : number;
         return "$" + (number(mean, Double.NaN).equals(top) ? "\\mathbf{" + number + "}" : number) + "$";
     }
 
+    /** A number in the user's format, as text with a real minus sign. */
+    private String formatted(double number) {
+        String text = String.valueOf(format.apply(number));
+        return text.startsWith("-") ? "$-$" + LatexText.escape(text.substring(1)) : LatexText.escape(text);
+    }
+
     /** Such as {@code 0.912 \pm 0.004} or {@code (1.234 \pm 0.567) \cdot 10^{-8}}. */
-    private static String number(double mean, double deviation) {
+    private String number(double mean, double deviation) {
+        if (format != null) return formatted(mean) + (Double.isNaN(deviation) ? "" : " $\\pm$ " + formatted(deviation));
         double size = Math.abs(mean);
         int power = size > 0 && size < SMALL ? (int) Math.floor(Math.log10(size)) : 0;
         double unit = Math.pow(10, power);

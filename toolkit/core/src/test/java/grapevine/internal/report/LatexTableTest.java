@@ -55,6 +55,15 @@ class LatexTableTest {
     }
 
     @Test
+    void aFormatWritesEachNumberAndDecidesWhichLookEqual() {
+        Results results = sweep("accuracy", 0.814, 0.809, -0.5).seeds(0, 1).run(1);
+        String table = results.latex("accuracy", "", x -> Math.round(100 * x) + "%");
+        assertEquals(
+                "\\textbf{81\\% $\\pm$ 0\\%} & \\textbf{81\\% $\\pm$ 0\\%} & $-$50\\% $\\pm$ 0\\% \\\\",
+                table.lines().toList().get(8));
+    }
+
+    @Test
     void aWideTableSpansBothColumnsAndANarrowOneNeedsNoShrinking() {
         Sweep narrow = sweep("accuracy", 1, 2, 3).seeds(0);
         assertFalse(narrow.run(0).latex().contains("resizebox"));

@@ -63,6 +63,11 @@ public record Look(String color, String dash, String symbol) {
         return looks;
     }
 
+    /** The look of the i-th curve of a paper, whichever others a chart shows. */
+    public static Look inOrder(int i) {
+        return look(SPARE.get(i % SPARE.size()), i);
+    }
+
     private static Look look(String color, int dash) {
         return new Look(color, DASHES.get(dash % DASHES.size()), SYMBOLS.get(dash % SYMBOLS.size()));
     }

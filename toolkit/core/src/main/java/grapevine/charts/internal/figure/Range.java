@@ -17,7 +17,9 @@ import java.util.stream.DoubleStream;
 public record Range(double low, double high, boolean log) {
 
     private static final double AIR = 0.04; // around the numbers
-    private static final double RIM = 0.015; // so that dots at the ends are whole
+
+    /** The share of its length by which an axis is longer at both ends, so that dots there are whole. */
+    public static final double RIM = 0.015;
 
     public Range(double low, double high) {
         this(low, high, false);
@@ -31,7 +33,7 @@ public record Range(double low, double high, boolean log) {
     /** Around all finite numbers of a metric; logarithmic if it usually spreads over decades and one is above 0. */
     public static Range of(String metric, double... numbers) {
         boolean log = Quantity.spreads(metric) && DoubleStream.of(numbers).anyMatch(number -> number > 0);
-        return log ? decades(numbers) : linear(metric, numbers);
+        return log ? logarithmic(numbers) : linear(metric, numbers);
     }
 
     /** Around all finite numbers of a metric, and within 0 and 1 if it is a share. */
@@ -55,6 +57,30 @@ public record Range(double low, double high, boolean log) {
         DoubleSummaryStatistics ends = ends(numbers);
         if (ends.getCount() == 0) return new Range(0, 1);
         return new Range(ends.getMin(), ends.getMax() > ends.getMin() ? ends.getMax() : ends.getMin() + 1);
+    }
+
+    /** Around the finite numbers above 0 on a logarithmic axis, with some air. */
+    public static Range logarithmic(double... numbers) {
+        DoubleSummaryStatistics ends =
+                ends(DoubleStream.of(numbers).filter(number -> number > 0).toArray());
+        if (ends.getCount() == 0) return new Range(0.1, 1, true);
+        if (ends.getMax() > ends.getMin() * (1 + 1e-9))
+            return new Range(ends.getMin(), ends.getMax(), true).widened(AIR);
+        return new Range(
+                Math.max(Double.MIN_VALUE, ends.getMin() / 2), Math.min(Double.MAX_VALUE, 2 * ends.getMax()), true);
+    }
+
+    /** Longer at both ends by a share of its length. */
+    public Range widened(double share) {
+        if (!log) return new Range(low - share * (high - low), high + share * (high - low));
+        double factor = Math.pow(10, share * (Math.log10(high) - Math.log10(low)));
+        return new Range(Math.max(Double.MIN_VALUE, low / factor), Math.min(Double.MAX_VALUE, high * factor), true);
+    }
+
+    /** Where a number lies, from 0 at the lower end to 1 at the upper one. */
+    public double share(double number) {
+        if (!log) return (number - low) / (high - low);
+        return (Math.log10(number) - Math.log10(low)) / (Math.log10(high) - Math.log10(low));
     }
 
     /** Whole decades around the finite numbers above 0. */

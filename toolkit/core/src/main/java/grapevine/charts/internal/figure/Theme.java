@@ -3,6 +3,7 @@ package grapevine.charts.internal.figure;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.internal.text.Typeface;
 import java.awt.Color;
 import java.awt.Font;
 import java.awt.GraphicsEnvironment;
@@ -22,8 +23,10 @@ public final class Theme {
             List.of("#0072B2", "#E69F00", "#009E73", "#CC79A7", "#D55E00", "#56B4E9", "#444444", "#F0E442");
 
     public static final String INK = "#333333";
+    private static final String BLACK = "#000000";
     public static final String PALE_INK = "#666666";
     public static final String GRID = "#E4E4E4";
+    public static final String NO_COLOR = "rgba(0,0,0,0)";
     public static final String LINE = "#888888";
     static final String FONT = "DejaVu Sans";
     public static final int WIDTH = 720;
@@ -44,12 +47,13 @@ public final class Theme {
     private static final String USUAL =
             """
             {layout: {width: 720, height: 420, margin: {l: 76, r: 24, t: 52, b: 58}, xaxis: AXIS, yaxis: AXIS,
-                font: {family: 'DejaVu Sans, Verdana, sans-serif', size: 13, color: 'INK'},
+                font: {family: 'FAMILY', size: 13, color: 'INK'},
                 paper_bgcolor: '#FFFFFF', plot_bgcolor: '#FFFFFF'},
              config: {displaylogo: false, displayModeBar: 'hover',
                 modeBarButtonsToRemove: ['select2d', 'lasso2d', 'autoScale2d', 'toggleSpikelines']}}
             """
                     .replace("AXIS", AXIS)
+                    .replace("FAMILY", Typeface.SANS.css())
                     .replace("INK", INK)
                     .replace("GRID", GRID)
                     .replace("LINE", LINE);
@@ -67,6 +71,12 @@ public final class Theme {
             Words.title(layout, Words.title(layout));
             layout.withObject("/title").put("x", 0).put("xref", "paper").put("xanchor", "left");
         }
+        if (layout.get("yaxis2") instanceof ObjectNode second) {
+            ObjectNode usual = StrictJson.read(USUAL).withObject("/layout/yaxis");
+            layout.set(
+                    "yaxis2", Plot.merge(usual, second).put("showgrid", false).put("zeroline", false));
+        }
+        Histograms.chooseBins(dressed);
         int index = 0;
         for (JsonNode trace : dressed.withArray("/data")) colour((ObjectNode) trace, index++);
         return dressed;
@@ -76,7 +86,7 @@ public final class Theme {
         String type = trace.path("type").asText("scatter");
         if (type.equals("heatmap")) scale(trace, "z", SHADES);
         if (trace.at("/marker/color/0").isNumber()) scale(trace.withObject("/marker"), "c", SCALE);
-        if (!Set.of("scatter", "bar", "histogram").contains(type)) return;
+        if (!Set.of("scatter", "bar", "histogram", "box").contains(type)) return;
         String part = type.equals("scatter") && !trace.path("mode").asText().equals("markers") ? "line" : "marker";
         if (trace.at("/" + part + "/color").isMissingNode())
             trace.withObject("/" + part).put("color", palette(index));
@@ -95,7 +105,37 @@ public final class Theme {
         return StreamSupport.stream(node.spliterator(), false).flatMapToDouble(Theme::numbers);
     }
 
-    /** The font of still images, in any size. */
+    /** The colour of a figure's texts. */
+    public static Color ink(JsonNode figure) {
+        return Css.color(isBlack(figure) ? BLACK : INK);
+    }
+
+    /** The colour of a figure's axes. */
+    public static Color line(JsonNode figure) {
+        return Css.color(isBlack(figure) ? BLACK : LINE);
+    }
+
+    private static boolean isBlack(JsonNode figure) {
+        return figure.at("/layout/font/color").asText().equals(BLACK);
+    }
+
+    /** Makes the texts and axes of a figure black, since grey blurs in print. */
+    public static void blacken(ObjectNode figure) {
+        figure.withObject("/layout/font").put("color", BLACK);
+        for (String name : List.of("xaxis", "yaxis", "yaxis2"))
+            if (figure.path("layout").path(name) instanceof ObjectNode axis)
+                axis.put("linecolor", BLACK).put("tickcolor", BLACK);
+    }
+
+    /** Shows or hides the grid along the axes of numbers. */
+    public static void grid(ObjectNode figure, boolean shown) {
+        for (String name : List.of("xaxis", "yaxis")) {
+            ObjectNode axis = figure.withObject("/layout/" + name);
+            axis.put("gridcolor", shown ? GRID : NO_COLOR).put("zerolinecolor", shown ? GRID : NO_COLOR);
+        }
+    }
+
+    /** A font of the system, in any size: for pictures, and for characters that the fonts of charts lack. */
     public static Font font(int size) {
         return new Font(Family.NAME, Font.PLAIN, size);
     }

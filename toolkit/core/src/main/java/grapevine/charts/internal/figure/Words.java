@@ -1,16 +1,18 @@
 package grapevine.charts.internal.figure;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.internal.text.Typesetter;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.internal.CrashedClients;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -58,8 +60,42 @@ public final class Words {
 
     /** Gives a layout a line below its title, such as what its bands span; empty for none. */
     public static void subtitle(ObjectNode layout, String text) {
-        if (text.isEmpty()) layout.remove("meta");
-        else layout.putObject("meta").put("subtitle", text);
+        ObjectNode meta = layout.withObject("/meta").put("subtitle", text);
+        if (text.isEmpty()) meta.remove("subtitle");
+        if (meta.isEmpty()) layout.remove("meta");
+    }
+
+    /** Changes all texts that may hold formulas: the titles, the subtitle, and the names of curves and of settings. */
+    public static void change(ObjectNode figure, UnaryOperator<String> change) {
+        ObjectNode layout = figure.withObject("/layout");
+        subtitle(layout, change.apply(subtitle(layout)));
+        for (JsonNode trace : figure.path("data")) change(trace, "name", change);
+        for (JsonNode note : layout.path("annotations")) change(note, "text", change);
+        change(layout, "title", change);
+        change(layout.path("title"), "text", change);
+        for (Map.Entry<String, JsonNode> part : layout.properties()) {
+            if (!part.getKey().matches("[xy]axis\\d*")) continue;
+            change(part.getValue(), "title", change);
+            change(part.getValue().path("title"), "text", change);
+            if (part.getValue().path("ticktext") instanceof ArrayNode names)
+                for (int i = 0; i < names.size(); i++)
+                    names.set(i, change.apply(names.get(i).asText()));
+        }
+    }
+
+    /** Rejects a figure with a formula that cannot be set, also in a text that is not shown. */
+    public static void requireFormulas(ObjectNode figure) {
+        Typesetter type = Typesetter.of(figure);
+        if (type.math())
+            change(figure, text -> {
+                type.widestFormula(text, 1);
+                return text;
+            });
+    }
+
+    private static void change(JsonNode owner, String key, UnaryOperator<String> change) {
+        if (owner.path(key).isTextual())
+            ((ObjectNode) owner).put(key, change.apply(owner.path(key).asText()));
     }
 
     /** Adds to the subtitle that crashed clients are left out, if any are; with their number for a single run. */
@@ -84,20 +120,6 @@ public final class Words {
     public static boolean isUsual(JsonNode figure) {
         String start = title(figure.path("layout")).split(": ", 2)[0];
         return Quantity.AXES.stream().anyMatch(axis -> start.endsWith(" over " + Quantity.over(axis)));
-    }
-
-    /** Gives all curves other names, in the order of the legend. */
-    public static void names(ObjectNode figure, String... names) {
-        List<JsonNode> curves = curves(figure);
-        List<String> old =
-                curves.stream().map(trace -> trace.path("name").asText()).toList();
-        boolean whole = Arrays.stream(names).noneMatch(Objects::isNull)
-                && new HashSet<>(Arrays.asList(names)).size() == names.length;
-        if (names.length != curves.size() || !whole)
-            throw new IllegalArgumentException("names(names) needs one name for each of " + curves.size() + " curves"
-                    + (curves.isEmpty() ? "" : " (" + String.join(", ", old) + ")") + ", all different, got "
-                    + (names.length == 0 ? "none" : String.join(", ", names)));
-        for (int i = 0; i < names.length; i++) ((ObjectNode) curves.get(i)).put("name", names[i]);
     }
 
     /** The traces that a legend names. */

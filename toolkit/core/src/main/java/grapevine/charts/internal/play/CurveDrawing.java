@@ -61,7 +61,9 @@ final class CurveDrawing {
         DoubleStream band = frame.current().measured().points().stream()
                 .map(point -> point.of(metric))
                 .flatMapToDouble(spread -> DoubleStream.of(spread.min(), spread.max()));
-        Range range = Range.of(metric, DoubleStream.concat(means, band).toArray());
+        double[] numbers = DoubleStream.concat(means, band).toArray();
+        Range range = Range.of(metric, numbers);
+        if (range.log()) return Range.decades(numbers); // so that the axis rarely moves while the run goes on
         boolean share = MetricTable.of(metric).scale() == MetricInfo.Scale.SHARE && range.high() <= 1;
         return share ? new Range(0, 1) : range;
     }

@@ -3,7 +3,9 @@ package grapevine.charts.internal.render;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.internal.figure.Css;
+import grapevine.charts.internal.figure.Panel;
 import grapevine.charts.internal.figure.Words;
+import grapevine.charts.internal.text.Typesetter;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,11 +18,26 @@ import java.util.Set;
  * ambiguous, names begin with the letters of their figures.
  */
 final class CommonLegend {
+    private static final String PLOT = "plotWidth";
 
     private CommonLegend() {}
 
-    /** Moves the legends to a separate figure, whose height is 0 if there are none. */
-    static ObjectNode of(List<ObjectNode> figures, int width) {
+    /** The last of the figures whose legend is not below it, but in a corner or at the right; -1 if there is none. */
+    static int holder(List<ObjectNode> figures) {
+        for (int i = figures.size() - 1; i >= 0; i--) {
+            LegendBox.Place place = LegendBox.Place.of(figures.get(i));
+            boolean chosen = figures.get(i).path("layout").has("legend");
+            if (chosen && (place == LegendBox.Place.INSIDE || place == LegendBox.Place.RIGHT)) return i;
+        }
+        return -1;
+    }
+
+    /**
+     * Moves the legends to a separate figure.
+     *
+     * @param holder the figure that says where the legend stands; null for below all
+     */
+    static ObjectNode of(List<ObjectNode> figures, JsonNode holder, int width) {
         Map<String, String> letters = letters(figures);
         Map<String, ObjectNode> entries = new LinkedHashMap<>();
         for (ObjectNode figure : figures) {
@@ -33,19 +50,31 @@ final class CommonLegend {
             figure.withObject("/layout").put("showlegend", false);
         }
         ObjectNode legend = figures.get(0).objectNode(), layout = legend.withObject("/layout");
-        legend.putArray("data").addAll(entries.values());
-        layout.put("width", width).put("height", 0).put("showlegend", true);
-        layout.putObject("legend").put("orientation", "h");
-        layout.putObject("xaxis").put("visible", false);
-        layout.putObject("yaxis").put("visible", false);
-        if (!entries.isEmpty()) layout.put("height", Still.legend(legend));
+        legend.put(PLOT, width).putArray("data").addAll(entries.values());
+        layout.put("width", width)
+                .put("showlegend", true)
+                .set("font", figures.get(0).at("/layout/font").deepCopy());
+        Typesetter.of(figures.get(0)).write(legend);
+        if (holder == null) layout.putObject("legend").put("orientation", "h");
+        else layout.set("legend", holder.at("/layout/legend"));
         return legend;
     }
 
+    static boolean is(Panel panel) {
+        return panel.figure().has(PLOT);
+    }
+
+    /** Says how wide the plot is that may hold this legend. */
+    static void fitInto(ObjectNode legend, int plot) {
+        legend.put(PLOT, plot);
+    }
+
+    static LegendBox box(JsonNode legend) {
+        return new LegendBox(legend, legend.path(PLOT).asDouble());
+    }
+
     private static List<JsonNode> named(JsonNode figure) {
-        boolean shown =
-                figure.at("/layout/showlegend").asBoolean(figure.path("data").size() > 1);
-        return shown ? Words.curves(figure) : List.of();
+        return LegendBox.Place.of(figure) == LegendBox.Place.NONE ? List.of() : Words.curves(figure);
     }
 
     /** For each curve the letters of the figures that have it, such as "(a, b) "; nothing if no letters are needed. */
@@ -80,6 +109,7 @@ final class CommonLegend {
     /** A curve without a point that could be drawn. */
     private static ObjectNode entry(JsonNode curve) {
         ObjectNode entry = curve.deepCopy();
+        entry.remove(List.of("xaxis", "yaxis"));
         entry.putArray("x").add(0);
         entry.putArray("y").addNull();
         return entry.put("showlegend", true);

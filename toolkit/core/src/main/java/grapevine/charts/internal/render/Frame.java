@@ -2,10 +2,6 @@ package grapevine.charts.internal.render;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import grapevine.charts.internal.figure.Css;
-import grapevine.charts.internal.figure.Theme;
-import java.awt.Graphics2D;
-import java.awt.geom.Rectangle2D;
 
 /**
  * The margins of a figure beside others, in pixels of the page, chosen so that their plots line up.
@@ -16,6 +12,8 @@ import java.awt.geom.Rectangle2D;
  * @param bottom for the axis below
  */
 public record Frame(int left, int right, int top, int bottom) {
+
+    static final Frame NONE = new Frame(0, 0, 0, 0);
 
     /** From one line of a title to the next. */
     static final int LINE = 15;
@@ -43,15 +41,16 @@ public record Frame(int left, int right, int top, int bottom) {
                 .put("autoexpand", false);
     }
 
-    /** Writes a title of one or more lines above the plot. */
-    void title(Graphics2D graphics, Rectangle2D page, String text) {
-        graphics.setFont(Theme.font(Theme.PIXELS));
-        graphics.setColor(Css.color(Theme.INK));
-        String[] lines = text.split("\n");
-        for (int i = 0; i < lines.length; i++)
-            graphics.drawString(
-                    lines[i],
-                    (float) page.getX() + left,
-                    (float) page.getY() + top - 6 - LINE * (lines.length - 1 - i));
+    /** The larger of each margin. */
+    Frame atLeast(Frame other) {
+        return new Frame(
+                Math.max(left, other.left),
+                Math.max(right, other.right),
+                Math.max(top, other.top),
+                Math.max(bottom, other.bottom));
+    }
+
+    Frame plus(Frame other) {
+        return new Frame(left + other.left, right + other.right, top + other.top, bottom + other.bottom);
     }
 }

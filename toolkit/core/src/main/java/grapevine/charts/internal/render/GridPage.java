@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.internal.figure.Panel;
 import grapevine.charts.internal.figure.StrictJson;
+import grapevine.charts.internal.figure.Theme;
 import grapevine.charts.internal.figure.Words;
+import grapevine.charts.internal.text.Typesetter;
+import java.awt.geom.Rectangle2D;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +17,7 @@ import java.util.Set;
 public final class GridPage {
 
     private static final int SCALE = 62; // pixels that a scale of colours takes at the right of its plot
+    private static final int SECOND = 1000; // plus the number of a panel: the number of its second axis
 
     private final ObjectNode figure;
     private final ObjectNode layout;
@@ -32,59 +36,98 @@ public final class GridPage {
         ObjectNode figure = panels.get(0).figure().deepCopy();
         figure.putArray("data");
         GridPage page = new GridPage(figure, width, height);
-        page.layout.remove(List.of("title", "annotations", "legend", "meta"));
-        page.layout.put("width", width).put("height", height).put("showlegend", true);
-        new Frame(0, 0, 0, 0).write(page.layout);
-        page.layout.setAll(
-                StrictJson.read("{legend: {orientation: 'h', x: 0.5, xanchor: 'center', y: 0, yanchor: 'bottom'}}"));
-        page.layout.withObject("/legend").put("tracegroupgap", 0);
-        for (int i = 0; i < panels.size(); i++)
-            if (Frame.has(panels.get(i).figure())) page.add(panels.get(i), i == 0 ? "" : Integer.toString(i + 1));
-        for (Panel panel : panels)
-            if (CommonSubtitle.is(panel)) {
-                page.layout.withObject("/legend").put("y", 1 - (double) panel.top() / height);
-                Labels.annotate(page.layout, Words.subtitle(panel.figure().path("layout")))
-                        .put("x", 0.5)
-                        .put("xanchor", "center")
-                        .put("align", "center")
-                        .put("y", 0);
-            }
+        page.layout.remove(List.of("title", "annotations", "legend", "meta", "yaxis2"));
+        Typesetter.of(panels.get(0).figure()).write(figure);
+        page.layout.put("width", width).put("height", height).put("showlegend", false);
+        Frame.NONE.write(page.layout);
+        for (int i = 0; i < panels.size(); i++) {
+            Panel panel = panels.get(i);
+            if (CommonText.is(panel)) page.text(panel);
+            else if (CommonLegend.is(panel)) page.legend(panel);
+            else page.add(panel, i);
+        }
         return figure;
     }
 
-    private void add(Panel panel, String number) {
-        JsonNode own = panel.figure().path("layout");
-        Frame frame = Frame.of(panel.figure());
-        boolean scale = StillScale.of(panel.figure()).isPresent();
-        double left = (panel.left() + frame.left()) / width,
-                right = (panel.left() + own.path("width").asDouble() - frame.right() - (scale ? SCALE : 0)) / width,
-                top = 1 - (panel.top() + frame.top()) / height,
-                bottom = 1 - (panel.top() + own.path("height").asDouble() - frame.bottom()) / height;
+    private void text(Panel panel) {
+        ObjectNode note = Labels.annotate(layout, panel.figure().path("text").asText());
+        note.put("x", 0.5).put("xanchor", "center").put("align", "center");
+        note.put("y", 1 - panel.top() / height).put("yanchor", "top");
+        note.withObject("/font").set("color", panel.figure().at("/layout/font/color"));
+    }
+
+    /** Puts the legend where the still image has it, with the same line breaks. */
+    private void legend(Panel panel) {
+        LegendBox box = CommonLegend.box(panel.figure());
+        ObjectNode legend = panel.figure().at("/layout/legend").deepCopy();
+        layout.put("showlegend", true).set("legend", legend.put("tracegroupgap", 0));
+        boolean below = box.place() == LegendBox.Place.BELOW,
+                right =
+                        box.place() == LegendBox.Place.RIGHT
+                                || legend.path("xanchor").asText().equals("right"),
+                low = below || legend.path("yanchor").asText().equals("bottom");
+        legend.put("xanchor", below ? "center" : right ? "right" : "left");
+        legend.put("x", below ? 0.5 : (panel.left() + (right ? box.width() : 0)) / width);
+        legend.put("yanchor", low ? "bottom" : "top");
+        legend.put("y", Math.max(0, 1 - (panel.top() + (low ? box.height() + 3 : 0)) / height));
+        if (box.place() != LegendBox.Place.INSIDE) legend.put("bgcolor", Theme.NO_COLOR);
+        ObjectNode breaks = layout.withObject("/meta/" + Labels.BREAKS);
+        List<JsonNode> curves = Words.curves(panel.figure());
+        for (int i = 0; i < curves.size(); i++)
+            breaks.put(curves.get(i).path("name").asText(), box.names().get(i));
+        for (JsonNode curve : Words.curves(figure))
+            if (!breaks.has(curve.path("name").asText())) ((ObjectNode) curve).put("showlegend", false);
+    }
+
+    private void add(Panel panel, int index) {
+        String number = index == 0 ? "" : Integer.toString(index + 1), second = Integer.toString(SECOND + index);
+        ObjectNode part = Labels.withRoomForNotes(panel.figure()).deepCopy();
+        PageLayout page = PageLayout.of(part);
+        Rectangle2D plot = page.plot();
+        page.around().writeLabels(part);
+        Labels.axes(part, (int) plot.getWidth(), (int) plot.getHeight());
+        JsonNode own = part.path("layout");
+        boolean cramped = StillScale.of(part).isPresent() && Frame.of(part).right() < SCALE;
+        double left = (panel.left() + plot.getMinX()) / width,
+                right = (panel.left() + plot.getMaxX() - (cramped ? SCALE : 0)) / width,
+                top = 1 - (panel.top() + plot.getMinY()) / height,
+                bottom = 1 - (panel.top() + plot.getMaxY()) / height;
+        Labels.titleAsNote(
+                layout, part.withObject("/layout/xaxis"), page.around().axis("x"), (left + right) / 2, bottom);
         axis(own.path("xaxis"), "x", number, left, right);
         axis(own.path("yaxis"), "y", number, bottom, top);
-        for (String key : new String[] {"barmode", "hovermode"}) if (own.has(key)) layout.set(key, own.get(key));
-        for (JsonNode trace : panel.figure().path("data")) {
-            ObjectNode copy = trace.deepCopy();
-            copy.put("xaxis", "x" + number).put("yaxis", "y" + number);
+        if (own.has("yaxis2")) {
+            axis(own.path("yaxis2"), "y", second, bottom, top);
+            layout.withObject("/yaxis" + second).put("anchor", "x" + number).put("overlaying", "y" + number);
+        }
+        if (own.has("hovermode")) layout.set("hovermode", own.get("hovermode"));
+        for (JsonNode trace : Shapes.withPlacedBars(panel.figure().deepCopy()).path("data")) {
+            ObjectNode copy = (ObjectNode) trace;
+            if (copy.has("offset")) layout.put("barmode", "overlay");
+            copy.put("xaxis", "x" + number);
+            copy.put("yaxis", "y" + (trace.path("yaxis").asText().equals("y2") ? second : number));
             legend(copy);
             for (JsonNode owner : new JsonNode[] {copy, copy.path("marker")})
                 if (owner.has("colorbar")) bar(owner.withObject("/colorbar"), right, (top + bottom) / 2, top - bottom);
+            if (!cramped) Labels.turnScales(copy);
             figure.withArray("/data").add(copy);
         }
         ArrayNode notes = layout.withArray("/annotations");
         for (JsonNode note : own.path("annotations"))
             notes.add(note.<ObjectNode>deepCopy().put("xref", "x" + number).put("yref", "y" + number));
-        ObjectNode title =
-                notes.addObject().put("text", Words.title(own)).put("x", left).put("y", top);
-        title.setAll(StrictJson.read(
-                "{showarrow: false, align: 'left', xref: 'paper', yref: 'paper', xanchor: 'left', yanchor: 'bottom'}"));
+        ObjectNode title = notes.addObject().put("text", page.around().title());
+        title.put("x", left)
+                .put("y", top)
+                .setAll(
+                        StrictJson.read(
+                                "{showarrow: false, align: 'left', xref: 'paper', yref: 'paper', xanchor: 'left', yanchor: 'bottom'}"));
     }
 
     private void axis(JsonNode own, String letter, String number, double low, double high) {
         ObjectNode axis = own.deepCopy();
         axis.put("automargin", false).put("anchor", (letter.equals("x") ? "y" : "x") + number);
         axis.putArray("domain").add(low).add(high);
-        if (letter.equals("x") && axis.has("title")) {
+        if (axis.has("title") && (letter.equals("x") || Sized.is(figure))) {
             Words.title(axis, Words.title(axis));
             axis.withObject("/title").put("standoff", 4);
         }

@@ -34,16 +34,17 @@ record LogTicks(String step, String format) {
         return new LogTicks(step.startsWith("D") ? ONE_TWO_FIVE : step, format);
     }
 
-    /** Chooses ticks for the axis x or y, which is this many pixels long, if it is logarithmic and has none. */
+    /** Chooses ticks for the axis x or y, which is this many pixels long, if it is logarithmic and has none.
+     * Its small ticks are named as plotly.js 2 names them, and {@code chart.js} draws them. */
     static void choose(ObjectNode figure, String letter, double length) {
-        if (!(figure.at("/layout/" + letter + "axis") instanceof ObjectNode axis)
+        if (!(StillAxis.settings(figure, letter) instanceof ObjectNode axis)
                 || !axis.path("type").asText().equals("log")
-                || axis.has("dtick")) return;
-        JsonNode range = axis.path("range");
-        double from = range.path(0).asDouble(), to = range.path(1).asDouble();
-        Range ends = from != to
-                ? new Range(Math.pow(10, Math.min(from, to)), Math.pow(10, Math.max(from, to)))
-                : Range.decades(StillAxis.numbers(figure, letter));
+                || axis.has("minor")) return;
+        Range ends = StillAxis.range(Shapes.of(figure), letter);
+        axis.putObject("minor")
+                .put("ticks", "outside")
+                .put("dtick", AxisTicks.hasRoomForDigits(ends, length) ? "D1" : "1");
+        if (axis.has("dtick") || axis.has("tickvals")) return;
         LogTicks ticks = choose(ends, length, letter.equals("x"));
         if (ticks.step.matches("\\d+")) axis.put("dtick", Integer.parseInt(ticks.step));
         else axis.put("dtick", ticks.step);
@@ -51,7 +52,7 @@ record LogTicks(String step, String format) {
         if (!ticks.format.isEmpty()) axis.put("tickformat", ticks.format).put("hoverformat", ".4g");
     }
 
-    private static LogTicks choose(Range ends, double length, boolean horizontal) {
+    static LogTicks choose(Range ends, double length, boolean horizontal) {
         double decades = Math.abs(Math.log10(ends.high() / ends.low()));
         boolean plain = ends.low() > 5e-5 && ends.high() < 2e5;
         LogTicks digits = new LogTicks(ONE_TWO_FIVE, plain ? PLAIN : SCIENTIFIC);

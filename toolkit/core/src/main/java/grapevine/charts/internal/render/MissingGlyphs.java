@@ -1,8 +1,9 @@
 package grapevine.charts.internal.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.charts.internal.figure.Panel;
 import grapevine.charts.internal.figure.Theme;
+import grapevine.charts.internal.text.Typeface;
+import grapevine.charts.internal.text.Typesetter;
 import java.awt.Font;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,7 @@ public final class MissingGlyphs {
 
     /** Reports the characters that a PDF's font lacks. Java draws them as outlines if its own font has them. */
     static void reportPdf(String missing) {
+        if (missing.isEmpty()) return;
         reportBoxes("PDF", missing);
         Font font = Theme.font(Theme.PIXELS);
         warn(
@@ -27,7 +29,17 @@ public final class MissingGlyphs {
 
     /** Reports the characters in these panels that Java cannot draw. */
     public static void reportPng(List<Panel> panels) {
-        reportPng(panels.stream().map(Panel::figure).map(JsonNode::toString).collect(Collectors.joining()));
+        StringBuilder foreign = new StringBuilder();
+        for (Panel panel : panels) {
+            Typeface face = Typesetter.of(panel.figure()).face();
+            panel.figure()
+                    .toString()
+                    .codePoints()
+                    .distinct()
+                    .filter(c -> !face.has(c) && !Typeface.SANS.has(c))
+                    .forEach(foreign::appendCodePoint);
+        }
+        reportPng(foreign.toString());
     }
 
     /** Reports the characters in this text that Java cannot draw. */
@@ -36,6 +48,7 @@ public final class MissingGlyphs {
     }
 
     private static void reportBoxes(String format, String text) {
+        if (text.isEmpty()) return;
         Font font = Theme.font(Theme.PIXELS);
         warn(
                 format,

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
-import org.apache.batik.svggen.SVGGraphics2D;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
@@ -42,7 +41,7 @@ public final class Paper {
         BufferedImage image = new BufferedImage(across, down, BufferedImage.TYPE_INT_RGB);
         Graphics2D graphics = image.createGraphics();
         graphics.scale((double) across / size.across(), (double) down / size.down());
-        Still.draw(graphics, panels, size.across(), size.down());
+        Still.draw(Surface.outlines(graphics), panels, size.across(), size.down());
         graphics.dispose();
         return image;
     }
@@ -67,7 +66,7 @@ public final class Paper {
             PaperFont font = new PaperFont(document);
             graphics.setFontTextDrawer(font);
             graphics.scale(width / size.across(), height / size.down());
-            Still.draw(graphics, panels, size.across(), size.down());
+            Still.draw(new Surface(graphics, PaperFont.letters(graphics)), panels, size.across(), size.down());
             graphics.dispose();
             try (PDPageContentStream content = new PDPageContentStream(document, page)) {
                 content.drawForm(graphics.getXFormObject());
@@ -107,15 +106,16 @@ public final class Paper {
                     .newDocumentBuilder()
                     .getDOMImplementation()
                     .createDocument(SVG, "svg", null);
-            SVGGraphics2D graphics = new SVGGraphics2D(document);
+            SvgGraphics graphics = new SvgGraphics(document);
             graphics.setSVGCanvasSize(new Dimension(size.across(), size.down()));
-            Still.draw(graphics, panels, size.across(), size.down());
+            Still.draw(new Surface(graphics, graphics), panels, size.across(), size.down());
             Element root = graphics.getRoot(), metadata = document.createElementNS(SVG, "metadata");
             root.setAttribute("viewBox", "0 0 " + size.across() + " " + size.down());
             root.setAttribute("width", size.width() + "in");
             root.setAttribute("height", size.height() + "in");
             metadata.setAttribute("id", Png.KEY);
             metadata.setTextContent(text);
+            root.insertBefore(graphics.fonts(), root.getFirstChild());
             if (!text.isEmpty()) root.insertBefore(metadata, root.getFirstChild());
             graphics.stream(root, writer);
         } catch (IOException | ParserConfigurationException e) {

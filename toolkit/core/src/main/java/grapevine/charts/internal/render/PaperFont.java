@@ -1,53 +1,48 @@
 package grapevine.charts.internal.render;
 
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2DFontTextDrawer;
+import grapevine.charts.internal.text.Typeface;
 import java.awt.Font;
 import java.awt.FontFormatException;
-import java.io.File;
+import java.awt.Graphics2D;
+import java.awt.font.TextAttribute;
 import java.io.IOException;
-import java.io.InputStream;
 import java.text.AttributedCharacterIterator;
-import java.util.Optional;
-import org.apache.fontbox.util.autodetect.FontFileFinder;
+import java.util.EnumMap;
+import java.util.Map;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.pdmodel.font.PDType0Font;
 
-/**
- * The font of a PDF: DejaVu Sans if it is installed, otherwise Liberation Sans, which comes with PDFBox. The file
- * includes the letters that it uses. A text with letters that the font lacks is drawn as outlines.
- */
-public final class PaperFont extends PdfBoxGraphics2DFontTextDrawer {
+/** The fonts of a PDF, which includes the letters that it uses. Letters that they lack are drawn as outlines. */
+final class PaperFont extends PdfBoxGraphics2DFontTextDrawer {
 
-    private static final String OWN = "/org/apache/pdfbox/resources/ttf/LiberationSans-Regular.ttf";
-
-    private final PDFont font;
+    private final PDDocument document;
+    private final Map<Typeface, PDFont> fonts = new EnumMap<>(Typeface.class);
     private final StringBuilder missing = new StringBuilder();
 
-    PaperFont(PDDocument document) throws IOException {
-        this(document, Installed.FILE);
+    PaperFont(PDDocument document) {
+        this.document = document;
     }
 
-    public PaperFont(PDDocument document, Optional<File> file) throws IOException {
-        if (file.isPresent()) font = PDType0Font.load(document, file.get());
-        else
-            try (InputStream letters = PDDocument.class.getResourceAsStream(OWN)) {
-                font = PDType0Font.load(document, letters);
-            }
+    /** Writes on graphics that have this drawer. Java's font only carries the name and the size. */
+    static Surface.Letters letters(Graphics2D graphics) {
+        return (face, text, size, x, y) -> {
+            graphics.setFont(new Font(face.family(), Font.PLAIN, 1).deriveFont(size));
+            graphics.drawString(text, x, y);
+        };
     }
 
-    /** Looked for once. */
-    private static final class Installed {
-        static final Optional<File> FILE = new FontFileFinder()
-                .find().stream()
-                        .map(File::new)
-                        .filter(file -> file.getName().equals("DejaVuSans.ttf"))
-                        .findFirst();
+    private static Typeface face(Object font) {
+        boolean serif = font instanceof Font asked && asked.getName().equals(Typeface.SERIF.family());
+        return serif ? Typeface.SERIF : Typeface.SANS;
     }
 
     @Override
-    public PDFont mapFont(Font asked, IFontTextDrawerEnv environment) {
-        return font;
+    protected PDFont mapFont(Font asked, IFontTextDrawerEnv environment) throws IOException {
+        Typeface face = face(asked);
+        if (!fonts.containsKey(face)) fonts.put(face, PDType0Font.load(document, face.parse(), true));
+        return fonts.get(face);
     }
 
     @Override
@@ -56,18 +51,13 @@ public final class PaperFont extends PdfBoxGraphics2DFontTextDrawer {
         StringBuilder letters = new StringBuilder();
         for (char c = text.first(); c != AttributedCharacterIterator.DONE; c = text.next()) letters.append(c);
         text.first();
+        Typeface face = face(text.getAttribute(TextAttribute.FONT));
         int before = missing.length();
-        for (int letter : letters.codePoints().toArray()) {
-            try {
-                font.encode(Character.toString(letter));
-            } catch (IllegalArgumentException lacking) {
-                missing.appendCodePoint(letter);
-            }
-        }
+        letters.codePoints().filter(letter -> !face.has(letter)).forEach(missing::appendCodePoint);
         return missing.length() == before && super.canDrawText(text, environment);
     }
 
-    /** The letters drawn so far that the font lacks. */
+    /** The letters drawn so far that the fonts lack. */
     String missing() {
         return missing.toString();
     }

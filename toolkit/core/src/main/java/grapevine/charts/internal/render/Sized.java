@@ -10,7 +10,7 @@ public final class Sized {
     private static final double AXIS = 52; // pixels that the axis below and its title take
 
     /** The space around such a figure, in pixels. */
-    static final int MARGIN = 9;
+    private static final int MARGIN = 9;
 
     private static final int NARROW = 500; // pixels; a legend beside a narrower plot leaves too little of it
     private static final int AROUND = 114; // pixels that the axis and the scale of a heat map take
@@ -69,8 +69,8 @@ public final class Sized {
     /** One size for the title, the axes and the legend. */
     static void letters(ObjectNode layout) {
         layout.withObject("/font").put("size", Theme.PIXELS);
-        for (ObjectNode owner : new ObjectNode[] {layout, layout.withObject("/xaxis"), layout.withObject("/yaxis")}) {
-            if (!owner.has("title")) continue;
+        for (String part : new String[] {"", "/xaxis", "/yaxis", "/yaxis2"}) {
+            if (!(layout.at(part) instanceof ObjectNode owner) || !owner.has("title")) continue;
             Words.title(owner, Words.title(owner));
             owner.withObject("/title/font").put("size", Theme.PIXELS);
         }

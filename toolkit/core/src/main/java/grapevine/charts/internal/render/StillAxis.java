@@ -6,66 +6,63 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.jfree.chart.axis.LogAxis;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.axis.ValueAxis;
-import org.jfree.chart.ui.RectangleInsets;
 
-/** Reads the axes of a still image from a figure. */
+/** Reads the axes of a figure, which are called x, y and y2. */
 public final class StillAxis {
 
-    private static final double LETTER = 7.5;
-    private static final double SMALL = 250; // pixels of a plot whose numbers stand closer
     private static final double DOT = 4; // pixels
 
     private StillAxis() {}
 
-    /** Reads the axis x or y. */
-    public static ValueAxis of(JsonNode figure, String letter) {
-        JsonNode settings = settings(figure, letter);
-        List<String> names = names(figure, letter);
-        boolean x = letter.equals("x"), log = settings.path("type").asText().equals("log");
-        double length = figure.at(x ? "/layout/width" : "/layout/height").asDouble();
-        Range ends = names.isEmpty() || settings.has("range")
-                ? range(figure, letter, log, length)
-                : new Range(-0.5, names.size() - 0.5);
-        int longest = names.stream().mapToInt(String::length).max().orElse(0);
-        boolean slanted = x && (longest + 1) * names.size() * LETTER >= 0.8 * length;
-        ValueAxis axis = !names.isEmpty()
-                ? StillTicks.names(names, slanted)
-                : log
-                        ? StillTicks.logarithmic(LogTicks.of(settings))
-                        : StillTicks.numbers(settings.path("dtick").asDouble());
-        boolean bars = figure.path("data").findValuesAsText("type").contains("bar");
-        if (!bars || settings.has("range") || !names.isEmpty()) axis.setRange(ends.low(), ends.high());
-        else if (axis instanceof NumberAxis open) open.setAutoRangeIncludesZero(!x); // around all bars
-        axis.setInverted(settings.path("autorange").asText().equals("reversed"));
-        axis.setVisible(settings.path("visible").asBoolean(true));
-        axis.setTickLabelsVisible(settings.path("showticklabels").asBoolean(true));
-        // JFreeChart puts as many round numbers on an axis as fit side by side with their insets
-        double air = !names.isEmpty() || log ? 1 : length < SMALL ? 5 : x ? 14 : 13;
-        axis.setTickLabelInsets(x ? new RectangleInsets(7, air, 2, air) : new RectangleInsets(air, 7, air, 2));
+    /** The axis for JFreeChart, which draws nothing of it. */
+    static ValueAxis of(JsonNode figure, String id, double length) {
+        Range ends = range(figure, id, length);
+        ValueAxis axis = new NumberAxis();
+        if (ends.log()) {
+            LogAxis log = new LogAxis();
+            log.setSmallestValue(Double.MIN_VALUE);
+            axis = log;
+        }
+        axis.setRange(ends.low(), ends.high());
+        axis.setInverted(isReversed(figure, id));
+        axis.setVisible(false);
         return axis;
     }
 
-    private static JsonNode settings(JsonNode figure, String letter) {
-        return figure.at("/layout/" + letter + "axis");
+    static JsonNode settings(JsonNode figure, String id) {
+        return figure.at("/layout/" + id.charAt(0) + "axis" + id.substring(1));
     }
 
-    static boolean hasGrid(JsonNode figure, String letter) {
-        JsonNode settings = settings(figure, letter);
-        return settings.path("visible").asBoolean(true)
-                && settings.path("showgrid").asBoolean(true)
-                && names(figure, letter).isEmpty();
+    static boolean isReversed(JsonNode figure, String id) {
+        JsonNode settings = settings(figure, id);
+        return settings.path("autorange").asText().equals("reversed")
+                || settings.at("/range/0").asDouble() > settings.at("/range/1").asDouble();
+    }
+
+    /** The traces that are drawn along an axis. */
+    public static List<JsonNode> traces(JsonNode figure, String id) {
+        String letter = id.substring(0, 1);
+        List<JsonNode> traces = new ArrayList<>();
+        for (JsonNode trace : figure.path("data"))
+            if (trace.path("visible").asBoolean(!trace.has("visible"))
+                    && trace.path(letter + "axis").asText(letter).equals(id)) traces.add(trace);
+        return traces;
     }
 
     /** The names along an axis: those that it has, or the texts of the traces. */
-    public static List<String> names(JsonNode figure, String letter) {
-        JsonNode settings = settings(figure, letter);
+    public static List<String> names(JsonNode figure, String id) {
+        JsonNode settings = settings(figure, id);
+        String letter = id.substring(0, 1);
         boolean category = settings.path("type").asText().equals("category");
         Set<String> names = new LinkedHashSet<>();
         for (String key : List.of("categoryarray", "ticktext"))
             for (JsonNode name : settings.path(key)) names.add(name.asText());
-        for (JsonNode trace : figure.path("data")) {
+        for (JsonNode trace : traces(figure, id)) {
+            if (Shapes.is(trace)) continue;
             boolean map = trace.path("type").asText().equals("heatmap");
             for (JsonNode value : trace.path(letter))
                 if (category || map || value.isTextual()) names.add(value.asText());
@@ -75,28 +72,52 @@ public final class StillAxis {
         return List.copyOf(names);
     }
 
-    /** The ends of an axis: its own, or those of its numbers. */
-    private static Range range(JsonNode figure, String letter, boolean log, double length) {
-        JsonNode settings = settings(figure, letter), range = settings.path("range");
-        if (!range.isArray()) {
-            double[] numbers = numbers(figure, letter);
-            return log ? Range.decades(numbers) : Range.around(numbers);
-        }
-        double low = range.path(0).asDouble(), high = range.path(1).asDouble();
-        // a small plot needs more room for whole dots, which plotly draws over its edge
-        boolean small = length < SMALL && settings.path("visible").asBoolean(true);
-        double air = small ? DOT / length * (high - low) : 0;
-        if (log) return new Range(Math.pow(10, low - air), Math.pow(10, high + air));
-        // JFreeChart leaves as much room for each number as all digits of the ends would take
-        double digit = Math.pow(10, Math.floor(Math.log10(high - low + 2 * air)) - 2);
-        return new Range(Math.floor((low - air) / digit) * digit, Math.ceil((high + air) / digit) * digit);
+    /** The positions of a trace's points along x or y: the numbers, or the positions of the names; NaN for gaps. */
+    public static double[] places(JsonNode figure, JsonNode trace, String letter) {
+        String id = trace.path(letter + "axis").asText(letter);
+        boolean numbers = Shapes.is(trace) || settings(figure, id).has("tickvals"); // below which names are written
+        List<String> names = numbers ? List.of() : names(figure, id);
+        JsonNode values = trace.path(letter);
+        return IntStream.range(
+                        0, Math.max(trace.path("x").size(), trace.path("y").size()))
+                .mapToDouble(i -> values.isEmpty()
+                        ? i
+                        : names.isEmpty()
+                                ? values.path(i).asDouble(Double.NaN)
+                                : names.indexOf(values.path(i).asText()))
+                .toArray();
+    }
+
+    /** The ends of an axis: its own, or those of its names or numbers. */
+    public static Range range(JsonNode figure, String id) {
+        JsonNode settings = settings(figure, id), range = settings.path("range");
+        boolean log = settings.path("type").asText().equals("log");
+        double from = range.path(0).asDouble(), to = range.path(1).asDouble();
+        double low = Math.min(from, to), high = Math.max(from, to);
+        if (low < high)
+            return log
+                    ? new Range(Math.pow(10, Math.max(-323, low)), Math.pow(10, Math.min(308, high)), true)
+                    : new Range(low, high);
+        int names = names(figure, id).size();
+        if (names > 0) return new Range(-0.5, names - 0.5);
+        return log ? Range.logarithmic(numbers(figure, id)) : Range.around(numbers(figure, id));
+    }
+
+    /** The same on an axis of this many pixels, with room for whole dots; plotly draws those over the edge. */
+    static Range range(JsonNode figure, String id, double length) {
+        Range ends = range(figure, id);
+        boolean dots = traces(figure, id).stream()
+                .anyMatch(trace -> trace.path("mode").asText().contains("markers")
+                        && !trace.path("cliponaxis").asBoolean(true));
+        double air = dots && settings(figure, id).path("visible").asBoolean(true) ? DOT / length - Range.RIM : 0;
+        return air > 0 ? ends.widened(air) : ends;
     }
 
     /** All numbers along an axis; 0, 1, ... for a trace without any. */
-    public static double[] numbers(JsonNode figure, String letter) {
+    public static double[] numbers(JsonNode figure, String id) {
+        String letter = id.substring(0, 1);
         List<Double> numbers = new ArrayList<>();
-        for (JsonNode trace : figure.path("data")) {
-            if (!trace.path("visible").asBoolean(!trace.has("visible"))) continue;
+        for (JsonNode trace : traces(figure, id)) {
             for (JsonNode number : trace.path(letter)) if (number.isNumber()) numbers.add(number.asDouble());
             for (int i = 0; i < trace.path("y").size() && trace.path(letter).isEmpty(); i++) numbers.add((double) i);
         }

@@ -1,22 +1,21 @@
 package grapevine.charts.internal.render;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.internal.figure.Range;
 import grapevine.charts.internal.figure.Theme;
 import grapevine.charts.internal.figure.Words;
 import java.awt.Color;
+import java.awt.Graphics2D;
+import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jfree.chart.axis.AxisLocation;
-import org.jfree.chart.axis.NumberAxis;
-import org.jfree.chart.renderer.PaintScale;
-import org.jfree.chart.title.PaintScaleLegend;
-import org.jfree.chart.ui.RectangleEdge;
-import org.jfree.chart.ui.RectangleInsets;
 
 /** The colour scale of a trace or of its markers. */
-final class StillScale implements PaintScale {
+final class StillScale {
+    private static final int STEPS = 200;
 
     private final Range range;
     private final List<String> colors = new ArrayList<>();
@@ -47,33 +46,28 @@ final class StillScale implements PaintScale {
         return Optional.empty();
     }
 
-    /** The scale as a bar with numbers, at the right of the plot. */
-    PaintScaleLegend bar() {
-        NumberAxis axis = StillTicks.numbers(0);
-        axis.setLabel(title);
-        axis.setTickLabelInsets(new RectangleInsets(13, 5, 13, 2));
-        axis.setAxisLineVisible(false);
-        PaintScaleLegend bar = new PaintScaleLegend(this, axis);
-        bar.setPosition(RectangleEdge.RIGHT);
-        bar.setAxisLocation(AxisLocation.BOTTOM_OR_RIGHT);
-        bar.setStripWidth(15);
-        bar.setStripOutlineVisible(false);
-        bar.setSubdivisionCount(200);
-        return bar;
+    /** A figure in the font of another one, whose second axis has the numbers and the title of this scale. */
+    JsonNode asAxis(JsonNode like) {
+        ObjectNode figure = JsonNodeFactory.instance.objectNode(), layout = figure.putObject("layout");
+        layout.set("font", like.at("/layout/font"));
+        layout.putObject("yaxis2")
+                .put("title", title)
+                .putArray("range")
+                .add(range.low())
+                .add(range.high());
+        return figure;
     }
 
-    @Override
-    public double getLowerBound() {
-        return range.low();
+    /** Fills a bar with its colours, the lowest at the bottom. */
+    void fill(Graphics2D graphics, Rectangle2D bar) {
+        for (int step = 0; step < STEPS; step++) { // each covers most of the one before, so that no seams show
+            double rest = bar.getHeight() * (STEPS - step) / STEPS;
+            graphics.setColor(Theme.between(colors, (step + 0.5) / STEPS));
+            graphics.fill(new Rectangle2D.Double(bar.getX(), bar.getY(), bar.getWidth(), rest));
+        }
     }
 
-    @Override
-    public double getUpperBound() {
-        return range.high();
-    }
-
-    @Override
-    public Color getPaint(double value) {
-        return Theme.between(colors, (value - range.low()) / (range.high() - range.low()));
+    Color color(double value) {
+        return Theme.between(colors, range.share(value));
     }
 }

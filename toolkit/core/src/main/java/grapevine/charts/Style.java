@@ -1,0 +1,244 @@
+package grapevine.charts;
+
+import static grapevine.core.Records.require;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.internal.figure.Look;
+import grapevine.charts.internal.figure.NamedCurve;
+import grapevine.charts.internal.figure.Theme;
+import grapevine.charts.internal.text.Typeface;
+import grapevine.charts.internal.text.Typesetter;
+import grapevine.core.Quoted;
+import java.awt.Color;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * The look of all charts of a paper, for {@link Chart#style}. Immutable; the order of calls does not matter.
+ *
+ * <pre>{@code
+ * var paper = Style.SERIF.math(true).grid(false).curves("SGD", "ours").lineWidth(1).lineWidth("ours", 2);
+ * chart.style(paper).size(Size.ONE_COLUMN).save("figure.pdf");
+ * }</pre>
+ *
+ * <p>A curve is known by its name in the legend, and a chart ignores the names that it does not have. What is set for
+ * one curve overrules what is set for all. Lines and markers are measured in points at a font size of 8, and grow with
+ * the font.
+ */
+public final class Style {
+
+    /** Black texts in DejaVu Sans, the font of charts without a style. */
+    public static final Style SANS = new Style(Typeface.SANS, false, true, Double.NaN, List.of(), "");
+
+    /** Black texts in Liberation Serif, which goes with Times. */
+    public static final Style SERIF = new Style(Typeface.SERIF, false, true, Double.NaN, List.of(), "");
+
+    private static final double PIXELS = Theme.PIXELS / 8.0; // per point
+    private static final int LARGEST = 20, LARGEST_FONT = 72; // points
+
+    /** The names of matplotlib, each followed by that of plotly. */
+    private static final List<String> DASHES = List.of(
+            "-", "solid", "--", "dash", ":", "dot", "-.", "dashdot", "solid", "solid", "dashed", "dash", "dotted",
+            "dot", "dashdot", "dashdot");
+
+    private static final List<String> MARKERS = List.of(
+            "o",
+            "circle",
+            "s",
+            "square",
+            "D",
+            "diamond",
+            "^",
+            "triangle-up",
+            "v",
+            "triangle-down",
+            "+",
+            "cross",
+            "x",
+            "x",
+            "",
+            "");
+
+    /** The rules for curves apply in this order. */
+    private enum Scope {
+        ORDER,
+        ALL,
+        ONE
+    }
+
+    private record Rule(Scope scope, Consumer<NamedCurve> change) {}
+
+    private final Typeface face;
+    private final boolean math;
+    private final boolean grid;
+    private final double fontSize; // NaN for that of the chart's size
+    private final List<Rule> rules;
+    private final String calls;
+
+    private Style(Typeface face, boolean math, boolean grid, double fontSize, List<Rule> rules, String calls) {
+        this.face = face;
+        this.math = math;
+        this.grid = grid;
+        this.fontSize = fontSize;
+        this.rules = rules;
+        this.calls = calls;
+    }
+
+    /**
+     * Whether TeX between two dollar signs is a formula, in titles and in the names of curves and settings:
+     * {@code title("step $\\eta_t$")}. A dollar sign is then written {@code \\$}. Names from data always stay text.
+     */
+    public Style math(boolean formulas) {
+        return new Style(face, formulas, grid, fontSize, rules, call("math", formulas));
+    }
+
+    /** Whether plots have a grid. */
+    public Style grid(boolean lines) {
+        return new Style(face, math, lines, fontSize, rules, call("grid", lines));
+    }
+
+    /** The font size on paper, in points, whichever {@link Size} a chart has. */
+    public Style fontSize(double points) {
+        require(
+                points >= 1 && points <= LARGEST_FONT,
+                "fontSize(points) needs 1 to " + LARGEST_FONT + " points, got " + points
+                        + "; fontSize(8) suits a paper");
+        return new Style(face, math, grid, points, rules, call("fontSize", points));
+    }
+
+    /**
+     * Gives each of these curves a colour, dashes and a marker of its own, which it keeps in all charts, whichever
+     * other curves they show.
+     */
+    public Style curves(String... names) {
+        require(
+                names != null
+                        && names.length > 0
+                        && Arrays.stream(names)
+                                        .filter(Objects::nonNull)
+                                        .distinct()
+                                        .count()
+                                == names.length,
+                "curves(names) needs one or more names, all different, got " + Arrays.toString(names));
+        List<String> order = List.of(names);
+        return with(Scope.ORDER, call("curves", (Object[]) names), curve -> {
+            if (order.contains(curve.name())) curve.look(Look.inOrder(order.indexOf(curve.name())));
+        });
+    }
+
+    /** The colour of one curve and its band: {@code #rrggbb}, {@code rgb(r,g,b)} or a basic name. */
+    public Style color(String curve, String color) {
+        Color parsed = NamedCurve.parse("color(curve, color)", color);
+        return with("color", curve, color, named -> named.color(parsed));
+    }
+
+    /** The width of all curves, in points; usually about 1.5. */
+    public Style lineWidth(double points) {
+        double pixels = pixels("lineWidth", points);
+        return with(Scope.ALL, call("lineWidth", points), curve -> curve.lineWidth(pixels));
+    }
+
+    /** The width of one curve, in points. */
+    public Style lineWidth(String curve, double points) {
+        double pixels = pixels("lineWidth", points);
+        return with("lineWidth", curve, points, named -> named.lineWidth(pixels));
+    }
+
+    /** The dashes of all curves: {@code "-"}, {@code "--"}, {@code ":"} or {@code "-."}. */
+    public Style lineStyle(String dashes) {
+        String dash = translated("lineStyle", DASHES, dashes);
+        return with(Scope.ALL, call("lineStyle", dashes), curve -> curve.dash(dash));
+    }
+
+    /** The dashes of one curve. */
+    public Style lineStyle(String curve, String dashes) {
+        String dash = translated("lineStyle", DASHES, dashes);
+        return with("lineStyle", curve, dashes, named -> named.dash(dash));
+    }
+
+    /**
+     * The marker of all curves: one of {@code o s D ^ v + x}, or empty for none. A line of many points gets a dozen
+     * markers, and dots without a line keep theirs.
+     */
+    public Style marker(String shape) {
+        String symbol = translated("marker", MARKERS, shape);
+        return with(Scope.ALL, call("marker", shape), curve -> curve.marker(symbol));
+    }
+
+    /** The marker of one curve. */
+    public Style marker(String curve, String shape) {
+        String symbol = translated("marker", MARKERS, shape);
+        return with("marker", curve, shape, named -> named.marker(symbol));
+    }
+
+    /** The size of all markers, in points; usually 4. */
+    public Style markerSize(double points) {
+        double pixels = pixels("markerSize", points);
+        return with(Scope.ALL, call("markerSize", points), curve -> curve.markerSize(pixels));
+    }
+
+    private static double pixels(String call, double points) {
+        require(
+                points > 0 && points <= LARGEST,
+                call + "(points) needs more than 0 and at most " + LARGEST + " points, got " + points);
+        return PIXELS * points;
+    }
+
+    private static String translated(String call, List<String> pairs, String name) {
+        List<String> known = new ArrayList<>();
+        for (int i = 0; i < pairs.size(); i += 2) {
+            if (pairs.get(i).equals(name)) return pairs.get(i + 1);
+            known.add(typed(pairs.get(i)));
+        }
+        throw new IllegalArgumentException(
+                call + "(...) needs one of " + String.join(", ", known) + ", got " + typed(name));
+    }
+
+    private Style with(String method, String curve, Object value, Consumer<NamedCurve> change) {
+        require(curve != null, method + "(curve, ...) needs the name of a curve, got null");
+        return with(Scope.ONE, call(method, curve, value), named -> {
+            if (named.name().equals(curve)) change.accept(named);
+        });
+    }
+
+    private Style with(Scope scope, String typed, Consumer<NamedCurve> change) {
+        List<Rule> more = new ArrayList<>(rules);
+        more.add(new Rule(scope, change));
+        return new Style(face, math, grid, fontSize, List.copyOf(more), typed);
+    }
+
+    private String call(String method, Object... arguments) {
+        return calls + "." + method
+                + Arrays.stream(arguments).map(Style::typed).collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    private static String typed(Object value) {
+        return value instanceof String text ? '"' + Quoted.of(text) + '"' : String.valueOf(value);
+    }
+
+    /** In points; NaN if the chart's size says it. */
+    double points() {
+        return fontSize;
+    }
+
+    /** Changes the plots of a chart. */
+    void apply(List<ObjectNode> figures) {
+        for (ObjectNode figure : figures) {
+            new Typesetter(face, math).write(figure);
+            Theme.blacken(figure);
+            Theme.grid(figure, grid);
+        }
+        List<NamedCurve> curves = NamedCurve.of(figures);
+        for (Scope scope : Scope.values()) for (Rule rule : rules) if (rule.scope == scope) curves.forEach(rule.change);
+    }
+
+    /** The calls that made it. */
+    @Override
+    public String toString() {
+        return "Style." + face + calls;
+    }
+}

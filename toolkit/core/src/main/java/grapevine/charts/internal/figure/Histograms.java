@@ -1,0 +1,101 @@
+package grapevine.charts.internal.figure;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The bins of a figure's histograms. They are chosen here and not by plotly, so that both pictures agree. */
+public final class Histograms {
+
+    private Histograms() {}
+
+    /** The axis along which a histogram has its bins. */
+    private static String along(JsonNode trace) {
+        return trace.path("x").isEmpty() || trace.path("orientation").asText().equals("h") ? "y" : "x";
+    }
+
+    /** Gives all histograms of numbers the same bins of a round width; about as many as asked, or by Rice's rule. */
+    static void chooseBins(ObjectNode figure) {
+        List<ObjectNode> traces = new ArrayList<>();
+        DoubleSummaryStatistics all = new DoubleSummaryStatistics();
+        boolean whole = true;
+        int asked = 0;
+        for (JsonNode trace : figure.path("data")) {
+            if (!trace.path("type").asText().equals("histogram")) continue;
+            long before = all.getCount();
+            for (JsonNode number : trace.path(along(trace))) {
+                if (number.isNumber()) all.accept(number.asDouble());
+                whole &= number.asDouble() == Math.rint(number.asDouble());
+            }
+            asked = Math.max(asked, trace.path("nbins" + along(trace)).asInt());
+            if (all.getCount() > before) traces.add((ObjectNode) trace);
+        }
+        if (traces.isEmpty()) return;
+        double span = all.getMax() - all.getMin(), count = asked > 0 ? asked : 2 * Math.cbrt((double) all.getCount());
+        double rough = span > 0 ? Math.max(span / count, whole ? 1 : 0) : 1,
+                unit = Math.pow(10, Math.floor(Math.log10(rough))),
+                digit = rough / unit - 1e-9;
+        double size = unit * (digit <= 1 ? 1 : digit <= 2 ? 2 : digit <= 5 ? 5 : 10);
+        double start = size * Math.floor(all.getMin() / size + 1e-9) - (whole ? 0.5 : 0);
+        double end = start + size * (bin(all.getMax(), start, size) + 1);
+        for (ObjectNode trace : traces) {
+            trace.remove(List.of("nbinsx", "nbinsy", "autobinx", "autobiny"));
+            trace.putObject(along(trace) + "bins")
+                    .put("start", start)
+                    .put("end", end)
+                    .put("size", size);
+        }
+    }
+
+    /** A bin holds its lower edge, also if that was rounded. */
+    private static int bin(double number, double start, double size) {
+        return (int) Math.floor((number - start) / size + 1e-9);
+    }
+
+    /** A histogram as a trace of bars. */
+    public static ObjectNode asBars(ObjectNode trace) {
+        String along = along(trace), up = along.equals("x") ? "y" : "x";
+        JsonNode values = trace.path(along), bins = trace.path(along + "bins");
+        double start = bins.path("start").asDouble(), size = bins.path("size").asDouble(1);
+        Map<JsonNode, DoubleSummaryStatistics> groups = new LinkedHashMap<>();
+        for (int i = 0; i < values.size(); i++) {
+            JsonNode value = values.get(i), weight = trace.path(up).path(i);
+            if (value.isNull() || weight.isNull()) continue;
+            if (bins.isObject()) value = Plot.number(start + size * (bin(value.asDouble(), start, size) + 0.5));
+            groups.computeIfAbsent(value, place -> new DoubleSummaryStatistics())
+                    .accept(weight.asDouble(1));
+        }
+        String function = trace.path("histfunc").asText().toLowerCase(Locale.ROOT),
+                norm = trace.path("histnorm").asText();
+        double total = groups.values().stream()
+                .mapToDouble(group -> height(group, function))
+                .sum();
+        double unit = (norm.contains("probability") ? total : norm.equals("percent") ? total / 100 : 1)
+                * (norm.contains("density") ? size : 1);
+        ObjectNode bars = trace.objectNode().setAll(trace);
+        bars.put("type", "bar").put("orientation", along.equals("x") ? "v" : "h");
+        if (bins.isObject()) bars.put("width", size);
+        ArrayNode places = bars.putArray(along), heights = bars.putArray(up);
+        groups.forEach((place, group) -> {
+            places.add(place);
+            heights.add(Plot.number(height(group, function) / unit));
+        });
+        return bars;
+    }
+
+    private static double height(DoubleSummaryStatistics group, String function) {
+        return switch (function) {
+            case "sum" -> group.getSum();
+            case "avg" -> group.getAverage();
+            case "min" -> group.getMin();
+            case "max" -> group.getMax();
+            default -> (double) group.getCount();
+        };
+    }
+}

@@ -1,0 +1,159 @@
+package grapevine.charts.internal.figure;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.awt.Color;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/**
+ * An entry of a legend, through which the curves of that name in finished figures are changed.
+ *
+ * @param traces the curve in each figure that has it
+ * @param companions their bands and error bars
+ */
+public record NamedCurve(String name, List<ObjectNode> traces, List<ObjectNode> companions) {
+    private static final int MOST_DOTS = 12; // along a line of many points
+
+    /** The curves of these figures, in the order of their common legend. */
+    public static List<NamedCurve> of(List<ObjectNode> figures) {
+        Map<List<Object>, NamedCurve> all = new LinkedHashMap<>();
+        for (ObjectNode figure : figures) {
+            Map<String, Integer> seen = new HashMap<>(); // the curves of one figure may have the same name, or none
+            for (JsonNode curve : Words.curves(figure)) {
+                String name = curve.path("name").asText();
+                NamedCurve entry = all.computeIfAbsent(
+                        List.of(name, seen.merge(name, 1, Integer::sum)),
+                        key -> new NamedCurve(name, new ArrayList<>(), new ArrayList<>()));
+                entry.traces.add((ObjectNode) curve);
+                JsonNode group = curve.path("legendgroup");
+                for (JsonNode trace : figure.path("data"))
+                    if (group.isTextual()
+                            && group.equals(trace.path("legendgroup"))
+                            && !trace.path("showlegend").asBoolean(true)) entry.companions.add((ObjectNode) trace);
+            }
+        }
+        return List.copyOf(all.values());
+    }
+
+    private static List<String> names(List<NamedCurve> curves) {
+        return curves.stream().map(NamedCurve::name).toList();
+    }
+
+    private static String listed(List<NamedCurve> curves) {
+        return curves.size() + " curves" + (curves.isEmpty() ? "" : " (" + String.join(", ", names(curves)) + ")");
+    }
+
+    /** Gives all curves other names, in the order of the legend. */
+    public static void rename(List<ObjectNode> figures, String... names) {
+        List<NamedCurve> curves = of(figures);
+        boolean whole = Arrays.stream(names).noneMatch(Objects::isNull)
+                && new HashSet<>(Arrays.asList(names)).size() == names.length;
+        if (names.length != curves.size() || !whole)
+            throw new IllegalArgumentException("names(names) needs one name for each of " + listed(curves)
+                    + ", all different, got " + (names.length == 0 ? "none" : String.join(", ", names)));
+        for (int i = 0; i < names.length; i++)
+            for (ObjectNode trace : curves.get(i).traces) trace.put("name", names[i]);
+    }
+
+    /** Colours all curves, in the order of the legend. */
+    public static void paint(List<ObjectNode> figures, String... colors) {
+        List<NamedCurve> curves = of(figures);
+        if (colors == null || colors.length != curves.size())
+            throw new IllegalArgumentException("colors(colors) needs one colour for each of " + listed(curves)
+                    + ", got " + (colors == null || colors.length == 0 ? "none" : String.join(", ", colors)));
+        for (int i = 0; i < colors.length; i++) curves.get(i).color(parse("colors(colors)", colors[i]));
+    }
+
+    /** Colours the curves that have these names, of which there must be one. */
+    public static void paint(List<ObjectNode> figures, Map<String, String> colors) {
+        List<NamedCurve> curves = of(figures);
+        Map<String, Color> chosen = new HashMap<>();
+        if (colors != null)
+            colors.forEach((name, color) -> chosen.put(String.valueOf(name), parse("colors(colors)", color)));
+        if (names(curves).stream().noneMatch(chosen::containsKey))
+            throw new IllegalArgumentException(
+                    "colors(byName) needs a colour for one of " + String.join(", ", names(curves)) + ", got "
+                            + (colors == null ? null : new TreeSet<>(chosen.keySet())));
+        for (NamedCurve curve : curves) if (chosen.containsKey(curve.name)) curve.color(chosen.get(curve.name));
+    }
+
+    /** Reads a colour that was given to a call. */
+    public static Color parse(String call, String text) {
+        String refusal =
+                call + " needs #rrggbb, rgb(r,g,b) or one of " + String.join(", ", Css.names()) + ", got " + text;
+        try {
+            Color color = Css.color(String.valueOf(text));
+            if (color.getAlpha() == 255) return color;
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new IllegalArgumentException(refusal, e);
+        }
+        throw new IllegalArgumentException(refusal);
+    }
+
+    /** Colours it, with its bands and error bars. */
+    public void color(Color color) {
+        for (List<ObjectNode> some : List.of(traces, companions))
+            for (ObjectNode trace : some) {
+                paint(trace, "fillcolor", color);
+                paint(trace.path("line"), "color", color);
+                paint(trace.path("marker"), "color", color);
+            }
+    }
+
+    /** Replaces a colour, if there is one, and keeps its transparency. */
+    private static void paint(JsonNode owner, String key, Color color) {
+        if (!owner.path(key).isTextual()) return;
+        String old = owner.path(key).asText(), hex = Css.hex(color);
+        double alpha = old.startsWith("rgba") ? Math.round(Css.color(old).getAlpha() / 2.55) / 100.0 : 1;
+        ((ObjectNode) owner).put(key, alpha < 1 ? Css.faded(hex, alpha) : hex);
+    }
+
+    /** Its traces of lines or dots, without those of bars and boxes. */
+    private List<ObjectNode> scatter() {
+        return traces.stream()
+                .filter(trace -> trace.path("type").asText("scatter").equals("scatter"))
+                .toList();
+    }
+
+    /** Gives it a colour, dashes and a shape for the dots that it has. */
+    public void look(Look look) {
+        color(Css.color(look.color()));
+        dash(look.dash());
+        scatter().forEach(trace -> trace.withObject("/marker").put("symbol", look.symbol()));
+    }
+
+    public void lineWidth(double pixels) {
+        scatter().forEach(trace -> trace.withObject("/line").put("width", pixels));
+    }
+
+    /** @param dash plotly's name for the dashes */
+    public void dash(String dash) {
+        scatter().forEach(trace -> trace.withObject("/line").put("dash", dash));
+    }
+
+    public void markerSize(double pixels) {
+        scatter().forEach(trace -> trace.withObject("/marker").put("size", pixels));
+    }
+
+    /** @param symbol plotly's name for the shape of the dots; empty for none, unless there is no line */
+    public void marker(String symbol) {
+        for (ObjectNode trace : scatter()) {
+            String mode = trace.path("mode").asText(Plot.LINES);
+            if (!symbol.isEmpty()) trace.withObject("/marker").put("symbol", symbol);
+            if (symbol.isEmpty() && mode.equals(Plot.BOTH)) trace.put("mode", Plot.LINES);
+            if (!symbol.isEmpty() && mode.equals(Plot.LINES)) {
+                trace.put("mode", Plot.BOTH);
+                if (Plot.mode(trace.path("y").size()).equals(Plot.LINES))
+                    trace.withObject("/marker").put("maxdisplayed", MOST_DOTS);
+            }
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package grapevine.charts.internal.render;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.internal.figure.Css;
+import grapevine.charts.internal.figure.Range;
+import grapevine.charts.internal.figure.Theme;
+import grapevine.charts.internal.figure.Words;
+import grapevine.charts.internal.text.Typesetter;
+import java.awt.Color;
+import java.awt.geom.Rectangle2D;
+import java.util.List;
+
+/** An axis of a given length with its ticks and its title: x below a plot, y at its left, or y2 at its right. */
+final class AxisLayout {
+    private static final double MARK = 5, SMALL_MARK = 2.5;
+    private static final double LABELS = 8; // from the axis
+    private static final double GAP = 4; // between the labels and the title
+    private static final int OVERHANG = 12; // by which the title may be longer than the axis
+    private static final int SHORT = 100; // pixels, along which plotly would crowd its five numbers
+    private static final int MOST_LINES = 3; // of a vertical title
+
+    private final JsonNode figure;
+    private final String id;
+    private final JsonNode settings;
+    private final Typesetter type;
+    private final double length;
+    private final Range ends;
+    private final AxisTicks ticks;
+    private final String title;
+
+    AxisLayout(JsonNode figure, String id, double length) {
+        this.figure = figure;
+        this.id = id;
+        this.settings = StillAxis.settings(figure, id);
+        this.type = Typesetter.of(figure);
+        this.length = length;
+        this.ends = StillAxis.range(figure, id, length);
+        this.ticks = isVisible() ? AxisTicks.of(figure, id, ends, length) : new AxisTicks(List.of(), List.of(), 0);
+        this.title = title(length);
+    }
+
+    private boolean isVisible() {
+        return settings.path("visible").asBoolean(true);
+    }
+
+    private boolean isBelow() {
+        return id.equals("x");
+    }
+
+    private double titleSize() {
+        return settings.at("/title/font/size").asInt(Sized.is(figure) ? Theme.PIXELS : 13);
+    }
+
+    private String title(double along) {
+        return isVisible() ? type.wrap(Words.title(settings), titleSize(), along + OVERHANG) : "";
+    }
+
+    /** The title with its line breaks. */
+    String title() {
+        return title;
+    }
+
+    private List<AxisTicks.Tick> labels() {
+        return settings.path("showticklabels").asBoolean(true) ? ticks.major() : List.of();
+    }
+
+    /** The pixels that the title and the names of this axis need along it. */
+    double leastLength() {
+        if (!isVisible()) return 0;
+        double least = Math.max(0, type.widestFormula(title, titleSize()) - OVERHANG);
+        least = Math.max(least, NameTicks.leastLength(figure, id));
+        if (isBelow()) return least;
+        long lines = MOST_LINES - 1 + Words.title(settings).lines().count();
+        while (title(least).lines().count() > lines) least += Frame.LINE;
+        return least;
+    }
+
+    /** The pixels from the axis to the far edge of its labels. */
+    double labelDepth() {
+        double slant = Math.toRadians(isBelow() ? ticks.degrees() : 90), depth = MARK, height = highestLabel();
+        for (AxisTicks.Tick tick : labels()) {
+
+            depth = Math.max(depth, LABELS + width(tick) * Math.sin(slant) + height * Math.cos(slant));
+        }
+        return depth;
+    }
+
+    private double width(AxisTicks.Tick tick) {
+        return type.width(tick.label(), Theme.PIXELS);
+    }
+
+    /** The pixels that it takes beside the plot. */
+    double depth() {
+        if (!isVisible()) return 0;
+        return labelDepth() + (title.isEmpty() ? 0 : GAP + type.height(title, titleSize()));
+    }
+
+    /** The pixels by which labels below the plot reach beyond its left or its right end. */
+    double overhang(boolean left) {
+        double most = 0, slant = Math.toRadians(ticks.degrees());
+        for (AxisTicks.Tick tick : labels()) {
+            double lean = type.height(tick.label(), Theme.PIXELS) / 2 * Math.sin(slant);
+            double reach = slant == 0 ? width(tick) / 2 : lean + (left ? width(tick) * Math.cos(slant) : 0);
+            most = Math.max(most, reach - (left ? offset(tick.value()) : length - offset(tick.value())));
+        }
+        return most;
+    }
+
+    /** The pixels from the left or the lower end to a value. */
+    private double offset(double value) {
+        return length * (StillAxis.isReversed(figure, id) ? 1 - ends.share(value) : ends.share(value));
+    }
+
+    /** Where a value lies on the page. */
+    double position(Rectangle2D plot, double value) {
+        return isBelow() ? plot.getMinX() + offset(value) : plot.getMaxY() - offset(value);
+    }
+
+    /** Draws its lines across the plot, if it has a grid. */
+    void grid(Surface surface, Rectangle2D plot) {
+        if (!settings.path("showgrid").asBoolean(true)
+                || settings.path("gridcolor").asText().equals(Theme.NO_COLOR)
+                || !StillAxis.names(figure, id).isEmpty()) return;
+        double across = isBelow() ? plot.getHeight() : plot.getWidth();
+        for (AxisTicks.Tick tick : ticks.major()) mark(surface, plot, Css.color(Theme.GRID), tick.value(), -across);
+    }
+
+    /** Draws a line from a value on the axis away from the plot. */
+    private void mark(Surface surface, Rectangle2D plot, Color color, double value, double pixels) {
+        double at = position(plot, value);
+        if (isBelow()) surface.line(color, at, outside(plot, 0), at, outside(plot, pixels));
+        else surface.line(color, outside(plot, 0), at, outside(plot, pixels), at);
+    }
+
+    private double outside(Rectangle2D plot, double pixels) {
+        return isBelow() ? plot.getMaxY() + pixels : id.equals("y") ? plot.getMinX() - pixels : plot.getMaxX() + pixels;
+    }
+
+    void draw(Surface surface, Rectangle2D plot) {
+        if (!isVisible()) return;
+        Color line = Theme.line(figure), ink = Theme.ink(figure);
+        double edge = outside(plot, 0);
+        if (isBelow()) surface.line(line, plot.getMinX(), edge, plot.getMaxX(), edge);
+        else surface.line(line, edge, plot.getMinY(), edge, plot.getMaxY());
+        for (double value : ticks.minor()) mark(surface, plot, line, value, SMALL_MARK);
+        for (AxisTicks.Tick tick : ticks.major()) mark(surface, plot, line, tick.value(), MARK);
+        for (AxisTicks.Tick tick : labels()) label(surface, plot, tick);
+        double from = outside(plot, labelDepth() + GAP);
+        if (isBelow()) surface.text(type, title, titleSize(), ink, plot.getCenterX(), from, new Surface.Anchor(0.5, 0));
+        else {
+            Surface.Anchor anchor = new Surface.Anchor(0.5, id.equals("y") ? 1 : 0, 90);
+            surface.text(type, title, titleSize(), ink, from, plot.getCenterY(), anchor);
+        }
+    }
+
+    private void label(Surface surface, Rectangle2D plot, AxisTicks.Tick tick) {
+        double along = position(plot, tick.value()), away = outside(plot, LABELS), slant = ticks.degrees();
+        Surface.Anchor anchor = new Surface.Anchor(id.equals("y") ? 1 : 0, 0.5);
+        if (isBelow()) anchor = slant == 0 ? new Surface.Anchor(0.5, 0) : new Surface.Anchor(1, 0.5, slant);
+        if (slant != 0) away += highestLabel() / 2 * Math.cos(Math.toRadians(slant));
+        double x = isBelow() ? along : away, y = isBelow() ? away : along;
+        surface.text(type, tick.label(), Theme.PIXELS, Theme.ink(figure), x, y, anchor);
+    }
+
+    private double highestLabel() {
+        return labels().stream()
+                .mapToDouble(tick -> type.height(tick.label(), Theme.PIXELS))
+                .max()
+                .orElse(0);
+    }
+
+    /** Tells plotly how many ticks fit, the labels of chosen ones, and how names break and slant. */
+    void writeLabels(ObjectNode axis) {
+        List<String> names = StillAxis.names(figure, id);
+        boolean given = settings.has("tickvals"),
+                broken = ticks.major().stream().anyMatch(tick -> tick.label().contains("\n"));
+        if (isVisible() && names.isEmpty() && !ends.log() && length < SHORT)
+            axis.put("nticks", Math.max(2, ticks.major().size() + 1));
+        boolean dates =
+                !given && !names.isEmpty() && names.get(0).matches("\\d{4}-\\d\\d.*"); // plotly has a scale for them
+        if (!isVisible() || dates || !(given || broken || ticks.degrees() != 0)) return;
+        ArrayNode places = axis.put("tickmode", "array").putArray("tickvals"), labels = axis.putArray("ticktext");
+        for (AxisTicks.Tick tick : ticks.major()) {
+            if (given) places.add(tick.value());
+            else places.add(names.get((int) tick.value()));
+            labels.add(tick.label());
+        }
+        if (isBelow()) axis.put("tickangle", -(int) ticks.degrees());
+    }
+}
