@@ -22,6 +22,7 @@ import grapevine.charts.internal.render.Png;
 import grapevine.charts.internal.render.Sized;
 import grapevine.charts.internal.render.Still;
 import grapevine.internal.names.FileNames;
+import java.awt.image.BufferedImage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -331,12 +332,21 @@ public final class Chart implements Drawable {
 
     /** The still image for pages and notebooks, in few colours; drawn once. */
     synchronized String base64() {
-        if (base64 == null) {
-            PageSize screen = Size.screen(width(), height(), Double.NaN).page(height());
-            byte[] png = Png.of(Palette.reduce(Paper.image(still, screen)), screen.dots(), "");
-            base64 = Base64.getEncoder().encodeToString(png);
-        }
+        if (base64 == null) base64 = Base64.getEncoder().encodeToString(Png.smallest(onScreen(), screen().dots()));
         return base64;
+    }
+
+    /** The same, larger but sooner, for a picture that the next one replaces. */
+    String preview() {
+        return Base64.getEncoder().encodeToString(Png.of(onScreen(), screen().dots(), ""));
+    }
+
+    private PageSize screen() {
+        return Size.screen(width(), height(), Double.NaN).page(height());
+    }
+
+    private BufferedImage onScreen() {
+        return Palette.reduce(Paper.image(still, screen()));
     }
 
     /** Part of a page that loads nothing from elsewhere: the still image, or the live chart if scripts run. */

@@ -43,7 +43,7 @@ final class Page {
         String id =
                 UUID.nameUUIDFromBytes(json.getBytes(StandardCharsets.UTF_8)).toString();
         return "<div class=\"grapevine-chart\" data-chart=\"" + id + "\" style=\"max-width:100%;overflow-x:auto\">"
-                + (chart.isDrawn() ? image(chart) : "<p>" + Html.escaped(chart.toString()) + "</p>")
+                + (chart.isDrawn() ? image(chart, chart.base64()) : "<p>" + Html.escaped(chart.toString()) + "</p>")
                 + "</div>\n"
                 + (library ? "<script>" + library() + "</script>\n" : "")
                 + (json.contains("\"formulas\":[") ? "<script>" + resource("formulas.js") + "</script>\n" : "")
@@ -53,11 +53,11 @@ final class Page {
     }
 
     /** The still image as an element of a page. */
-    static String image(Chart chart) {
+    static String image(Chart chart, String base64) {
         return "<img alt=\"" + Html.escaped(chart.toString()) + "\" width=\"" + chart.width() + "\" height=\""
                 + chart.height()
                 + "\" style=\"max-width:100%;height:auto\" src=\"data:image/png;base64,"
-                + chart.base64() + "\">";
+                + base64 + "\">";
     }
 
     /**

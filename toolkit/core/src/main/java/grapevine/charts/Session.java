@@ -106,7 +106,8 @@ final class Session {
             }
             if (!growing) collapse();
             growing = true;
-            send(id, new Bundle(line, Bundle.paragraph(line) + STALE + DarkTheme.around(Page.image(drawn)), null));
+            String image = DarkTheme.around(Page.image(drawn, drawn.preview()));
+            send(id, new Bundle(line, Bundle.paragraph(line) + STALE + image, null));
         }
 
         @Override

@@ -112,8 +112,8 @@ class FormulaTest {
                 "a formula needs to be plain TeX, got $\\includegraphics{a.png}$; charts do not allow \\includegraphics",
                 () -> math.title("$\\includegraphics{a.png}$"));
         refused(
-                "a formula needs to fit into a line, got $\\matrix{1\\\\2\\\\3}$; fractions and roots do, matrices do not",
-                () -> math.title("$\\matrix{1\\\\2\\\\3}$"));
+                "a formula needs to fit into a line, got $\\rule{1em}{3em}$; fractions and roots do, matrices do not",
+                () -> math.title("$\\rule{1em}{3em}$"));
         for (String tex : List.of("\\left(", "a & b", "\\begin{nothing}"))
             assertTrue(assertThrows(IllegalArgumentException.class, () -> math.title("$" + tex + "$"), tex)
                     .getMessage()

@@ -31,6 +31,7 @@ class NamesTest {
         double[] x = {1, 2};
         return List.of(
                 Curves.of(Map.of(name, history), name, "rounds"),
+                Chart.row(Curves.of(runs, name, "rounds").legend(Legend.BELOW)),
                 Trajectories.of(history, name, 2),
                 Film.of(history, name, PAIR),
                 Scores.of(List.of(name, "other"), Map.of(name, runs), name, Band.RANGE),
@@ -57,9 +58,9 @@ class NamesTest {
 
     @Test
     void aNameIsNeverAKeyOfAChart() throws Exception {
-        Set<String> usual = keys("loss");
+        Set<String> usual = keys("loss"), twoLines = keys("a\nb");
         for (String name :
                 List.of("__proto__.x", "a\", \"__proto__.x\": \"", "a', '__proto__.x': '", "\\", "a\n}, {x: 1"))
-            assertEquals(usual, keys(name), name);
+            assertEquals(name.contains("\n") ? twoLines : usual, keys(name), name);
     }
 }

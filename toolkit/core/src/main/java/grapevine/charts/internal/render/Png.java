@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.zip.CRC32;
+import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.ImageOutputStream;
@@ -29,10 +30,19 @@ public final class Png {
 
     /** An image that says how large it is on paper, with a text for {@code PictureText} unless that is empty. */
     public static byte[] of(BufferedImage image, int perInch, String text) {
+        return of(image, perInch, text, Deflater.DEFAULT_COMPRESSION);
+    }
+
+    /** An image with a palette in a seventh less room, which takes five times as long. */
+    public static byte[] smallest(BufferedImage image, int perInch) {
+        return of(image, perInch, "", Deflater.BEST_COMPRESSION);
+    }
+
+    private static byte[] of(BufferedImage image, int perInch, String text, int level) {
         int perMetre = (int) Math.round(perInch / 0.0254);
         ByteBuffer dots =
                 ByteBuffer.allocate(9).putInt(perMetre).putInt(perMetre).put((byte) 1);
-        byte[] plain = plain(image);
+        byte[] plain = plain(image, level);
         ByteArrayOutputStream png = new ByteArrayOutputStream();
         png.write(plain, 0, HEADER);
         if (!text.isEmpty()) png.writeBytes(chunk("iTXt", entry(text)));
@@ -41,10 +51,10 @@ public final class Png {
         return png.toByteArray();
     }
 
-    private static byte[] plain(BufferedImage image) {
+    private static byte[] plain(BufferedImage image, int level) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ImageOutputStream png = new MemoryCacheImageOutputStream(bytes)) { // the usual stream writes to the disk
-            if (image.getColorModel() instanceof IndexColorModel palette) writeIndexed(image, palette, png);
+            if (image.getColorModel() instanceof IndexColorModel palette) writeIndexed(image, palette, level, png);
             else ImageIO.write(image, "png", png);
         } catch (IOException e) {
             throw new UncheckedIOException("Bug: writing to memory failed", e);
@@ -53,7 +63,7 @@ public final class Png {
     }
 
     /** ImageIO would try five filters on each row, which is slow and makes images with a palette larger. */
-    private static void writeIndexed(BufferedImage image, IndexColorModel palette, ImageOutputStream png)
+    private static void writeIndexed(BufferedImage image, IndexColorModel palette, int level, ImageOutputStream png)
             throws IOException {
         int width = image.getWidth(), height = image.getHeight();
         ByteBuffer header = ByteBuffer.allocate(13).putInt(width).putInt(height).put(INDEXED);
@@ -61,11 +71,14 @@ public final class Png {
         for (int i = 0; i < palette.getMapSize(); i++)
             colors.put((byte) palette.getRed(i)).put((byte) palette.getGreen(i)).put((byte) palette.getBlue(i));
         ByteArrayOutputStream deflated = new ByteArrayOutputStream();
-        try (OutputStream rows = new DeflaterOutputStream(deflated)) {
+        Deflater deflater = new Deflater(level);
+        try (OutputStream rows = new DeflaterOutputStream(deflated, deflater)) {
             for (int y = 0; y < height; y++) {
                 rows.write(0); // no filter
                 rows.write((byte[]) image.getRaster().getDataElements(0, y, width, 1, null));
             }
+        } finally {
+            deflater.end();
         }
         png.write(SIGNATURE);
         png.write(chunk("IHDR", header.array()));
