@@ -134,7 +134,7 @@ public record NamedCurve(String name, List<ObjectNode> traces, List<ObjectNode> 
         scatter().forEach(trace -> trace.withObject("/line").put("width", pixels));
     }
 
-    /** @param dash plotly's name for the dashes */
+    /** Gives it the dashes that plotly calls so. */
     public void dash(String dash) {
         scatter().forEach(trace -> trace.withObject("/line").put("dash", dash));
     }
@@ -143,7 +143,7 @@ public record NamedCurve(String name, List<ObjectNode> traces, List<ObjectNode> 
         scatter().forEach(trace -> trace.withObject("/marker").put("size", pixels));
     }
 
-    /** @param symbol plotly's name for the shape of the dots; empty for none, unless there is no line */
+    /** Gives it the dots that plotly calls so; empty for none, unless there is no line. */
     public void marker(String symbol) {
         for (ObjectNode trace : scatter()) {
             String mode = trace.path("mode").asText(Plot.LINES);
