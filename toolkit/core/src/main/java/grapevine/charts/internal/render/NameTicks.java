@@ -39,7 +39,7 @@ final class NameTicks {
         List<String> names = beside(figure, id);
         if (names.isEmpty() || names.size() > (id.equals("x") ? MOST_BELOW : MOST) || areCounted(names)) return 0;
         double slot = slot(places(figure, id), StillAxis.range(figure, id));
-        if (id.equals("x")) return Theme.PIXELS / slot;
+        if (id.equals("x")) return Theme.PIXELS / slot + (StillAxis.hasDots(figure, id) ? 2 * StillAxis.DOT : 0);
         Typesetter type = Typesetter.of(figure);
         double highest = names.stream()
                 .mapToDouble(name -> type.height(name, Theme.PIXELS))

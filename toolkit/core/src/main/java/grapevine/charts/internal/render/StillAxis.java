@@ -14,7 +14,8 @@ import org.jfree.chart.axis.ValueAxis;
 /** Reads the axes of a figure, which are called x, y and y2. */
 public final class StillAxis {
 
-    private static final double DOT = 4; // pixels
+    /** The pixels that a dot at an end of an axis needs. */
+    static final double DOT = 4;
 
     private StillAxis() {}
 
@@ -106,11 +107,16 @@ public final class StillAxis {
     /** The same on an axis of this many pixels, with room for whole dots; plotly draws those over the edge. */
     static Range range(JsonNode figure, String id, double length) {
         Range ends = range(figure, id);
-        boolean dots = traces(figure, id).stream()
+        boolean visible = settings(figure, id).path("visible").asBoolean(true);
+        double air = visible && hasDots(figure, id) ? DOT / length - Range.RIM : 0;
+        return air > 0 ? ends.widened(air) : ends;
+    }
+
+    /** Whether dots along an axis have to be whole. */
+    static boolean hasDots(JsonNode figure, String id) {
+        return traces(figure, id).stream()
                 .anyMatch(trace -> trace.path("mode").asText().contains("markers")
                         && !trace.path("cliponaxis").asBoolean(true));
-        double air = dots && settings(figure, id).path("visible").asBoolean(true) ? DOT / length - Range.RIM : 0;
-        return air > 0 ? ends.widened(air) : ends;
     }
 
     /** All numbers along an axis; 0, 1, ... for a trace without any. */
