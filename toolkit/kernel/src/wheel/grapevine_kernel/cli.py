@@ -9,6 +9,7 @@ import shutil
 import signal
 import sys
 import tempfile
+import warnings
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -24,8 +25,8 @@ usage: grapevine COMMAND [OPTION ...]
   grapevine run [PATH ...]         runs notebooks, or folders of them, and writes them with their pages into build/notebooks
   grapevine figures [PATH ...]     writes the papers' figures and tables as PDF and LaTeX into build/figures
   grapevine exec FILE.jsh          runs a JShell script with the toolkit; - reads it from standard input
-  grapevine grade FOLDER [ASSIGNMENT.ipynb]
-                                   runs all notebooks in a folder, and writes FOLDER/graded/points.csv
+  grapevine grade DOWNLOAD.zip|FOLDER [ASSIGNMENT.ipynb]
+                                   grades a class, and writes points.csv and the files for Moodle or Canvas
   grapevine job FILE N             does the N-th run of a sweep that Cluster.file(path) wrote to FILE
   grapevine peer PLAN --key FILE   runs one client of a plan as a real peer
 
@@ -173,6 +174,8 @@ def dispatch(installation: Installation, arguments: Sequence[str]) -> int:
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(errors="backslashreplace")  # a pipe on Windows is not UTF-8
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # instead of dying and leaving a kernel behind
+    # On Windows, pyzmq announces that it waits for messages in a thread of its own. That works, and needs no action.
+    warnings.filterwarnings("ignore", "Proactor event loop does not implement add_reader", RuntimeWarning)
     # jsonschema imports this optional parser of IRIs, which takes a second. Notebooks are validated without it.
     sys.modules.setdefault("rfc3987_syntax", None)  # type: ignore[arg-type]
     try:

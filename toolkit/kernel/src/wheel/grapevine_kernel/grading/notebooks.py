@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 import math
+import re
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
@@ -15,6 +17,7 @@ from nbgrader.preprocessors import ClearHiddenTests, ClearMarkScheme, ClearSolut
 
 KERNELSPEC = {"name": "grapevine", "display_name": "Grapevine (Java)", "language": "java"}
 CODE_STUB = 'throw new UnsupportedOperationException("your code here");'
+NOTEBOOK_START = re.compile(rb'[\x80-\xff]{0,3}\s*\{\s*"(?:cells|metadata|nbformat|nbformat_minor|worksheets)"')
 
 
 class InputError(ValueError):
@@ -82,13 +85,39 @@ def read_cells(path: Path) -> list[NotebookNode]:
         raise InputError(str(error)) from error
 
 
+def has_notebook_content(path: Path) -> bool:
+    """Whether a file is a notebook, whatever its name. Of most other files, only the start is read."""
+    try:
+        with path.open("rb") as file:
+            start = file.read(4096).replace(b"\0", b"")  # as far as ASCII goes, UTF-16 is UTF-8 with zeros
+        if not NOTEBOOK_START.match(start):
+            return False
+        read_cells(path)
+    except (InputError, OSError):
+        return False
+    return True
+
+
 def _read_cell(stored: NotebookNode) -> NotebookNode:
     if stored.cell_type not in ("code", "markdown", "raw"):
         raise InputError(f"a cell has the type {stored.cell_type!r}")
-    stored.source = "".join(stored.source).replace("\r\n", "\n")
+    stored.source = "".join(stored.source).replace("\r\n", "\n").encode(errors="replace").decode()  # half of an emoji
+    stored["attachments"] = _intact_attachments(stored.get("attachments"))
     cell = clean_cell(stored.cell_type, stored, label(stored))
     cell["id"] = stored.get("id")
     return cell
+
+
+def _intact_attachments(stored: object) -> dict[str, Any]:
+    def is_text(content: object) -> bool:
+        return isinstance(content, str) or (isinstance(content, list) and all(isinstance(line, str) for line in content))
+
+    files = stored.items() if isinstance(stored, dict) else []
+    return {name: forms for name, forms in files if isinstance(forms, dict) and all(map(is_text, forms.values()))}
+
+
+def notebook_bytes(notebook: NotebookNode) -> bytes:
+    return f"{nbformat.writes(notebook)}\n".encode(errors="backslashreplace")
 
 
 def check_points(cells: list[NotebookNode]) -> None:
@@ -108,8 +137,20 @@ def check_points(cells: list[NotebookNode]) -> None:
 
 def without_hidden_tests(cell: NotebookNode) -> str:
     """The text of a cell as students get it."""
-    released, _ = ClearHiddenTests(enforce_metadata=False).preprocess_cell(NotebookNode(cell), {}, 0)
+    return _released_text(cell.source)
+
+
+@lru_cache(maxsize=1024)
+def _released_text(source: str) -> str:
+    cell = NotebookNode(cell_type="code", source=source, metadata=NotebookNode())
+    released, _ = ClearHiddenTests(enforce_metadata=False).preprocess_cell(cell, {}, 0)
     return str(released.source)
+
+
+def is_released(cells: list[NotebookNode]) -> bool:
+    """Whether this is the students' version, untouched: each answer has the checksum that nbgrader gave its placeholder."""
+    answers = list(filter(utils.is_solution, cells))
+    return bool(answers) and all(grade_id(cell) and label(cell).get("checksum") == utils.compute_checksum(cell) for cell in answers)
 
 
 def read_assignment(path: Path) -> list[NotebookNode]:

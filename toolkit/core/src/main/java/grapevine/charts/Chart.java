@@ -22,6 +22,7 @@ import grapevine.charts.internal.render.Png;
 import grapevine.charts.internal.render.Sized;
 import grapevine.charts.internal.render.Still;
 import grapevine.internal.names.FileNames;
+import grapevine.internal.names.StoredPaths;
 import java.awt.image.BufferedImage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -365,8 +366,8 @@ public final class Chart implements Drawable {
         Path folder = file.toAbsolutePath().getParent();
         require(
                 folder == null || Files.isDirectory(folder),
-                "save(file) needs a folder that is there, got " + file + "; Files.createDirectories(Path.of(\"" + folder
-                        + "\")) makes it");
+                "save(file) needs a folder that is there, got " + file + "; Files.createDirectories(Path.of(\""
+                        + StoredPaths.text(folder) + "\")) makes it");
         return Paper.save("a chart needs", file, bytes(file));
     }
 
