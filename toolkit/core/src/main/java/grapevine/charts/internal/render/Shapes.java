@@ -111,6 +111,7 @@ public final class Shapes {
     }
 
     /** Bars side by side, in front of each other or on top of each other, as the figure asks. */
+    @SuppressWarnings("ReferenceEquality") // two traces with equal numbers still stand side by side
     private JsonNode bars(JsonNode trace) {
         String mode = figure.at("/layout/barmode").asText("group");
         List<JsonNode> all = siblings(trace);
