@@ -43,7 +43,7 @@ public final class WholeFile {
                         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
     }
 
-    /** How the system puts one file in the place of another. */
+    /** How the system replaces one file with another. */
     interface Renaming {
         void rename(Path from, Path to) throws IOException;
     }
