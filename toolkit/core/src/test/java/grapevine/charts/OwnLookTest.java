@@ -101,9 +101,10 @@ class OwnLookTest {
     void anyMetricCanStandOnALogarithmicAxisAndBack() {
         Chart log = CHART.y(y -> y.log()), linear = log.y(y -> y.linear());
         assertEquals("log", log.figure().at("/layout/yaxis/type").asText());
-        assertEquals(
-                Math.log10(0.1), log.figure().at("/layout/yaxis/range/0").asDouble(), 0.06); // the numbers and some air
-        assertEquals(Math.log10(0.9), log.figure().at("/layout/yaxis/range/1").asDouble(), 0.06);
+        double air = (0.04 + 0.015 * 1.08) * Math.log10(0.9 / 0.1); // 4 %, and then 1.5 % for whole dots
+        JsonNode range = log.figure().at("/layout/yaxis/range");
+        assertEquals(Math.log10(0.1) - air, range.get(0).asDouble(), 1e-12);
+        assertEquals(Math.log10(0.9) + air, range.get(1).asDouble(), 1e-12);
         assertEquals("linear", linear.figure().at("/layout/yaxis/type").asText());
         assertFalse(linear.figure().at("/layout/yaxis").has("dtick"));
     }
