@@ -90,6 +90,7 @@ class Commands(LabCase):
         self.assertIn("site takes no options, got --fast", self.lab("site", "--fast", status=1))
         self.assertIn("such as sweeps, got sweps", self.lab("pictures", "sweps", status=1))
         self.assertIn("no such notebook: none.ipynb", self.lab("run", "none.ipynb", status=1))
+        self.assertIn("README.md is no notebook", self.lab("run", ROOT / "README.md", status=1))
 
     def server(self, *options):
         """Starts Jupyter, and returns a function that asks its API."""
@@ -273,7 +274,7 @@ class Commands(LabCase):
 
     def test_run_with_an_item_keeps_only_the_cells_that_it_needs(self):
         with mock.patch.object(sys, "path", [str(ROOT / "toolkit/kernel/src/wheel"), *sys.path]):
-            from grapevine_kernel import paper_scale
+            from grapevine_kernel import notebook_items, paper_scale
         cells = [
             "var paper = new Reproduction(folder, scale);",
             "int rounds = 5, unused = 6;\nSweep sweepOf(int n) { var inner = n; return null; }",
@@ -284,11 +285,26 @@ class Commands(LabCase):
             'paper.figure("Figure 2", inner.chart());',
         ]
         for item, kept in {"table 1": [0, 1, 3, 4, 5], "tuning": [0, 1, 3], "Figure 2": [0, 1, 2, 6]}.items():
-            chosen = paper_scale.cells_for(list(map(nbformat.v4.new_code_cell, cells)), item)
-            self.assertEqual(kept, [cells.index(cell.source) for cell in chosen], item)
-        with self.assertRaisesRegex(paper_scale.NoSuchItem, "one of Figure 1; Table 1; Figure 2, got 'Table 9'"):
-            paper_scale.cells_for(list(map(nbformat.v4.new_code_cell, cells)), "Table 9")
+            given = list(map(nbformat.v4.new_code_cell, cells))
+            chosen = notebook_items.cells_for(given, item)
+            self.assertEqual([given[k].id for k in kept], [cell.id for cell in chosen], item)
+        with self.assertRaisesRegex(notebook_items.NoSuchItem, "one of Figure 1; Table 1; Figure 2, got 'Table 9'"):
+            notebook_items.cells_for(list(map(nbformat.v4.new_code_cell, cells)), "Table 9")
         self.assertEqual(["45 seconds", "90 minutes", "1,200 days"], list(map(paper_scale.duration, [45.2, 5400, 1e8])))
+
+    def test_run_with_an_item_leaves_out_the_sweeps_and_figures_that_share_a_cell_with_what_it_needs(self):
+        with mock.patch.object(sys, "path", [str(ROOT / "toolkit/kernel/src/wheel"), *sys.path]):
+            from grapevine_kernel import notebook_items
+        needed = [
+            "record Size(int n) {}",
+            "double[] rates = {1,\n    2};",
+            'if (rates[0] > 0) {\n    rates[0] = 3; // };\n}\nelse Arrays.fill(rates, "}".length());',
+            "Sweep iid(Size size) { return null; }",
+        ]
+        others = ['var iid = paper.run("other",\n    sweep, 5);', 'paper.figure("Figure 1", iid.chart());', "iid.table()"]
+        last = 'paper.figure("Figure 2", paper.run("own", iid(new Size(2)).rates(rates), 5).chart());'
+        cells = map(nbformat.v4.new_code_cell, ["\n".join([*needed, *others]), last])
+        self.assertEqual(["\n".join(needed), last], [cell.source for cell in notebook_items.cells_for(list(cells), "Figure 2")])
 
     def test_figures_writes_them_under_their_numbers(self):
         paper = 'var paper = new Reproduction(Path.of("results", "mine"), Scale.chosen());'

@@ -73,7 +73,7 @@ def run(installation: Installation, arguments: Sequence[str]) -> int:
 
     from jupyter_client.kernelspec import find_kernel_specs  # exec and job work without Jupyter
 
-    from . import paper_scale
+    from . import notebook_items, paper_scale
     from .runner import Runner, find_notebooks
 
     try:
@@ -94,7 +94,7 @@ def run(installation: Installation, arguments: Sequence[str]) -> int:
         os.environ["GRAPEVINE_SEEDS"] = str(options.seeds)
     try:
         return int(not paper_scale.run(runner, notebooks, options.item, options.estimate))
-    except paper_scale.NoSuchItem as error:
+    except notebook_items.NoSuchItem as error:
         parser.error(str(error))
 
 

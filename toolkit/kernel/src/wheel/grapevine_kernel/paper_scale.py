@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import tempfile
 import textwrap
 from collections.abc import Sequence
@@ -14,20 +13,8 @@ from typing import Any
 import nbformat
 from nbformat import NotebookNode
 
+from .notebook_items import SWEEP, cells_for
 from .runner import PLACE, UNREADABLE, Runner, error_of, keep_places
-
-# The first argument of figure or of paper.table, or one of a helper that begins with Figure or Table.
-ITEM = re.compile(r'(?:\bfigure\(\s*|\bpaper\.table\(\s*|\(\s*(?="(?:Figure|Table) ))"([^"\n]+)"\s*,')
-SWEEP = re.compile(r'\.run\(\s*"([a-z0-9.-]+)"\s*,')
-NOT_CODE = re.compile(r'""".*?"""|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])\'|//[^\n]*|/\*.*?\*/', re.DOTALL)
-BRACKETS = re.compile(r"\([^(){}]*\)|\{[^(){}]*\}")
-# Outside all brackets: a name that gets a value, or that follows its type.
-DECLARED = re.compile(r"(?<![\w.])(\w+)\s*[-+*/]?=(?!=)|[\w>\]]\s+(\w+)\s*(?=[@;])|\b(?:class|record|enum|interface)\s+(\w+)")
-ASSIGNED = re.compile(r"(?<![\w.])(\w+)\s*=\s*\1\b|(?<![\w.])(\w+)\.(?:put|add)\w*\(")
-
-
-class NoSuchItem(Exception):
-    """A notebook has no figure or table of the name that --item gave."""
 
 
 def run(runner: Runner, notebooks: Sequence[Path], item: str | None, only_estimate: bool) -> bool:
@@ -56,39 +43,6 @@ def run(runner: Runner, notebooks: Sequence[Path], item: str | None, only_estima
             print(f"{path.name} has no Reproduction, whose runs could be counted")
             estimated = False
     return estimated if only_estimate else all([runner.run(path, choose) for path in notebooks])
-
-
-def cells_for(cells: Sequence[NotebookNode], item: str) -> list[NotebookNode]:
-    """The first cell that makes the item, and before it those that declare what it needs, load files or import."""
-    code = [cell for cell in cells if cell.cell_type == "code"]
-    names = [[*ITEM.findall(cell.source), *SWEEP.findall(cell.source)] for cell in code]
-    last = next((k for k, own in enumerate(names) if _key(item) in map(_key, own)), None)
-    if last is None:
-        known = dict.fromkeys(name for cell in code for name in ITEM.findall(cell.source))
-        raise NoSuchItem(f"--item needs one of {'; '.join(known) or 'the figures and tables of a Reproduction'}, got '{item}'")
-    kept, needed = [code[last]], _used(code[last].source)
-    for cell in reversed(code[:last]):
-        if _declared(cell.source) & needed or re.search(r"(?m)^\s*(%|import )", cell.source):
-            kept.append(cell)
-            needed |= _used(cell.source)
-    return kept[::-1]
-
-
-def _key(name: str) -> str:
-    return re.sub(r"[\W_]+", "-", name.casefold()).strip("-")
-
-
-def _used(source: str) -> set[str]:
-    """Names that do not follow a dot."""
-    return set(re.findall(r"(?<![\w.])[^\W\d]\w*", NOT_CODE.sub('""', source)))
-
-
-def _declared(source: str) -> set[str]:
-    """The variables, methods and types that a cell declares or changes."""
-    code = outer = NOT_CODE.sub('""', source)
-    while BRACKETS.search(outer):
-        outer = BRACKETS.sub("@", outer)
-    return {name for names in DECLARED.findall(outer) + ASSIGNED.findall(code) for name in names if name}
 
 
 def _estimate(runner: Runner, notebook: NotebookNode, folder: Path) -> bool:

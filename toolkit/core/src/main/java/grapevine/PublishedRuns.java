@@ -46,6 +46,7 @@ final class PublishedRuns {
 
     static final MathContext CURVE = new MathContext(5); // digits of earlier measurements
 
+    private final String call;
     private final Map<String, Path> files = new HashMap<>(); // by key
     private final Map<Path, String> checksums = new LinkedHashMap<>();
     private final Map<String, List<Entry>> runs = new LinkedHashMap<>();
@@ -80,8 +81,14 @@ final class PublishedRuns {
         }
     }
 
-    /** Reads the files. */
+    /** Reads the files for {@code reuse(path)}. */
     PublishedRuns(List<Path> files) {
+        this("reuse(path)", files);
+    }
+
+    /** Reads the files for the call that errors name. */
+    PublishedRuns(String call, List<Path> files) {
+        this.call = call;
         files.forEach(this::read);
     }
 
@@ -117,20 +124,20 @@ final class PublishedRuns {
             if (!run.isEmpty()) throw damaged(run.get(0), "begins a run that has no end");
         } catch (IOException | IllegalArgumentException | UncheckedIOException damaged) {
             throw new IllegalArgumentException(
-                    "reuse(path) needs a file that results.publish(path) wrote, got " + file + ": "
+                    call + " needs a file that results.publish(path) wrote, got " + file + ": "
                             + Quoted.of(damaged.getMessage()),
                     damaged);
         }
     }
 
-    private static String text(Path file) {
+    private String text(Path file) {
         try {
             Records.require(
                     Files.size(file) <= LARGEST,
-                    "reuse(path) needs a file of at most " + LARGEST + " bytes, got " + Files.size(file));
+                    call + " needs a file of at most " + LARGEST + " bytes, got " + Files.size(file));
             return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException("reuse(path) needs a file that can be read, got " + file + ": " + e, e);
+            throw new UncheckedIOException(call + " needs a file that can be read, got " + file + ": " + e, e);
         }
     }
 

@@ -269,7 +269,7 @@ public final class Reproduction {
     /** The runs of the folder, which are parsed again only if a file has changed. */
     private synchronized PublishedRuns published() {
         List<Path> files = sweeps();
-        if (!published.isOf(files)) published = new PublishedRuns(files);
+        if (!published.isOf(files)) published = new PublishedRuns("Reproduction", files);
         return published;
     }
 

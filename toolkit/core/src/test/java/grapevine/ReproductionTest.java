@@ -178,7 +178,7 @@ class ReproductionTest {
                         whole.table().toString(),
                         untuned.reuse(file).run(6).table().toString());
             } catch (IllegalArgumentException damaged) {
-                assertTrue(damaged.getMessage().startsWith("reuse(path) needs a file that"), damaged.getMessage());
+                assertTrue(damaged.getMessage().startsWith("Reproduction needs a file that"), damaged.getMessage());
                 refused++;
             }
         }
