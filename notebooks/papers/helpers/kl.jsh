@@ -133,7 +133,7 @@ Results tryVariances(String name, Experiment base, Source data, String alpha, do
     for (var literal : literals().entrySet())
         sweep = sweep.setting(literal.getKey(), new HeldOut(data, 0.2, 0),
                 e -> e.dirichlet(Double.valueOf(alpha)).algorithm(literal.getValue()));
-    for (double rate : grid(rates))
+    for (double rate : rates)
         sweep = sweep.algorithm("η = " + rate, e -> e.learningRate(rate));
     return paper.run(name, sweep, rounds);
 }
@@ -360,9 +360,8 @@ record Claims(String section, Map<String, double[]> known, String metric) {
                 gain.format(1) + ", at 1/" + Math.round(factor) + " of the rival's tuned rate");
     }
 
-    void readAs(String reading, Results here, String row, String how) {
-        judge("Read as \"" + reading + "\", it is ahead of Euclidean-Adam" + how, here, row,
-                reading, "Euclidean-Adam");
+    void readAs(String reading, String column, Results here, String row, String how) {
+        judge(reading + " is ahead of Euclidean-Adam" + how, here, row, column, "Euclidean-Adam");
     }
 
     void ourQuestion(String claim, String here, Verdict verdict) {

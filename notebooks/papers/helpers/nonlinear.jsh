@@ -637,7 +637,7 @@ void judgeRows(Section s, List<Row> rows) {
     for (Row row : rows) {
         double[] t = row.there();
         double theirs = row.better() * (t[2] - t[1] + t[4] - t[3] + t[6] - t[5]) / 3;
-        String claim = "NGO beats Gossip: " + row.name();
+        String claim = "Tuned NGO beats tuned linear gossip: " + row.name();
         if (row.here() == null) {
             paper.card().notTested(s.link(), claim, String.format("%+.1f", theirs),
                     "the data are missing");
