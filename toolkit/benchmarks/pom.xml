@@ -25,6 +25,10 @@
       <artifactId>grapevine-kernel</artifactId>
     </dependency>
     <dependency>
+      <groupId>grapevine</groupId>
+      <artifactId>grapevine-pretrained</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <version>${jmh.version}</version>

@@ -1,4 +1,4 @@
-"""The rows of ./lab bench Headline that train with DP-SGD, in Opacus; headline.py explains the arguments.
+"""The rows of ./lab bench Headline and Networks that train with DP-SGD, in Opacus; headline.py explains the arguments.
 
 A round is eight steps of one model, so Opacus neither mixes nor moves other clients' models through the cache. Its
 Poisson batches are taken from a tensor, which is faster than its data loader.
@@ -11,7 +11,8 @@ from collections.abc import Iterator
 
 import plain_pytorch  # noqa: F401  # chooses OpenBLAS's kernels, before torch loads it
 import torch
-from headline import CLASSES, CORES, INPUTS, RING_CLIENTS, Form, counted, main
+import torch_networks
+from headline import CLASSES, CORES, INPUTS, RING_BATCH, RING_CLIENTS, Form, counted, main
 from opacus import PrivacyEngine, __version__
 from torch import nn
 from torch.utils.data import DataLoader, TensorDataset
@@ -20,6 +21,8 @@ EXAMPLES, BATCH = 1000, 64  # of a client
 
 
 def network(row: str) -> nn.Module:
+    if row.endswith("Private"):
+        return torch_networks.NETWORKS[row.removesuffix("Private")]()
     if row == "dpMlp":
         return nn.Sequential(nn.Flatten(), nn.Linear(INPUTS, 64), nn.ReLU(), nn.Linear(64, CLASSES))
     return nn.Sequential(
@@ -31,12 +34,13 @@ def network(row: str) -> nn.Module:
 
 def form(row: str, mode: str, threads: int) -> Form:
     torch.set_num_threads(threads)
-    images, labels = torch.rand(EXAMPLES, 1, 28, 28), torch.arange(EXAMPLES) % CLASSES
+    image, batch = (torch_networks.IMAGE, RING_BATCH) if row.endswith("Private") else ((1, 28, 28), BATCH)
+    images, labels = torch.rand(EXAMPLES, *image), torch.arange(EXAMPLES) % CLASSES
     plain = network(row)
     model, optimizer, *rest = PrivacyEngine(accountant="rdp").make_private(
         module=plain,
         optimizer=torch.optim.SGD(plain.parameters(), lr=0.01),
-        data_loader=DataLoader(TensorDataset(images, labels), batch_size=BATCH),
+        data_loader=DataLoader(TensorDataset(images, labels), batch_size=batch),
         noise_multiplier=1,
         max_grad_norm=1,
         grad_sample_mode=mode,
@@ -46,7 +50,7 @@ def form(row: str, mode: str, threads: int) -> Form:
 
     def advance() -> None:
         for _ in range(RING_CLIENTS):
-            drawn = torch.rand(EXAMPLES) < BATCH / EXAMPLES
+            drawn = torch.rand(EXAMPLES) < batch / EXAMPLES
             optimizer.zero_grad()
             loss(model(images[drawn]), labels[drawn]).backward()
             optimizer.step()
@@ -63,4 +67,5 @@ def forms(row: str) -> Iterator[Form]:
 if __name__ == "__main__":
     warnings.simplefilter("ignore")  # that the noise is not cryptographically secure, and neither is ours here
     torch.set_flush_denormal(True)
+    torch_networks.keep_freed_memory()
     main(f"Opacus {__version__}", forms)

@@ -1,4 +1,4 @@
-"""The rows of ./lab bench Headline in PyTorch alone; headline.py explains the arguments."""
+"""The rows of ./lab bench Headline and Networks in PyTorch alone; headline.py explains the arguments."""
 
 from __future__ import annotations
 
@@ -7,12 +7,15 @@ from collections.abc import Iterator
 import plain_pytorch  # noqa: F401  # chooses OpenBLAS's kernels, before torch loads it
 import torch
 import torch_federated
+import torch_networks
 import torch_patches
 import torch_ring
 from headline import CORES, Form, main
 
 
 def forms(row: str) -> Iterator[Form]:
+    if row in torch_networks.NETWORKS:
+        return torch_networks.forms(row)
     threads = sorted({1, min(2, CORES), CORES})
     if row.startswith("patch"):
         return torch_patches.forms(row, threads)

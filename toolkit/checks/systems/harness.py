@@ -84,6 +84,13 @@ def say(line: str) -> None:
     print(line, flush=True)
 
 
+def check_direct_networks(check: unittest.TestCase, run: Callable[[str], str]) -> None:
+    said = run((PROGRAMS / "direct.jsh").read_text("utf-8"))
+    check.assertEqual(3, said.count("grapevine.threads=2: computed directly\n"), said)
+    check.assertNotIn("deviceNeutral=true: computed directly", said)
+    check.assertEqual(3, said.count("equal bits: true, near the engine: true\n"), said)
+
+
 def main(checks: unittest.TestSuite, names: Sequence[str]) -> int:
     """Runs the checks whose names contain one of the words, or all. The last line has the counts."""
     known = {".".join(check.id().split(".")[-2:]).replace(".test_", "."): check for check in _each(checks)}

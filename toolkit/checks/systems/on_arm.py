@@ -6,7 +6,7 @@ import re
 import sys
 import unittest
 
-from harness import ROOT, emptied, main, on_linux
+from harness import ROOT, check_direct_networks, emptied, main, on_linux
 from qemu import BUILD, on_arm
 
 FIRST_LINE = re.findall(r"```java\n(.*)", (ROOT / "README.md").read_text("utf-8"))[0] + "\n"
@@ -25,6 +25,9 @@ class Arm(unittest.TestCase):
     def test_first_line_of_the_readme_gives_the_accuracy_of_x86(self) -> None:
         said = on_arm(self.folder, FIRST_LINE + 'System.out.printf("%nreached %.4f%n", experiment.run(50).accuracy());')
         self.assertIn("reached 0.5806\n", said)
+
+    def test_direct_networks_give_the_weights_of_the_general_path(self) -> None:
+        check_direct_networks(self, lambda code: on_arm(self.folder, code))
 
     def test_files_of_x86_are_resumed_and_repeated(self) -> None:
         loss = 'System.out.println("\\nloss after " + run.run(1).rounds() + ": " + run.value("loss"));'

@@ -16,7 +16,7 @@ from importlib import import_module
 from xml.etree import ElementTree
 
 import wine
-from harness import PROGRAMS, ROOT, emptied, main, on_linux
+from harness import PROGRAMS, ROOT, check_direct_networks, emptied, main, on_linux
 
 sys.path.append(str(ROOT / "toolkit/kernel/src/test/python"))
 made_up = import_module("made_up_class")
@@ -75,6 +75,9 @@ class User(unittest.TestCase):
         self.assertIn("measured 0.195262, theory 0.195262", texts)
         self.assertIn("equal: true", texts)
         self.assertIn("equal: true", (self.folder / "build/notebooks/quickstart.html").read_text("utf-8"))
+
+    def test_direct_networks_give_the_weights_of_the_general_path(self) -> None:
+        check_direct_networks(self, self.java)
 
     def test_figures_are_saved_as_png_pdf_and_svg(self) -> None:
         title = f"{self.course}: ε ≤ 0.1"

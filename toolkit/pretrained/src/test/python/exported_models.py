@@ -223,6 +223,57 @@ def operators() -> Case:
     return net, torch.randn(5, 2, 4, 4)
 
 
+def ordinary() -> Case:
+    """All that is computed directly, but for dropout."""
+
+    def forward(m: Any, x: Tensor) -> Tensor:
+        h = F.max_pool2d(F.gelu(m.norm(m.first(x))), 2)
+        inner = m.same(h).tanh()
+        out = m.dilated(inner + F.silu(m.point(inner), inplace=True))
+        out += h
+        h = F.avg_pool2d(F.leaky_relu(out, 0.2), 2)
+        wide = F.adaptive_avg_pool2d(F.gelu(h, approximate="tanh"), 2).contiguous().view(x.shape[0], -1)
+        flat = m.wide(wide).sigmoid() + h.mean((-2, -1)) + F.adaptive_avg_pool2d(h.relu(), 1).flatten(1)
+        return m.head(flat.unflatten(1, (2, 2)).reshape(-1, 4))
+
+    net = Net(
+        forward,
+        first=nn.Conv2d(2, 4, (3, 2), (1, 2), (1, 0)),
+        norm=nn.GroupNorm(2, 4, eps=0.1),
+        same=nn.Conv2d(4, 4, 3, padding="same", bias=False),
+        point=nn.Conv2d(4, 4, 1, padding="valid"),
+        dilated=nn.Conv2d(4, 4, 3, padding=2, dilation=2),
+        wide=nn.Linear(16, 4),
+        head=nn.Linear(4, 3),
+    )
+    return net, torch.randn(5, 2, 17, 32)
+
+
+def nearly_ordinary(function: Callable[[Any, Tensor], Tensor], groups: int = 1) -> Callable[[], Case]:
+    def case() -> Case:
+        parts = {"conv": nn.Conv2d(2, 2, 2, groups=groups), "square": nn.Linear(8, 8), "head": nn.Linear(8, 3)}
+        return Net(lambda m, x: m.head(function(m, m.conv(x))), **parts), torch.randn(5, 2, 3, 3)
+
+    return case
+
+
+def crossing(m: Any, h: Tensor) -> Tensor:
+    h = h.flatten(1)
+    u = m.square(h)
+    return (u + h).tanh() + u.sigmoid()
+
+
+def overwritten(m: Any, h: Tensor) -> Tensor:
+    """The view has to see the change."""
+    flat = h.view(-1, 8)
+    return h.relu_().flatten(1) + m.square(flat)
+
+
+def dropping() -> Case:
+    layers = [nn.MaxPool2d(7), nn.Flatten(), nn.Linear(16, 4), nn.Tanh(), nn.Dropout(0.25), nn.Linear(4, 10)]
+    return nn.Sequential(*layers), torch.randn(2, 1, 28, 28)
+
+
 def torchvision(name: str, side: int = 32, batch: int = 32) -> Case:
     from torchvision.models import get_model
 
@@ -230,7 +281,12 @@ def torchvision(name: str, side: int = 32, batch: int = 32) -> Case:
 
 
 TINY: dict[str, Callable[[], Case]] = {
-    case.__name__: case for case in (cnn, lstm, transformer, gru, regression, unet, tied, operators)
+    **{case.__name__: case for case in (cnn, lstm, transformer, gru, regression, unet, tied, operators, ordinary)},
+    "crossing": nearly_ordinary(crossing),
+    "reused": nearly_ordinary(lambda m, h: m.square(m.square(h.flatten(1)).tanh())),
+    "overwritten": nearly_ordinary(overwritten),
+    "grouped": nearly_ordinary(lambda m, h: m.square(h.flatten(1)), groups=2),
+    "scaled": nearly_ordinary(lambda m, h: m.square((h * h).flatten(1))),
 }
 LARGE: dict[str, Callable[[], Case]] = {
     "cnn": lambda: cnn(16, 2, 32),
@@ -333,6 +389,7 @@ def main(folder: Path, large: list[str]) -> None:
     if not large:
         refused(folder)
         endings(folder)
+        export(folder / "dropping.pt2", *dropping())
 
 
 if __name__ == "__main__":

@@ -109,7 +109,8 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry) imple
                 .filter(row -> row.round() == saved.round())
                 .findFirst()
                 .orElse(rows.get(rows.size() - 1));
-        if (now.round() != saved.round()) return List.of(Pair.within("round of a measurement:", -1, saved.round(), now.round(), 0));
+        if (now.round() != saved.round())
+            return List.of(Pair.within("round of a measurement:", -1, saved.round(), now.round(), 0));
         Tolerance tolerance = TaskStarts.tolerance(setup(), saved.round());
         if (saved.round() < last().round()) tolerance = tolerance.forDigits(PublishedRuns.CURVE.getPrecision());
         String main = MetricTable.mainMetric(saved.values().keySet());

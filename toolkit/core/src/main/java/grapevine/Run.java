@@ -438,6 +438,11 @@ public final class Run implements AutoCloseable, Drawable {
         return device;
     }
 
+    /** How its gradients are computed: {@code computed directly}, the fastest way, or else how, and which layer prevents that. */
+    public synchronized String gradientPath() {
+        return loop.task() instanceof ModelTask task ? task.gradientPath() : "computed by the task itself";
+    }
+
     private Chart chart(History history, int end) {
         return Curves.growing(Map.of(label(), history), MetricTable.mainMetric(history.metrics()), end);
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Another library, whose script times the rows of {@link HeadlineReport} in several forms.
+ * Another library, whose script times the rows of {@link HeadlineReport} and {@link NetworksReport} in several forms.
  *
  * @param name of the library
  * @param python a Python that has it
@@ -81,6 +81,15 @@ record Peer(String name, String python, Path script) {
             process.destroyForcibly();
         }
         return forms;
+    }
+
+    /** Runs another script of its folder. */
+    void run(String other, String... arguments) throws IOException, InterruptedException {
+        Stream<String> program =
+                Stream.of(python, "-B", script.resolveSibling(other).toString());
+        if (start(Stream.concat(program, Stream.of(arguments)).toArray(String[]::new))
+                        .waitFor()
+                != 0) throw new IOException(other + " failed: see the error above");
     }
 
     private static Process start(String... command) throws IOException {

@@ -15,6 +15,8 @@ final class Reports {
 
             Reports, chosen by their exact names. Without any name, Headline and Algorithms follow the benchmarks.
               Headline        -p row=klAdam,gossipSgd,federated,readme,patchSgd,patchKlAdam,dpMlp,dpLeNet
+              Networks        -p row=relu,tanh,gelu,reluExported,reluPrivate,tanhPrivate,resNet8,resNet20,
+                                     resNet20BatchNorm,resNet20BatchNormExported,resNet18
               Algorithms      -p algorithm=NAME,... -p graph=ring -p width=64 -p clients=8
               Participation   -p algorithm=GossipSgd,Scaffold -p graph=ring,complete -p clients=100,3000
             Graphs: GRAPHS.
@@ -24,7 +26,7 @@ final class Reports {
 
     private static final List<String> BY_DEFAULT = List.of(HeadlineReport.NAME, AlgorithmsReport.NAME);
     private static final List<String> ALL =
-            List.of(HeadlineReport.NAME, ParticipationReport.NAME, AlgorithmsReport.NAME);
+            List.of(HeadlineReport.NAME, NetworksReport.NAME, ParticipationReport.NAME, AlgorithmsReport.NAME);
 
     private Reports() {}
 
@@ -50,6 +52,7 @@ final class Reports {
     static Report named(String name, Options line) {
         return switch (name) {
             case HeadlineReport.NAME -> new HeadlineReport(line);
+            case NetworksReport.NAME -> new NetworksReport(line);
             case ParticipationReport.NAME -> new ParticipationReport(line);
             case AlgorithmsReport.NAME -> new AlgorithmsReport(line);
             default -> throw new IllegalStateException("Bug: there is no report " + name);

@@ -66,6 +66,7 @@ class ReportsTest {
     @ParameterizedTest
     @CsvSource({
         "Headline -p row=leNet, -p row needs some of klAdam",
+        "Networks -p row=leNet, -p row needs some of relu",
         "Algorithms -p graph=circle, -p graph needs some of complete",
         "Algorithms -p width=0, -p width needs whole numbers >= 1",
         "Participation -p algorithm=Krum, -p algorithm needs some of"

@@ -177,7 +177,7 @@ public final class Snapshot {
 
     private static double disagreement(NDArray X) {
         NDArray apart = X.sub(X.get("0:1")); // rounding in the mean itself would look like disagreement
-        NDArray sum = apart.sub(apart.mean(new int[] {0}, true)).square().sum();
+        NDArray sum = apart.subi(apart.mean(new int[] {0}, true)).muli(apart).sum();
         return sum.toType(DataType.FLOAT64, false).getDouble();
     }
 

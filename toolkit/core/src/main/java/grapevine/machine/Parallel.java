@@ -27,7 +27,7 @@ public final class Parallel {
     /** The same for short jobs that call nothing of PyTorch but {@link Blas}. */
     public static void eachWithBlas(int jobs, IntConsumer job) {
         keepingThreads(() -> SpinningWorkers.each(jobs, k -> {
-            JniUtils.setNumThreads(1);
+            oneThread();
             job.accept(k);
         }));
     }
@@ -46,16 +46,21 @@ public final class Parallel {
         if (!concurrent(engine) || numbers >= LARGE) work.run();
         else
             keepingThreads(() -> {
-                JniUtils.setNumThreads(1);
+                oneThread();
                 work.run();
             });
     }
 
     private static void onWorkers(int jobs, int workers, IntConsumer job) {
         keepingThreads(() -> Workers.each(jobs, workers, k -> {
-            JniUtils.setNumThreads(1);
+            oneThread();
             job.accept(k);
         }));
+    }
+
+    /** Setting the number also empties this thread's cache of oneDNN's convolutions. */
+    private static void oneThread() {
+        if (JniUtils.getNumThreads() != 1) JniUtils.setNumThreads(1);
     }
 
     /** PyTorch makes one thread's setting the default of all later threads, so this restores the old one. */

@@ -241,6 +241,11 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients
     }
 
     @Override
+    public final String gradientPath() {
+        return network.gradientPath();
+    }
+
+    @Override
     public Layout layout() {
         return network.layout();
     }

@@ -1,5 +1,7 @@
 package grapevine.tasks;
 
+import static grapevine.tasks.internal.layers.UnsupportedLayer.unless;
+
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
@@ -13,207 +15,181 @@ import ai.djl.nn.core.Linear;
 import ai.djl.nn.norm.Dropout;
 import ai.djl.training.loss.Loss;
 import grapevine.core.Layout.Slice;
+import grapevine.core.Quoted;
 import grapevine.machine.internal.LambdaCode;
 import grapevine.machine.internal.kernels.Products;
+import grapevine.tasks.internal.BlockAdapter;
 import grapevine.tasks.internal.BlockFields;
 import grapevine.tasks.internal.layers.BinaryCrossEntropy;
-import grapevine.tasks.internal.layers.BranchSum;
-import grapevine.tasks.internal.layers.ConvolutionLayer;
 import grapevine.tasks.internal.layers.CrossEntropy;
+import grapevine.tasks.internal.layers.DirectBlock;
 import grapevine.tasks.internal.layers.DirectNetwork;
-import grapevine.tasks.internal.layers.DropoutLayer;
 import grapevine.tasks.internal.layers.FunctionTrace;
-import grapevine.tasks.internal.layers.GroupNormLayer;
 import grapevine.tasks.internal.layers.Layer;
+import grapevine.tasks.internal.layers.LayerBuilder;
 import grapevine.tasks.internal.layers.NegativeElbo;
 import grapevine.tasks.internal.layers.Objective;
-import grapevine.tasks.internal.layers.Patches;
 import grapevine.tasks.internal.layers.Sequence;
+import grapevine.tasks.internal.layers.ShapedLayer;
 import grapevine.tasks.internal.layers.SquaredError;
+import grapevine.tasks.internal.layers.UnsupportedLayer;
 import grapevine.tasks.internal.layers.VaeLayer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Translates a DJL block into a {@link DirectNetwork}. Layers are known by their exact classes, since a subclass may
  * compute anything, and functions by the operations that they call.
  */
 final class DirectLayers {
-    private static final int MOST_PARAMETERS = 1 << 24; // each thread may keep a copy
-    private static final int MOST =
-            1 << 19; // numbers in the outputs of all layers for one example; threads keep their room
-    private static final int MOST_UNFOLDED = 1 << 17; // numbers in its overlapping windows; beyond, oneDNN is as fast
+    private final LayerBuilder builder;
 
-    private static final int CACHED = 1 << 19; // numbers in the outputs of a pass, if the examples are not too few
-    private static final int LEAST_EXAMPLES = 16, MOST_EXAMPLES = 64; // of a pass; whole vectors
-
-    private final Map<Parameter, Slice> slices;
-    private Shape shape; // of one example, after the layers so far
-    private boolean trained; // whether they have parameters
-    private long numbers, unfolded; // in their outputs, and in their overlapping windows
-
-    private DirectLayers(Map<Parameter, Slice> slices, Shape shape) {
-        this.slices = slices;
-        this.shape = shape;
-        numbers = shape.size();
+    private DirectLayers(LayerBuilder builder) {
+        this.builder = builder;
     }
 
     /**
-     * Null if a layer or the loss is unknown, the network is too large, or the engine has no {@link Products}.
+     * The network that computes what the block does.
      *
-     * @param slices of all the block's parameters
+     * @param slices of the block's trained parameters
      * @param example the shape of one input
+     * @throws UnsupportedLayer if a layer or the loss is unknown, the network is too large, or the engine has no {@link
+     *     Products}
      */
     static DirectNetwork of(Block block, Map<Parameter, Slice> slices, Shape example, Loss loss, NDManager manager) {
+        Optional<String> missing = Products.missingFor(manager);
+        if (missing.isPresent()) throw UnsupportedLayer.because(missing.get());
         Objective objective = objective(block, loss);
-        int size = slices.values().stream().mapToInt(Slice::size).sum();
-        if (objective == null || size > MOST_PARAMETERS || !Products.availableFor(manager)) return null;
-        DirectLayers walk = new DirectLayers(slices, example);
-        Layer layers = block instanceof Vae vae ? walk.vae(vae) : walk.layer(block);
-        if (layers == null) return null;
-        int fitting = Integer.highestOneBit((int) (CACHED / walk.numbers));
-        return new DirectNetwork(layers, objective, size, Math.max(LEAST_EXAMPLES, Math.min(MOST_EXAMPLES, fitting)));
+        DirectLayers walk = new DirectLayers(new LayerBuilder(slices, example));
+        return walk.builder.network(block instanceof Vae vae ? walk.vae(vae) : walk.layer(block, ""), objective);
     }
 
     private static Objective objective(Block block, Loss loss) {
-        if (block instanceof Vae vae) return loss instanceof VaeLoss ? new NegativeElbo(vae.latent()) : null;
-        if (loss == Classification.LOSS) return new CrossEntropy();
-        if (loss == MultiLabelClassification.LOSS) return new BinaryCrossEntropy();
-        return loss == Regression.LOSS ? new SquaredError() : null;
+        if (block instanceof Vae vae) {
+            if (loss instanceof VaeLoss) return new NegativeElbo(vae.latent());
+        } else if (loss == Classification.LOSS) return new CrossEntropy();
+        else if (loss == MultiLabelClassification.LOSS) return new BinaryCrossEntropy();
+        else if (loss == Regression.LOSS) return new SquaredError();
+        throw UnsupportedLayer.because("only the engine has the loss of this task");
     }
 
-    /** The next layer; null if it is unknown. */
-    private Layer layer(Block block) {
-        Class<?> type = block.getClass();
-        if (numbers > MOST) return null;
-        if (type == SequentialBlock.class) return sequence((SequentialBlock) block);
-        if (type == ParallelBlock.class) return sum((ParallelBlock) block);
-        if (type == Linear.class) return shape.dimension() == 1 ? dense(block) : null;
-        if (type == Conv2d.class) return shape.dimension() == 3 ? convolution((Conv2d) block) : null;
-        if (type == GroupNorm.class) return groupNorm((GroupNorm) block);
-        if (type == Dropout.class) return dropout((Float) BlockFields.read(block, Dropout.class, "rate"), shape.size());
-        if (block instanceof ChannelDropout channels) return dropout(channels.rate(), shape.get(0));
-        return type == MaxPool.class || type == LambdaBlock.class ? lambda(block) : null;
-    }
-
-    @SuppressWarnings("unchecked") // the type of DJL's field
-    private Layer lambda(Block block) {
-        var lambda = (Function<NDList, NDList>) BlockFields.lambda(block);
-        return function(lambda, inputs -> lambda.apply(inputs.get(0)), List.of(false));
-    }
-
-    private Layer sequence(SequentialBlock block) {
-        if (block.isReturnIntermediate()) return null;
-        List<Layer> layers = new ArrayList<>();
-        for (Block child : block.getChildren().values()) {
-            Layer layer = layer(child);
-            if (layer == null) return null;
-            layers.add(layer);
+    /** The next layer. Its place is as in the names of parameters, such as {@code 2.0}; the whole model has none. */
+    private Layer layer(Block block, String place) {
+        try {
+            return translated(block, place);
+        } catch (UnsupportedLayer unsupported) {
+            String name =
+                    block instanceof LambdaBlock lambda && !lambda.getName().equals(LambdaBlock.DEFAULT_NAME)
+                            ? Quoted.of(lambda.getName())
+                            : block.getClass().getSimpleName();
+            throw unsupported.in(
+                    (place.isEmpty() ? "the model" : "layer " + place) + (name.isEmpty() ? "" : " (" + name + ")"));
         }
-        return new Sequence(layers);
+    }
+
+    private Layer translated(Block block, String place) {
+        Class<?> type = block.getClass();
+        if (block instanceof DirectBlock own) return own.layers(builder);
+        if (type == SequentialBlock.class) return sequence((SequentialBlock) block, place);
+        if (type == ParallelBlock.class) return sum((ParallelBlock) block, place);
+        if (type == Linear.class) return builder.dense(parameter(block, "weight"), parameter(block, "bias"));
+        if (type == Conv2d.class) return convolution((Conv2d) block);
+        if (block instanceof GroupNorm norm)
+            return builder.groupNorm(
+                    norm.groups(), GroupNorm.EPSILON, parameter(block, "gamma"), parameter(block, "beta"));
+        if (type == Dropout.class) return builder.dropout(readable(BlockFields.rate((Dropout) block)), false);
+        if (block instanceof ChannelDropout channels) return builder.dropout(channels.rate(), true);
+        return builder.add(function(block, builder.shape()));
+    }
+
+    private static <T> T readable(Optional<T> field) {
+        return field.orElseThrow(() -> new UnsupportedLayer("cannot be read in this version of DJL"));
+    }
+
+    private List<Supplier<Layer>> children(Block block, String place) {
+        List<Block> children = block.getChildren().values();
+        return IntStream.range(0, children.size())
+                .<Supplier<Layer>>mapToObj(k -> () -> layer(children.get(k), (place.isEmpty() ? "" : place + ".") + k))
+                .toList();
+    }
+
+    private Layer sequence(SequentialBlock block, String place) {
+        unless(!block.isReturnIntermediate(), "returns the outputs of all its layers");
+        return new Sequence(children(block, place).stream().map(Supplier::get).toList());
     }
 
     /** Branches whose outputs are added, perhaps with a function after the sum. */
-    @SuppressWarnings("unchecked") // the type of DJL's field
-    private Layer sum(ParallelBlock block) {
-        var join = (Function<List<NDList>, NDList>) BlockFields.join(block);
-        Shape input = shape, output = null;
-        boolean before = trained, after = trained;
-        List<Layer> branches = new ArrayList<>();
-        for (Block child : block.getChildren().values()) {
-            shape = input;
-            trained = before;
-            Layer branch = layer(child);
-            if (branch == null || (output != null && !shape.equals(output))) return null;
-            branches.add(branch);
-            output = shape;
-            after |= trained;
-        }
-        trained = after;
-        List<Boolean> writable = block.getChildren().values().stream()
-                .map(child -> !child.getParameters().isEmpty()) // any other may pass its input on
-                .toList();
-        Layer rest = function(join, join, writable);
-        return rest == null ? null : new Sequence(List.of(new BranchSum(branches), rest));
-    }
-
-    private Layer dense(Block block) {
-        Slice weights = slice(block, "weight");
-        return weighted(
-                block,
-                Patches.flat((int) shape.size()),
-                new Shape(weights.shape().get(0)));
+    private Layer sum(ParallelBlock block, String place) {
+        Layer sum = builder.sum(children(block, place));
+        return new Sequence(List.of(sum, builder.add(function(block, builder.shape()))));
     }
 
     private Layer convolution(Conv2d block) {
-        if (block.getGroups() != 1) return null;
-        Patches patches = new Patches((int) shape.get(0), axis(block, 0), axis(block, 1));
-        if (patches.overlap()) unfolded += (long) patches.size() * patches.pixels();
-        if (unfolded > MOST_UNFOLDED) return null;
-        return weighted(
-                block,
-                patches,
-                new Shape(
-                        block.getFilters(),
-                        patches.vertical().outputs(),
-                        patches.horizontal().outputs()));
+        return builder.convolution(
+                parameter(block, "weight"),
+                parameter(block, "bias"),
+                block.getStride(),
+                block.getPadding(),
+                block.getDilation());
     }
 
-    private Patches.Axis axis(Conv2d block, int k) {
-        return new Patches.Axis(
-                (int) shape.get(k + 1),
-                (int) block.getKernelShape().get(k),
-                (int) block.getStride().get(k),
-                (int) block.getPadding().get(k),
-                (int) block.getDilation().get(k));
+    /** Whether an initialised block is a function, or joins branches by one, that is DJL's own or can be traced. */
+    static boolean hasKnownFunction(Block block) {
+        if (block.getClass() == LambdaBlock.class && BlockAdapter.shipped(block)) return true;
+        if (!(block instanceof LambdaBlock || block instanceof ParallelBlock)) return false;
+        Shape[] inputs = block.getInputShapes();
+        if (block instanceof ParallelBlock)
+            inputs = block.getChildren().valueAt(0).getOutputShapes(inputs);
+        try {
+            function(block, inputs[0].slice(1));
+            return true;
+        } catch (UnsupportedLayer unknown) {
+            return false;
+        }
     }
 
-    private Layer weighted(Block block, Patches patches, Shape output) {
-        Slice weights = slice(block, "weight"), biases = slice(block, "bias");
-        Layer layer = new ConvolutionLayer(
-                patches, (int) output.get(0), weights.offset(), biases == null ? -1 : biases.offset(), !trained);
-        trained = true;
-        return making(output, layer);
+    /** What a block's lambda does with examples of this shape, or with their sum if it joins branches. */
+    private static ShapedLayer function(Block block, Shape shape) {
+        if (block.getClass() == ParallelBlock.class) {
+            Function<List<NDList>, NDList> join = readable(BlockFields.join((ParallelBlock) block));
+            List<Boolean> writable = block.getChildren().values().stream()
+                    .map(child -> !child.getParameters().isEmpty()) // any other may pass its input on
+                    .toList();
+            return traced(join, join, shape, writable);
+        }
+        unless(
+                block.getClass() == MaxPool.class || block.getClass() == LambdaBlock.class,
+                "is of a class that only the engine computes");
+        Function<NDList, NDList> lambda = readable(BlockFields.lambda((LambdaBlock) block));
+        return traced(lambda, inputs -> lambda.apply(inputs.get(0)), shape, List.of(false));
     }
 
-    private Layer groupNorm(GroupNorm block) {
-        trained = true;
-        int gamma = slice(block, "gamma").offset(), beta = slice(block, "beta").offset();
-        return making(shape, new GroupNormLayer((int) shape.get(0), block.groups(), GroupNorm.EPSILON, gamma, beta));
-    }
-
-    private Layer dropout(float rate, long units) {
-        return rate >= 0 && rate < 1 ? making(shape, new DropoutLayer(rate, (int) units)) : null;
-    }
-
-    /** The layer for a block's lambda, which {@code call} applies; null if it is unknown. */
-    private Layer function(Object lambda, Function<List<NDList>, NDList> call, List<Boolean> writable) {
-        if (!madeOf(lambda, LambdaCode::pure)) return null;
-        return FunctionTrace.match(call, shape, writable)
-                .filter(match -> !match.readsShape() || madeOf(lambda, LambdaCode::unconditional))
-                .map(match -> making(match.shape(), match.layer()))
-                .orElse(null);
+    private static ShapedLayer traced(
+            Object lambda, Function<List<NDList>, NDList> call, Shape shape, List<Boolean> writable) {
+        unless(
+                madeOf(lambda, LambdaCode::pure),
+                "or a lambda of the same statement or class uses a variable, an object or random numbers");
+        FunctionTrace.Match match = FunctionTrace.match(call, shape, writable);
+        unless(
+                !match.readsShape() || madeOf(lambda, LambdaCode::unconditional),
+                "reads the batch size, and may depend on it in a condition or a loop");
+        return match.layer();
     }
 
     private Layer vae(Vae vae) {
-        shape = vae.picture();
-        Layer encoder = layer(vae.getChildren().valueAt(0));
-        shape = new Shape(vae.latent());
-        Layer decoder = encoder == null ? null : layer(vae.getChildren().valueAt(1));
-        return decoder == null ? null : new VaeLayer(encoder, decoder, vae.latent());
+        builder.continueWith(vae.picture());
+        Layer encoder = layer(vae.getChildren().valueAt(0), "encoder");
+        builder.continueWith(new Shape(vae.latent()));
+        return new VaeLayer(encoder, layer(vae.getChildren().valueAt(1), "decoder"), vae.latent());
     }
 
-    private Layer making(Shape output, Layer layer) {
-        shape = output;
-        numbers += output.size();
-        return numbers > MOST ? null : layer;
-    }
-
-    private Slice slice(Block block, String name) {
-        return slices.get(block.getDirectParameters().get(name));
+    private static Parameter parameter(Block block, String name) {
+        return block.getDirectParameters().get(name);
     }
 
     /** Whether a function consists of such lambdas, and holds nothing that can change, such as an array. */

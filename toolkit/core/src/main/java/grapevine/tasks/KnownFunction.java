@@ -25,13 +25,21 @@ enum KnownFunction {
     GELU(Activation.geluBlock()),
     UNIT_LENGTH(NormalisedMlp.unitLengthBlock());
 
-    private static final Class<?> FLATTEN_TO_SIZE =
-            BlockFields.function(Blocks.batchFlattenBlock(1)).getClass();
+    private static final Class<?> FLATTEN_TO_SIZE = lambdaClass(Blocks.batchFlattenBlock(1));
 
     private final Class<?> lambda;
 
     KnownFunction(Block block) {
-        lambda = BlockFields.function(block).getClass();
+        lambda = lambdaClass(block);
+    }
+
+    /** Void, which has no instances, if the lambda cannot be read. */
+    private static Class<?> lambdaClass(Block block) {
+        return function(block).<Class<?>>map(Object::getClass).orElse(Void.class);
+    }
+
+    private static Optional<Object> function(Block block) {
+        return block.getClass() == LambdaBlock.class ? BlockFields.function((LambdaBlock) block) : Optional.empty();
     }
 
     /** Which of them a block is; empty for any other, also for a subclass. */
@@ -40,8 +48,7 @@ enum KnownFunction {
     }
 
     boolean matches(Block block) {
-        if (block.getClass() != LambdaBlock.class) return false;
-        Object function = BlockFields.function(block);
+        Object function = function(block).orElse(null);
         if (this == FLATTEN && FLATTEN_TO_SIZE.isInstance(function)) // another size would cut or join examples
         return block.isInitialized()
                     && BlockFields.captured(function)

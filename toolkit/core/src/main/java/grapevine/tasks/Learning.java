@@ -143,7 +143,11 @@ final class Learning implements AutoCloseable {
     private void write(Lesson lesson, NDArray all, NDIndex clients, OptionalDouble learningRate) {
         if (!compiled()) {
             NDArray G = gradients(lesson);
-            all.set(clients, learningRate.isEmpty() ? G : lesson.rows().sub(G.muli(learningRate.getAsDouble())));
+            all.set(
+                    clients,
+                    learningRate.isEmpty()
+                            ? G
+                            : G.muli(-learningRate.getAsDouble()).addi(lesson.rows()));
             return;
         }
         NDArray R = all.get(clients); // on PyTorch a view, not a copy

@@ -7,6 +7,7 @@ import ai.djl.nn.Blocks;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.core.Linear;
+import ai.djl.nn.norm.BatchNorm;
 import ai.djl.nn.norm.Dropout;
 import grapevine.core.Engines;
 import grapevine.core.Quoted;
@@ -88,7 +89,7 @@ public final class Models {
 
     /**
      * The model with this name: {@code softmax}, {@code linear}, {@code mlp(h, ...)}, {@code convNet}, {@code leNet},
-     * {@code patchResNet}, {@code resNet8}, {@code resNet18}, {@code resNet50}, {@code uNet(w, ...)}, {@code vae(h, ..., latent)} or {@code
+     * {@code patchResNet}, {@code resNet8}, {@code resNet20}, {@code resNet20BatchNorm}, {@code resNet18}, {@code resNet50}, {@code uNet(w, ...)}, {@code vae(h, ..., latent)} or {@code
      * convVae(w, ..., latent)}. Without sizes, {@code uNet} is {@code uNet(8, 16, 32)}, {@code vae} is {@code vae(512,
      * 256, 2)} and {@code convVae} is {@code convVae(32, 64, 32)}.
      *
@@ -117,6 +118,10 @@ public final class Models {
                     return patchResNet(shape, classes);
                 case "resnet8":
                     return resNet8(shape, classes);
+                case "resnet20":
+                    return resNet20(shape, classes);
+                case "resnet20batchnorm":
+                    return resNet20BatchNorm(shape, classes);
                 case "resnet18":
                     return resNet18(shape, classes);
                 case "resnet50":
@@ -255,6 +260,26 @@ public final class Models {
         requireImages("resNet8", shape);
         requireOutputs("resNet8(shape, classes)", classes);
         return new ResNet(16, 8, List.of(1, 1, 1)).basic(classes);
+    }
+
+    /**
+     * ResNet-20, the usual network for CIFAR-10: {@link #resNet8} with three residual blocks in each stage, and 272,474
+     * parameters for ten classes. Its group normalisation does not mind that clients have different data.
+     *
+     * <p>He et al., CVPR 2016, section 4.2 with n = 3. Differs: where the shape changes, the shortcut is a 1x1
+     * convolution, their option B.
+     */
+    public static Block resNet20(List<Integer> shape, int classes) {
+        requireImages("resNet20", shape);
+        requireOutputs("resNet20(shape, classes)", classes);
+        return new ResNet(16, 8, List.of(3, 3, 3)).basic(classes);
+    }
+
+    /** {@link #resNet20} with batch normalisation, as He et al. have it. */
+    public static Block resNet20BatchNorm(List<Integer> shape, int classes) {
+        requireImages("resNet20BatchNorm", shape);
+        requireOutputs("resNet20BatchNorm(shape, classes)", classes);
+        return new ResNet(16, () -> BatchNorm.builder().build(), List.of(3, 3, 3)).basic(classes);
     }
 
     /**

@@ -15,6 +15,7 @@ import ai.djl.training.loss.Loss;
 import ai.djl.util.Pair;
 import grapevine.core.Layout;
 import grapevine.machine.Parallel;
+import grapevine.machine.TorchScript;
 import grapevine.tasks.internal.BlockAdapter;
 import grapevine.tasks.internal.BlockAdapter.Outputs;
 import grapevine.tasks.internal.EngineLock;
@@ -25,6 +26,7 @@ import grapevine.tasks.internal.ParameterNames;
 import grapevine.tasks.internal.ParameterRole;
 import grapevine.tasks.internal.WholeModel;
 import grapevine.tasks.internal.layers.DirectNetwork;
+import grapevine.tasks.internal.layers.UnsupportedLayer;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,7 +59,9 @@ final class Network implements AutoCloseable {
     private final Loss loss;
     private final BlockAdapter adapter;
     private final Stack stack;
-    private final DirectNetwork direct;
+    private DirectNetwork direct; // null if the engine computes it
+    private String notDirect; // the reason for that
+    private final boolean channelsLast; // whether the block gets its images in that layout
     private final int outputs; // for one example
     private final Shape input;
     private LayerChain chain; // found when first needed
@@ -90,13 +94,37 @@ final class Network implements AutoCloseable {
         layout = new Layout(slices());
         untrained = new UntrainedParameters(block);
         stack = untrained.isEmpty() ? Stack.of(block) : null;
-        direct = untrained.isEmpty() && adapter.isPlain()
-                ? DirectLayers.of(block, trained(), input.slice(1), loss, manager)
-                : null;
         outputs = (int) adapter.shape().size();
+        try {
+            direct = translated();
+        } catch (UnsupportedLayer unsupported) {
+            notDirect = unsupported.getMessage();
+        }
         if (direct == null) program();
+        channelsLast = direct == null
+                && manager.getEngine().getEngineName().equals("PyTorch")
+                && ChannelsLast.suits(block, input)
+                && TorchScript.oneDnn(manager);
         if (block instanceof LanguageModel) draws = false; // finding out would take two costly passes
         requireAsking(input);
+    }
+
+    /** The direct network, once it has given the block's outputs for two random examples. */
+    private DirectNetwork translated() {
+        DirectNetwork layers = DirectLayers.of(block, trained(), input.slice(1), loss, manager);
+        if (!untrained.isEmpty()) throw UnsupportedLayer.because("the model has frozen parameters");
+        if (!adapter.isPlain()) throw UnsupportedLayer.because("the model's outputs are converted for the task");
+        if (!givesTheOutputs((row, examples) -> layers.outputs(row, examples, outputs)))
+            throw UnsupportedLayer.because("its outputs would differ from the engine's");
+        return layers;
+    }
+
+    /** How its gradients are computed, and why not faster. */
+    String gradientPath() {
+        if (direct != null) return "computed directly";
+        String engine = manager.getEngine().getEngineName();
+        return (program() != null ? "computed as one compiled program by " : "computed layer by layer by ") + engine
+                + ", and not directly, because " + notDirect;
     }
 
     /** Draws the initial model, and returns the shapes of its outputs. */
@@ -142,23 +170,23 @@ final class Network implements AutoCloseable {
     }
 
     /**
-     * The program if it gives the same output as the block for two random examples: known layers may get shapes
-     * for which it was not written.
+     * Whether a faster form gives the block's outputs for two random examples: known layers may get shapes for which it
+     * was not written.
+     *
+     * @param faster from a model and the examples
      */
-    private Program held(Program written, Shape input) {
-        if (written == null) return null;
+    private boolean givesTheOutputs(BinaryOperator<NDArray> faster) {
         try (NDManager scope = manager.newSubManager()) {
             SplittableRandom noise = new SplittableRandom(0);
             Shape two = new Shape(2).addAll(input.slice(1));
             float[] numbers = new float[(int) two.size()];
             for (int k = 0; k < numbers.length; k++) numbers[k] = (float) noise.nextDouble(-1, 1);
             NDArray examples = scope.create(numbers, two), row = row(scope);
-            float[] said = block.forward(parameters(row, scope), new NDList(examples), false)
-                    .singletonOrThrow()
-                    .toFloatArray();
-            return near(said, written.answer(row, examples).toFloatArray()) ? written : null;
+            float[] said =
+                    adapter.forward(parameters(row, scope), examples, false).toFloatArray();
+            return near(said, faster.apply(row, examples).toFloatArray());
         } catch (EngineException differs) {
-            return null; // a shape does not fit, so the block itself is used
+            return false; // a shape does not fit, so the block itself is used
         }
     }
 
@@ -284,8 +312,10 @@ final class Network implements AutoCloseable {
 
     /** The compiled program that replaces the block; null if there is none. */
     synchronized Program program() {
-        if (!programTried && untrained.isEmpty() && adapter.isPlain())
-            program = held(Program.of(Stack.layers(block), stack != null, layout, loss, manager), input);
+        if (!programTried && untrained.isEmpty() && adapter.isPlain()) {
+            Program written = Program.of(Stack.layers(block), stack != null, layout, loss, manager);
+            if (written != null && givesTheOutputs(written::answer)) program = written;
+        }
         programTried = true;
         return program;
     }
@@ -339,7 +369,7 @@ final class Network implements AutoCloseable {
         if (lesson.clients() > 1)
             return mean.apply(forward(leaves, lesson), lesson.targets()).mul(lesson.clients());
         RowParameters store = store(leaves, null, lesson.scope());
-        NDArray answers = adapter.forward(store, lesson.examples(), true);
+        NDArray answers = pass(store, lesson.examples(), true);
         return store.withAddedLosses(mean.apply(answers, lesson.targets()));
     }
 
@@ -347,7 +377,11 @@ final class Network implements AutoCloseable {
     NDArray forward(Map<Parameter, NDArray> leaves, Lesson lesson) {
         return lesson.clients() > 1
                 ? adapter.adapt(stack.forward(leaves, new NDList(lesson.examples())))
-                : adapter.forward(store(leaves, null, lesson.scope()), lesson.examples(), true);
+                : pass(store(leaves, null, lesson.scope()), lesson.examples(), true);
+    }
+
+    private NDArray pass(RowParameters store, NDArray examples, boolean training) {
+        return adapter.forward(store, channelsLast ? ChannelsLast.of(examples) : examples, training);
     }
 
     /** Whether a layer uses random numbers; null: not known yet. */
@@ -370,7 +404,7 @@ final class Network implements AutoCloseable {
         if (direct(row).isPresent() && DirectNetwork.reads(examples, input.slice(1)))
             return direct.outputs(row, examples, outputs);
         if (program() != null) return program().answer(row, examples);
-        return adapter.forward(parameters(row, examples.getManager()), examples, false);
+        return pass(parameters(row, examples.getManager()), examples, false);
     }
 
     /** A parameter store with one client's parameters, shape (1, d), or (1, d + s) with its statistics. */
@@ -412,7 +446,7 @@ final class Network implements AutoCloseable {
 
     /** MXNet is in training mode only while it records, and may leave the statistics to its backward pass. */
     private void trainingPass(RowParameters store, NDArray examples) {
-        if (Parallel.concurrent(manager.getEngine().getEngineName())) adapter.forward(store, examples, true);
+        if (Parallel.concurrent(manager.getEngine().getEngineName())) pass(store, examples, true);
         else
             try (GradientCollector collector = manager.getEngine().newGradientCollector()) {
                 examples.setRequiresGradient(true);

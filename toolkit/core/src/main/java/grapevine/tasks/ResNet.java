@@ -8,6 +8,7 @@ import ai.djl.nn.ParallelBlock;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.pooling.Pool;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Residual networks for small images: a 3x3 convolution, stages of residual blocks, global average pooling and a linear
@@ -20,20 +21,25 @@ import java.util.List;
  *   F = 1x1, 3x3, 1x1 to 4 times the channels  bottleneck block                  (4)
  * </pre>
  *
- * <p>Every convolution is followed by group normalisation, and by ReLU except at the end of F. Initial weights are
+ * <p>Every convolution is followed by a normalisation, and by ReLU except at the end of F. Initial weights are
  * DJL's default, normal with variance 2 / fan-in (He et al., <a href="https://arxiv.org/abs/1502.01852">Delving Deep
  * into Rectifiers</a>, ICCV 2015).
  *
  * <p>He et al., <a href="https://arxiv.org/abs/1512.03385">Deep Residual Learning for Image Recognition</a>, CVPR 2016,
  * table 1, equations (1), (2). Differs: the first convolution is that of their CIFAR networks, without max-pooling;
- * normalisation is by groups, not batches; in (4) the 3x3 convolution has the stride, as is usual today, not the first
+ * normalisation is by groups, unless batches are chosen; in (4) the 3x3 convolution has the stride, as is usual today, not the first
  * 1x1.
  *
  * @param width channels of the first stage
- * @param groups of each normalisation, a divisor of width
+ * @param normalisation makes the layer that follows a convolution
  * @param blocks residual blocks of each stage
  */
-record ResNet(int width, int groups, List<Integer> blocks) {
+record ResNet(int width, Supplier<Block> normalisation, List<Integer> blocks) {
+
+    /** With group normalisation; the groups divide the width. */
+    ResNet(int width, int groups, List<Integer> blocks) {
+        this(width, () -> Models.groupNorm(groups), blocks);
+    }
 
     /** The network of blocks (3). */
     Block basic(int classes) {
@@ -92,6 +98,6 @@ record ResNet(int width, int groups, List<Integer> blocks) {
     private Block normal(int channels, int kernel, int stride) {
         return new SequentialBlock()
                 .add(Models.conv(channels, kernel, stride, kernel / 2, false))
-                .add(Models.groupNorm(groups));
+                .add(normalisation.get());
     }
 }

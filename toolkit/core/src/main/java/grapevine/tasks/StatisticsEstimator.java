@@ -80,7 +80,7 @@ final class StatisticsEstimator implements Statistics {
     /** The statistics after a pass over two examples of zeros. */
     private float[] afterZeros(float... before) {
         int[] two = {shares.get(0)[0], shares.get(0)[0]};
-        return inOrder(1, job -> {
+        return passes(1, job -> {
             try (NDManager scope = network.manager().newSubManager()) {
                 return network.statisticsAfter(
                         network.row(scope), examples.apply(scope, two).zerosLike(), before);
@@ -88,12 +88,14 @@ final class StatisticsEstimator implements Statistics {
         })[0];
     }
 
-    /** Training mode draws random numbers, for which all threads share one generator. */
-    private float[][] inOrder(int jobs, IntFunction<float[]> job) {
+    /** Training mode may draw random numbers, for which all threads share one generator. Then the jobs take turns. */
+    private float[][] passes(int jobs, IntFunction<float[]> job) {
         float[][] results = new float[jobs][];
+        String engine = network.manager().getEngine().getEngineName();
         Network.ENGINE.lock();
         try {
-            Parallel.inOrder(network.manager().getEngine().getEngineName(), jobs, k -> results[k] = job.apply(k));
+            if (Boolean.FALSE.equals(network.draws())) Parallel.each(engine, jobs, k -> results[k] = job.apply(k));
+            else Parallel.inOrder(engine, jobs, k -> results[k] = job.apply(k));
             return results;
         } finally {
             Network.ENGINE.unlock();
@@ -144,7 +146,7 @@ final class StatisticsEstimator implements Statistics {
 
     private NDArray append(NDArray X, IntFunction<int[]> sample) {
         if (estimated.isEmpty() || X.size(1) > network.layout().size()) return X;
-        float[][] rows = inOrder((int) X.size(0), r -> estimate(X, r, sample.apply(r)));
+        float[][] rows = passes((int) X.size(0), r -> estimate(X, r, sample.apply(r)));
         float[] flat = new float[rows.length * initial.length];
         for (int r = 0; r < rows.length; r++) System.arraycopy(rows[r], 0, flat, r * initial.length, initial.length);
         try (NDArray statistics = X.getManager().create(flat, new Shape(rows.length, initial.length))) {

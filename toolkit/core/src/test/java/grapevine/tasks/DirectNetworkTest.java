@@ -55,6 +55,24 @@ class DirectNetworkTest {
             Collections.nCopies(CLIENTS, IntStream.range(0, 100).toArray());
 
     static final Map<String, Supplier<Block>> KNOWN = Map.of(
+            "all activations",
+                    () -> classifier(
+                            Models.conv(3, 3, 2, 0, true),
+                            Activation.geluBlock(),
+                            Models.conv(3, 1, 1, 0, true),
+                            Activation.swishBlock(1.5f),
+                            Models.conv(3, 1, 1, 0, true),
+                            Activation.leakyReluBlock(0.2f),
+                            Activation.tanhBlock(),
+                            Models.conv(3, 1, 1, 0, true),
+                            Activation.sigmoidBlock()),
+            "averages of windows that leave pixels over, and of whole images",
+                    () -> classifier(
+                            Models.conv(3, 2, 2, 0, true), // with more pixels, the sum for a bias rounds too much
+                            Pool.avgPool2dBlock(new Shape(3, 3)),
+                            Models.conv(3, 2, 1, 1, true),
+                            Activation.tanhBlock(),
+                            Pool.avgPool2dBlock(new Shape(3, 3))),
             "softmax", () -> Models.softmax(CLASSES),
             "mlp", () -> Models.mlp(CLASSES, 7, 200),
             "leNet", () -> Models.leNet(IMAGE, CLASSES),
@@ -153,8 +171,12 @@ class DirectNetworkTest {
     }
 
     @Test
-    void theProductsAreThereOnLinuxForX86() {
-        assertEquals(Platform.isLinux() && Platform.isIntel(), Products.availableFor(manager));
+    void theProductsAreThereOnLinuxAndOnWindowsForX86() {
+        boolean tried = Platform.isLinux() || (Platform.isWindows() && Platform.isIntel());
+        assertEquals(
+                tried,
+                Products.availableFor(manager),
+                Products.missingFor(manager).toString());
     }
 
     static Stream<String> known() {
@@ -293,8 +315,9 @@ class DirectNetworkTest {
     static Stream<UnaryOperator<NDArray>> nearlyKnownFunctions() {
         float[] changing = {1};
         return Stream.of(
-                Activation::tanh,
-                x -> Activation.leakyRelu(x, 1e-6f),
+                Activation::softSign,
+                Activation::mish,
+                x -> Activation.elu(x, 1e-6f),
                 x -> x.clip(0, 1000),
                 x -> x.maximum(0), // at 0 its derivative is 1/2
                 x -> x.clip(0, Float.MAX_VALUE), // and this one's is 1
@@ -304,7 +327,8 @@ class DirectNetworkTest {
                 NDArray::stopGradient,
                 x -> x.mul(changing[0]),
                 x -> x.flip(3),
-                x -> Pool.avgPool2d(x, new Shape(2, 2), new Shape(2, 2), new Shape(0, 0), false, true),
+                x -> Pool.avgPool2d(x, new Shape(2, 2), new Shape(2, 2), new Shape(1, 1), false, true),
+                x -> Pool.avgPool2d(x, new Shape(2, 2), new Shape(2, 2), new Shape(0, 0), true, true),
                 x -> Pool.maxPool2d(x, new Shape(3, 3), new Shape(2, 2), new Shape(1, 0), false),
                 Pool::globalMaxPool2d);
     }

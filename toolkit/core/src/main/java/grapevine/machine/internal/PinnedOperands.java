@@ -5,7 +5,10 @@ import ai.djl.ndarray.NDScope;
 import ai.djl.pytorch.engine.PtNDArray;
 import java.lang.ref.Reference;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Supplier;
@@ -16,15 +19,29 @@ import java.util.function.Supplier;
  * their array is closed. The backward pass would then read freed memory, and give a wrong gradient.
  *
  * <p>DJL reports each new array of a thread to its innermost {@link NDScope}. So a scope is opened that holds on to the
- * arrays' buffers, and closes nothing.
+ * arrays' buffers, and closes nothing. That takes two private fields, which are found by their types.
  */
 public final class PinnedOperands {
-    private static final Field ARRAYS = field(NDScope.class, "resources"), BUFFER = field(PtNDArray.class, "dataRef");
+    private static final Field ARRAYS = field(NDScope.class, IdentityHashMap.class),
+            BUFFER = field(PtNDArray.class, ByteBuffer.class);
+
+    static {
+        if (!possible())
+            System.err.println(
+                    "warning: this version of DJL cannot be made to keep Java's numbers until the backward"
+                            + " pass, so a layer such as x.mul(0.5) may get wrong gradients; use the version in Grapevine's pom.xml");
+    }
 
     private PinnedOperands() {}
 
+    /** Whether this version of DJL has the fields. */
+    public static boolean possible() {
+        return ARRAYS != null && BUFFER != null;
+    }
+
     /** Does a forward and a backward pass on this thread. */
     public static <T> T during(Supplier<T> passes) {
+        if (!possible()) return passes.get();
         Buffers buffers = new Buffers();
         try (NDScope scope = new NDScope()) {
             ARRAYS.set(scope, buffers);
@@ -36,14 +53,12 @@ public final class PinnedOperands {
         }
     }
 
-    private static Field field(Class<?> type, String name) {
-        try {
-            Field field = type.getDeclaredField(name);
-            field.setAccessible(true);
-            return field;
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException("Bug: " + type.getSimpleName() + " has no field " + name, e);
-        }
+    /** The only field of the owner's objects that has this type; null if there is none. */
+    private static Field field(Class<?> owner, Class<?> type) {
+        List<Field> fields = Arrays.stream(owner.getDeclaredFields())
+                .filter(field -> field.getType() == type && !Modifier.isStatic(field.getModifiers()))
+                .toList();
+        return fields.size() == 1 && fields.get(0).trySetAccessible() ? fields.get(0) : null;
     }
 
     /** Stands in for a scope's arrays, and stays empty. */

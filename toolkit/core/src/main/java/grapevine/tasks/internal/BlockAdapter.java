@@ -58,13 +58,16 @@ public final class BlockAdapter {
         shipped = shipped(block);
     }
 
-    private static boolean shipped(Block block) {
-        if (block instanceof LambdaBlock
-                && !LambdaCode.shipped(BlockFields.function(block).getClass())) return false;
-        if (block instanceof ParallelBlock branches
-                && !LambdaCode.shipped(BlockFields.join(branches).getClass())) return false;
+    /** Whether all code of a block is DJL's or this module's. */
+    public static boolean shipped(Block block) {
+        if (block instanceof LambdaBlock lambda && !shipped(BlockFields.function(lambda))) return false;
+        if (block instanceof ParallelBlock branches && !shipped(BlockFields.join(branches))) return false;
         return LambdaCode.shipped(block.getClass())
                 && block.getChildren().values().stream().allMatch(BlockAdapter::shipped);
+    }
+
+    private static boolean shipped(Optional<?> function) {
+        return function.filter(found -> LambdaCode.shipped(found.getClass())).isPresent();
     }
 
     /** For outputs that stay as they are, of this shape for one example. */

@@ -13,6 +13,8 @@ public final class ModelNames {
             "leNet",
             "patchResNet",
             "resNet8",
+            "resNet20",
+            "resNet20BatchNorm",
             "resNet18",
             "resNet50",
             "uNet",

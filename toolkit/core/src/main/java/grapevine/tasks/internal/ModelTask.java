@@ -14,6 +14,9 @@ public interface ModelTask extends Task, SiteTests.Provider {
     /** The scores of {@link #evaluate(NDArray)} on other examples than the test examples. */
     Map<String, double[]> evaluate(NDArray X, Samples examples);
 
+    /** How the model's gradients are computed, and what prevents a faster way. */
+    String gradientPath();
+
     /** From now on, each client's batch normalisation uses the statistics of its own examples. */
     void keepStatisticsLocal();
 

@@ -73,6 +73,22 @@ public final class LoopBody {
             return compute(Operation.SHIFT, factor, this, shift, null);
         }
 
+        /** The same with constants. */
+        public Value affine(float factor, float shift) {
+            return affine(Scalar.of(factor), Scalar.of(shift));
+        }
+
+        /** This divided by the other. */
+        public Value div(Value other) {
+            return compute(Operation.DIVIDE, Scalar.ONE, this, Scalar.ONE, other);
+        }
+
+        /** The nearest number in [-bound, bound]; NaN stays. */
+        public Value clip(float bound) {
+            Value above = compute(Operation.AT_LEAST, Scalar.ONE, this, Scalar.of(-bound), null);
+            return compute(Operation.AT_MOST, Scalar.ONE, above, Scalar.of(bound), null);
+        }
+
         /** The larger of this and the other; NaN if one is. */
         public Value max(Value other) {
             return compute(Operation.MAXIMUM, Scalar.ONE, this, Scalar.ONE, other);

@@ -136,6 +136,18 @@ public final class Matrix {
         return other;
     }
 
+    /** Writes its transpose to another matrix, in squares that stay in the cache, and returns that. */
+    Matrix transposeTo(Matrix other) {
+        int side = LINE / Float.BYTES;
+        FloatBuffer from = memory.floats, to = other.memory.floats;
+        for (int top = 0; top < rows; top += side)
+            for (int left = 0; left < columns; left += side)
+                for (int j = left, bottom = Math.min(rows, top + side); j < Math.min(columns, left + side); j++)
+                    for (int i = top; i < bottom; i++)
+                        to.put(other.offset + j * other.stride + i, from.get(offset + i * stride + j));
+        return other;
+    }
+
     /** Copies some floats that follow each other. They begin this many floats after each of the matrices does. */
     public void copyTo(int start, Matrix other, int otherStart, int count) {
         other.memory.floats.put(other.offset + otherStart, memory.floats, offset + start, count);

@@ -2,37 +2,43 @@ package grapevine.machine.internal.kernels;
 
 import ai.djl.ndarray.NDManager;
 import ai.djl.pytorch.engine.PtNDManager;
-import ai.djl.pytorch.jni.LibUtils;
-import com.sun.jna.FunctionMapper;
-import com.sun.jna.Library;
-import com.sun.jna.Native;
-import com.sun.jna.NativeLibrary;
 import com.sun.jna.Platform;
 import grapevine.machine.RawMemory;
 import grapevine.machine.internal.ProductCache;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.ref.Reference;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.function.IntBinaryOperator;
 
 /**
- * Products and transposes of matrices, by two routines in PyTorch's library. oneDNN's brgemm
+ * Products and transposes of matrices, by two {@link NativeRoutines} in PyTorch's library. On x86, oneDNN's brgemm
  * generates code for each shape and repacks nothing. Unlike PyTorch's BLAS, it uses AVX-512 on AMD's processors too,
- * and its results do not depend on where in memory the factors begin.
+ * and its results do not depend on where in memory the factors begin. On ARM, it calls OpenBLAS.
  */
 public final class Products {
+    /** Whether a product may be left to BLAS, which takes PyTorch's number of threads. */
+    public static final boolean THREADED = !(Platform.isLinux() && Platform.isIntel());
+
     private static final int PANEL = 1 << 16; // numbers of B that stay in the cache while all rows of A pass
     private static final int LEAST_ROWS = 32; // of such a panel
 
     private Products() {}
 
-    /** Whether the routines can be called for this manager's arrays: on PyTorch's CPU, on Linux for x86 with AVX2. */
+    /** Whether the routines can be called for this manager's arrays. */
     public static boolean availableFor(NDManager manager) {
-        return manager instanceof PtNDManager && RawMemory.usable(manager.getDevice()) && Routines.FOUND;
+        return missingFor(manager).isEmpty();
+    }
+
+    /** Why they cannot be called for this manager's arrays, as a sentence; empty if they can. */
+    public static Optional<String> missingFor(NDManager manager) {
+        if (!(manager instanceof PtNDManager)) return Optional.of("that needs the engine PyTorch");
+        if (!RawMemory.usable(manager.getDevice()))
+            return Optional.of("that needs the CPU, without " + RawMemory.DEVICE_NEUTRAL);
+        return FirstUse.MISSING;
+    }
+
+    /** The number of columns of B with which a product is fastest: four vectors. */
+    public static int bestColumns() {
+        return NativeRoutines.narrowVectors() ? 32 : 64;
     }
 
     /** C = A B; returns C. */
@@ -52,7 +58,7 @@ public final class Products {
         int panel = Math.max(LEAST_ROWS, PANEL / B.columns);
         try {
             for (int k = 0; k < B.rows; k += panel)
-                Routines.brgemm(
+                NativeRoutines.Product.brgemm(
                         C.rows,
                         C.columns,
                         Math.min(panel, B.rows - k),
@@ -81,8 +87,10 @@ public final class Products {
     public static Matrix transpose(Matrix A, Matrix T) {
         if (A.rows != T.columns || A.columns != T.rows)
             throw new IllegalStateException("Bug: the shapes of matrices do not fit");
+        if (!NativeRoutines.TRANSPOSES) return A.transposeTo(T);
         try {
-            Routines.transpose(A.rows, A.columns, A.address(), A.leadingDimension(), T.address(), T.leadingDimension());
+            NativeRoutines.Transpose.transpose(
+                    A.rows, A.columns, A.address(), A.leadingDimension(), T.address(), T.leadingDimension());
         } finally {
             Reference.reachabilityFence(A);
             Reference.reachabilityFence(T);
@@ -95,41 +103,33 @@ public final class Products {
         return transpose(A, arena.matrix(A.columns, A.rows));
     }
 
-    /** Bound when first needed, after PyTorch was loaded. */
-    private static final class Routines {
-        /** The names of at::native::cpublas::brgemm and fbgemm::internal::transpose_avx2 for floats. */
-        private static final Map<String, String> SYMBOLS = Map.of(
-                "brgemm", "_ZN2at6native7cpublas6brgemmEllllllbPKfS3_Pfb",
-                "transpose", "_ZN6fbgemm8internal14transpose_avx2IfEEvllPKT_lPS2_l");
+    /** Binds the routines, and tries them on whole numbers, whose products are exact. */
+    private static final class FirstUse {
+        private static final int ROWS = 3, INNER = 9, COLUMNS = 17;
 
-        static final boolean FOUND = Platform.isLinux() && Platform.isIntel() && Platform.is64Bit() && bind();
+        static final Optional<String> MISSING = NativeRoutines.bind()
+                .or(() -> work() ? Optional.empty() : Optional.of("a routine of PyTorch gives wrong numbers here"));
 
-        private static boolean bind() {
-            try {
-                if (!avx2()) return false;
-                FunctionMapper names = (library, method) -> SYMBOLS.get(method.getName());
-                String path =
-                        Path.of(LibUtils.getLibtorchPath(), "libtorch_cpu.so").toString();
-                Native.register(
-                        Routines.class, NativeLibrary.getInstance(path, Map.of(Library.OPTION_FUNCTION_MAPPER, names)));
-                return true;
-            } catch (LinkageError | IOException | UncheckedIOException missing) { // PyTorch's operators do the work
-                System.getLogger(Products.class.getName()).log(System.Logger.Level.DEBUG, "no brgemm", missing);
-                return false;
-            }
+        /** With A_ik = i + k and B_kj = j - k, it computes (2 A B)'. */
+        private static boolean work() {
+            Matrix A = withGaps(ROWS, INNER, (i, k) -> i + k), B = withGaps(INNER, COLUMNS, (k, j) -> j - k);
+            Matrix C = multiplyAdd(A, B, multiply(A, B, withGaps(ROWS, COLUMNS, (i, j) -> 1)));
+            float[] found =
+                    transpose(C, Matrix.allocate(C.size()).reshape(COLUMNS)).toArray();
+            for (int j = 0; j < COLUMNS; j++)
+                for (int i = 0; i < ROWS; i++) {
+                    int sum = 0;
+                    for (int k = 0; k < INNER; k++) sum += 2 * (i + k) * (j - k);
+                    if (found[j * ROWS + i] != sum) return false;
+                }
+            return true;
         }
 
-        private static boolean avx2() throws IOException {
-            try (Stream<String> lines = Files.lines(Path.of("/proc/cpuinfo"), StandardCharsets.ISO_8859_1)) {
-                return lines.filter(line -> line.startsWith("flags"))
-                        .limit(1)
-                        .anyMatch(flags -> flags.contains(" avx2") && flags.contains(" fma"));
-            }
+        private static Matrix withGaps(int rows, int columns, IntBinaryOperator entry) {
+            float[] numbers = new float[rows * (columns + 1)];
+            for (int k = 0; k < numbers.length; k++)
+                numbers[k] = entry.applyAsInt(k / (columns + 1), k % (columns + 1));
+            return Matrix.allocate(numbers.length).set(numbers).reshape(rows).columnRange(0, columns);
         }
-
-        static native void brgemm(
-                long m, long n, long k, long lda, long ldb, long ldc, int adds, long A, long B, long C, int packed);
-
-        static native void transpose(long rows, long columns, long from, long fromStride, long to, long toStride);
     }
 }

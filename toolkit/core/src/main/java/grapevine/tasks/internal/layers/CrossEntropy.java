@@ -14,7 +14,7 @@ public record CrossEntropy() implements Objective {
         int best = 0, label = samples.labels()[position];
         for (int k = 1; k < outputs.length; k++) if (outputs[k] > outputs[best]) best = k;
         double sum = 0;
-        for (float output : outputs) sum += Math.exp(output - outputs[best]);
+        for (float output : outputs) sum += output - outputs[best] == 0 ? 1 : Math.exp(output - outputs[best]);
         if (best == label) sums[0]++;
         sums[1] += Math.log(sum) + (outputs[best] - outputs[label]);
     }

@@ -6,6 +6,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.data.Samples;
+import grapevine.machine.Parallel;
 import grapevine.machine.Workers;
 import grapevine.machine.internal.ProductCache;
 import grapevine.machine.internal.kernels.Arena;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
 
@@ -111,12 +113,13 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
         Matrix[] models = Matrix.rowsOf(X);
         float[] noise = objective.noise(examples);
         int each = TESTED_PASSES * together, parts = (examples.positions().length + each - 1) / each;
+        int width = Math.min(together, Products.bestColumns());
         double[][] sums = new double[models.length * parts][objective.scores()];
         each(parts * ((models.length + TESTED_MODELS - 1) / TESTED_MODELS), (job, k) -> {
             int part = k % parts, first = k / parts * TESTED_MODELS;
             int end = Math.min(examples.positions().length, (part + 1) * each);
-            for (int from = part * each; from < end; from += together, job.endPass()) {
-                Matrix input = job.input(examples, noise, from);
+            for (int from = part * each; from < end; from += width, job.endPass()) {
+                Matrix input = transpose(job.inputRows(examples, noise, from, width), job.arena);
                 for (int r = first; r < Math.min(models.length, first + TESTED_MODELS); r++)
                     job.score(models[r], input, examples, from, sums[r * parts + part]);
             }
@@ -134,16 +137,20 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
         int b = (int) inputs.size(0);
         NDArray all = inputs.getManager().create(new Shape(b, outputs));
         Matrix parameters = Matrix.rowsOf(model)[0], from = Matrix.of(inputs), to = Matrix.of(all);
-        Job job = new Job(Thread.currentThread());
-        try {
-            for (int e = 0; e < b; e += together, job.endPass()) {
-                int count = Math.min(together, b - e);
-                job.outputs(parameters, transpose(from.rowRange(e, count), job.arena))
-                        .copyTo(to.rowRange(e, count));
+        Runnable passes = () -> {
+            Job job = new Job(Thread.currentThread());
+            try {
+                for (int e = 0; e < b; e += together, job.endPass()) {
+                    int count = Math.min(together, b - e);
+                    job.outputs(parameters, transpose(from.rowRange(e, count), job.arena))
+                            .copyTo(to.rowRange(e, count));
+                }
+            } finally {
+                job.end();
             }
-        } finally {
-            job.end();
-        }
+        };
+        if (Products.THREADED) Parallel.alone("PyTorch", 0, passes);
+        else passes.run();
         return all;
     }
 
@@ -156,14 +163,18 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
 
     private void each(int jobs, ObjIntConsumer<Job> work) {
         Thread caller = Thread.currentThread();
-        ProductCache.withRoom(() -> Workers.eachShort(jobs, k -> {
+        IntConsumer one = k -> {
             Job job = new Job(caller);
             try {
                 work.accept(job, k);
             } finally {
                 job.end();
             }
-        }));
+        };
+        ProductCache.withRoom(() -> {
+            if (Products.THREADED) Parallel.eachWithBlas(jobs, one);
+            else Workers.eachShort(jobs, one);
+        });
     }
 
     /** The passes of one thread. */
@@ -215,7 +226,7 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
             for (int from = 0; from < batch.positions().length; from += together, endPass()) {
                 BitSet zeros = leftOut.get(from, from + together);
                 Layer.Output output =
-                        layers.forward(transpose(cleared(inputRows(batch, noise, from), zeros), arena), pass);
+                        layers.forward(transpose(cleared(inputRows(batch, noise, from, together), zeros), arena), pass);
                 Matrix rows = cleared(derivatives(output, batch, from, 1), zeros);
                 float[] factors = norms.squared(rows, output.backward()::apply);
                 for (int e = 0; e < factors.length; e++) {
@@ -264,15 +275,15 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
 
         /** The examples of the pass that begins with this one, as columns. */
         Matrix input(Examples examples, float[] noise, int from) {
-            return transpose(inputRows(examples, noise, from), arena);
+            return transpose(inputRows(examples, noise, from, together), arena);
         }
 
-        private Matrix inputRows(Examples examples, float[] noise, int from) {
+        Matrix inputRows(Examples examples, float[] noise, int from, int most) {
             if (caller.isInterrupted()) throw new CancellationException();
             Samples samples = examples.samples();
             int[] positions = examples.positions();
             int width = samples.width(), more = noise.length / positions.length;
-            Matrix rows = arena.matrix(Math.min(together, positions.length - from), width + more);
+            Matrix rows = arena.matrix(Math.min(most, positions.length - from), width + more);
             for (int e = 0; e < rows.rows(); e++) {
                 rows.write(e, 0, samples.features(), positions[from + e] * width, width);
                 if (more > 0) rows.write(e, width, noise, (from + e) * more, more);

@@ -1,5 +1,13 @@
 package grapevine.tasks.internal.layers;
 
+import static grapevine.tasks.internal.layers.ActivationLayer.Function.GELU;
+import static grapevine.tasks.internal.layers.ActivationLayer.Function.LEAKY_RELU;
+import static grapevine.tasks.internal.layers.ActivationLayer.Function.RELU;
+import static grapevine.tasks.internal.layers.ActivationLayer.Function.SIGMOID;
+import static grapevine.tasks.internal.layers.ActivationLayer.Function.SWISH;
+import static grapevine.tasks.internal.layers.ActivationLayer.Function.TANH;
+import static grapevine.tasks.internal.layers.UnsupportedLayer.unless;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.internal.NDArrayEx;
@@ -12,21 +20,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
  * Finds out which layer a function without parameters is, from the operations that it calls. It gets placeholders that
- * have a shape and no numbers. It may add all its inputs, reshape each example, and apply one ReLU, max-pooling or
- * global average. Any other operation makes it unknown, however little that changes values or derivatives.
+ * have a shape and no numbers. It may add all its inputs, reshape each example, and apply one activation or pooling.
+ * Any other operation makes it unknown, however little that changes values or derivatives.
  */
 public final class FunctionTrace {
     private static final long[] OTHER_BATCHES = {2, 1_000_003}; // examples; a reshaping has to fit any number
-    private static final int WIDEST_POOL = 8; // pixels
 
     private final long batch;
     private boolean readsShape;
-    private boolean unknown; // also if the function catches the exception
+    private UnsupportedLayer refusal; // kept also if the function catches the exception
 
     private FunctionTrace(long batch) {
         this.batch = batch;
@@ -36,54 +42,52 @@ public final class FunctionTrace {
      * A function as a layer.
      *
      * @param layer what it does to the sum of its inputs
-     * @param shape of its output for one example
      * @param readsShape whether it has seen the batch size, on which a condition in its code could depend
      */
-    public record Match(Layer layer, Shape shape, boolean readsShape) {}
+    public record Match(ShapedLayer layer, boolean readsShape) {}
 
     /**
-     * The layer for a function that has no state; empty if it is unknown.
+     * The layer for a function that has no state.
      *
      * @param shape of one example, in each input
      * @param writable for each input, whether no other layer would see a change in place
+     * @throws UnsupportedLayer if it is unknown
      */
-    public static Optional<Match> match(Function<List<NDList>, NDList> function, Shape shape, List<Boolean> writable) {
-        Optional<Match> match = new FunctionTrace(1).trace(function, shape, writable);
+    public static Match match(Function<List<NDList>, NDList> function, Shape shape, List<Boolean> writable) {
+        Match match = new FunctionTrace(1).trace(function, shape, writable);
         for (long batch : OTHER_BATCHES)
-            if (match.isPresent() && !match.equals(new FunctionTrace(batch).trace(function, shape, writable)))
-                return Optional.empty();
+            unless(
+                    match.equals(new FunctionTrace(batch).trace(function, shape, writable)),
+                    "depends on the batch size");
         return match;
     }
 
-    private Optional<Match> trace(Function<List<NDList>, NDList> function, Shape shape, List<Boolean> writable) {
+    private Match trace(Function<List<NDList>, NDList> function, Shape shape, List<Boolean> writable) {
         List<NDList> inputs = new ArrayList<>();
         for (boolean own : writable) {
             BitSet term = new BitSet();
             term.set(inputs.size());
             inputs.add(new NDList(new Placeholder(term, null, shape, own).as(NDArray.class)));
         }
+        Placeholder output;
         try {
-            Placeholder output = placeholder(function.apply(inputs).singletonOrThrow());
-            if (unknown || output.terms.cardinality() != writable.size()) return Optional.empty();
-            return Optional.of(new Match(new Sequence(output.layers()), output.shape, readsShape));
-        } catch (RuntimeException refused) { // the engine runs the function, and reports an error of its own
-            System.getLogger(FunctionTrace.class.getName()).log(System.Logger.Level.DEBUG, "unknown function", refused);
-            return Optional.empty();
+            output = placeholder(function.apply(inputs).singletonOrThrow());
+        } catch (RuntimeException failed) { // the engine runs the function, and reports an error of its own
+            if (refusal != null) throw refusal;
+            throw failed instanceof UnsupportedLayer known
+                    ? known
+                    : new UnsupportedLayer("cannot be traced: " + failed);
         }
+        if (refusal != null) throw refusal;
+        unless(output.terms.cardinality() == writable.size(), "leaves out a branch");
+        return new Match(new ShapedLayer(new Sequence(output.layers()), output.shape), readsShape);
     }
 
-    private Placeholder placeholder(Object array) {
-        require(array != null && Proxy.isProxyClass(array.getClass()), "an operand that is no input");
+    private static Placeholder placeholder(Object array) {
+        unless(
+                array != null && Proxy.isProxyClass(array.getClass()),
+                "uses a number or an array that is not its input");
         return (Placeholder) Proxy.getInvocationHandler(array);
-    }
-
-    private void require(boolean known, String otherwise) {
-        if (!known) throw refusal(otherwise);
-    }
-
-    private UnsupportedOperationException refusal(String operation) {
-        unknown = true;
-        return new UnsupportedOperationException("no direct layer computes " + operation);
     }
 
     /** Stands for an array, and for its {@link NDArrayEx}. */
@@ -110,7 +114,16 @@ public final class FunctionTrace {
 
         @Override
         public Object invoke(Object proxy, Method method, Object[] with) throws Throwable {
-            if (method.isDefault()) return InvocationHandler.invokeDefault(proxy, method, with);
+            try {
+                if (method.getName().equals("swish")) return activate(SWISH, (float) with[0]);
+                return method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, with) : call(method, with);
+            } catch (UnsupportedLayer unknown) {
+                if (refusal == null) refusal = unknown;
+                throw unknown;
+            }
+        }
+
+        private Object call(Method method, Object[] with) {
             return switch (method.getName() + "/" + method.getParameterCount()) {
                 case "getNDArrayInternal/0" -> as(NDArrayEx.class);
                 case "getDataType/0" -> DataType.FLOAT32;
@@ -124,10 +137,23 @@ public final class FunctionTrace {
                 case "flatten/2" -> replaceAxes(axis((int) with[0], 0), axis((int) with[1], 0) + 1, -1);
                 case "expandDims/1" -> replaceAxes(axis((int) with[0], 1), axis((int) with[0], 1), 1);
                 case "squeeze/1" -> squeeze((int[]) with[0]);
-                case "relu/0" -> apply(new Relu(), shape);
-                case "globalAvgPool/0" -> pool(new GlobalAveragePool((int) shape.get(0)), shape.slice(0, 1));
-                case "maxPool/4" -> maxPool((Shape) with[0], (Shape) with[1], (Shape) with[2], (boolean) with[3]);
-                default -> throw refusal(method.getName());
+                case "relu/0" -> activate(RELU, 0);
+                case "leakyRelu/1" -> activate(LEAKY_RELU, (float) with[0]);
+                case "tanh/0" -> activate(TANH, 0);
+                case "sigmoid/0" -> activate(SIGMOID, 0);
+                case "gelu/0" -> activate(GELU, 0);
+                case "globalAvgPool/0" -> apply(ShapedLayer.globalAverage(shape, shape.slice(0, 1)));
+                case "maxPool/4" ->
+                    apply(ShapedLayer.maxPool(
+                            shape, (Shape) with[0], (Shape) with[1], (Shape) with[2], (boolean) with[3]));
+                case "avgPool/5" ->
+                    apply(ShapedLayer.averagePool(
+                            shape, (Shape) with[0], (Shape) with[1], (Shape) with[2], (boolean) with[3]));
+                default ->
+                    throw new UnsupportedLayer("calls "
+                            + (method.getName().equals("getArray")
+                                    ? "a function that only the engine has"
+                                    : method.getName()));
             };
         }
 
@@ -136,9 +162,9 @@ public final class FunctionTrace {
         }
 
         private NDArray add(Placeholder other) {
-            require(
+            unless(
                     writable && afterSum == null && other.afterSum == null && !terms.intersects(other.terms),
-                    "this sum");
+                    "is no plain sum of its branches");
             terms.or(other.terms);
             return as(NDArray.class);
         }
@@ -149,7 +175,7 @@ public final class FunctionTrace {
         }
 
         private NDArray squeeze(int[] axes) {
-            require(axes.length == 1, "a squeeze of several axes");
+            unless(axes.length == 1, "squeezes several axes");
             return replaceAxes(axis(axes[0], 0), axis(axes[0], 0) + 1);
         }
 
@@ -165,30 +191,18 @@ public final class FunctionTrace {
             Shape made = new Shape(Arrays.stream(wanted.getShape())
                     .map(length -> length == -1 ? size / given : length)
                     .toArray());
-            require(made.dimension() > 0 && made.get(0) == batch && made.size() == size, "a reshaping of the batch");
+            unless(made.dimension() > 0 && made.get(0) == batch && made.size() == size, "reshapes the batch");
             return new Placeholder(terms, layers(), made.slice(1), false).as(NDArray.class);
         }
 
-        private NDArray maxPool(Shape window, Shape stride, Shape padding, boolean roundsUp) {
-            int side = (int) window.get(0);
-            boolean tiles =
-                    window.equals(new Shape(side, side)) && window.equals(stride) && padding.equals(new Shape(0, 0));
-            require(tiles && side <= WIDEST_POOL && shape.dimension() == 3, "these windows");
-            int channels = (int) shape.get(0), height = (int) shape.get(1), width = (int) shape.get(2);
-            require(!roundsUp || (height % side == 0 && width % side == 0), "partial windows");
-            Patches patches = new Patches(channels, Patches.Axis.tiles(height, side), Patches.Axis.tiles(width, side));
-            return pool(new MaxPoolLayer(patches), new Shape(channels, height / side, width / side));
+        private NDArray activate(ActivationLayer.Function function, float parameter) {
+            return apply(new ShapedLayer(new ActivationLayer(function, parameter), shape));
         }
 
-        /** Windows of one pixel change nothing. */
-        private NDArray pool(Layer layer, Shape output) {
-            require(shape.dimension() == 3, "a pooling of anything but images");
-            return output.size() == shape.size() ? reshape(new Shape(batch).addAll(output)) : apply(layer, output);
-        }
-
-        private NDArray apply(Layer layer, Shape output) {
-            require(layers().isEmpty(), "several layers in one function");
-            return new Placeholder(terms, List.of(layer), output, false).as(NDArray.class);
+        private NDArray apply(ShapedLayer next) {
+            if (next.onlyReshapes()) return reshape(new Shape(batch).addAll(next.shape()));
+            unless(layers().isEmpty(), "has several layers in one function");
+            return new Placeholder(terms, List.of(next.layer()), next.shape(), false).as(NDArray.class);
         }
     }
 }

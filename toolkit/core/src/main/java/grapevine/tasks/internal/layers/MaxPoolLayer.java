@@ -26,23 +26,15 @@ public record MaxPoolLayer(Patches patches) implements Layer {
         int channels = patches.channels(), columns = patches.pixels() * input.columns();
         Matrix U = patches.unfold(input, 0, pass.arena().matrix(patches.size(), columns));
         Matrix Y = pass.arena().matrix(channels, columns);
-        for (int k = 1; k < places(); k++) MAXIMUM.run(k == 1 ? place(U, 0) : Y, place(U, k), Y);
+        for (int k = 1; k < patches.places(); k++)
+            MAXIMUM.run(k == 1 ? patches.place(U, 0) : Y, patches.place(U, k), Y);
         return new Output(Y.reshape(channels * patches.pixels()), D -> {
             Matrix atU =
                     pass.measures() ? U.copyTo(pass.arena().matrix(U.rows(), columns)) : U; // the next pass needs U
-            for (int k = 0; k < places(); k++) TAKE.run(place(atU, k), Y, D.reshape(channels));
+            for (int k = 0; k < patches.places(); k++) TAKE.run(patches.place(atU, k), Y, D.reshape(channels));
             Matrix back = pass.arena().matrix(input.rows(), input.columns()).clear();
             patches.fold(atU, 0, back);
             return back;
         });
-    }
-
-    private int places() {
-        return patches.size() / patches.channels();
-    }
-
-    /** One place of all windows, with a row for each channel. */
-    private Matrix place(Matrix U, int k) {
-        return U.view(k * U.columns(), patches.channels(), U.columns(), places() * U.columns());
     }
 }

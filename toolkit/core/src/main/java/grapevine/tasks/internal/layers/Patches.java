@@ -52,6 +52,16 @@ public record Patches(int channels, Axis vertical, Axis horizontal) {
         return channels * vertical.kernel * horizontal.kernel;
     }
 
+    /** The pixels in a window. */
+    int places() {
+        return vertical.kernel * horizontal.kernel;
+    }
+
+    /** One place of all windows of an unfolded matrix without gaps, with a row for each channel. */
+    Matrix place(Matrix unfolded, int k) {
+        return unfolded.view(k * unfolded.columns(), channels, unfolded.columns(), places() * unfolded.columns());
+    }
+
     /** The pixels of the output. */
     public int pixels() {
         return vertical.outputs() * horizontal.outputs();

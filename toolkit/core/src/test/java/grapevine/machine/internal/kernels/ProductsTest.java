@@ -11,6 +11,8 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,7 +21,7 @@ class ProductsTest {
     private static final int GAP = 3;
 
     @BeforeAll
-    static void needLinuxForX86() {
+    static void needTheProducts() {
         try (NDManager manager = Engines.manager("PyTorch")) {
             assumeTrue(Products.availableFor(manager));
         }
@@ -63,6 +65,9 @@ class ProductsTest {
         assertArrayEquals(product, C.toArray());
         assertArrayEquals(sum, S.toArray());
         assertArrayEquals(transposed, T.toArray());
+        Matrix inJava = stored(t, n);
+        B.transposeTo(withoutGaps(inJava));
+        assertArrayEquals(transposed, inJava.toArray());
     }
 
     @Test
@@ -75,6 +80,7 @@ class ProductsTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
     void blasMultipliesInItsThreeForms() {
         Blas.Matrix A = new Blas.Matrix(2, 2), C = new Blas.Matrix(2, 2);
         A.numbers().put(0, new float[] {1, 2, 3, 4});

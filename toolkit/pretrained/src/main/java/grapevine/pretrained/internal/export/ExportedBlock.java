@@ -15,7 +15,12 @@ import ai.djl.training.ParameterStore;
 import ai.djl.util.PairList;
 import grapevine.machine.TorchScript;
 import grapevine.tasks.internal.NamedBlock;
+import grapevine.tasks.internal.layers.DirectBlock;
+import grapevine.tasks.internal.layers.Layer;
+import grapevine.tasks.internal.layers.LayerBuilder;
+import grapevine.tasks.internal.layers.UnsupportedLayer;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -25,7 +30,7 @@ import java.util.regex.Pattern;
  * An exported model as a block, with one parameter per tensor under PyTorch's name. All values come from the parameter
  * store, and training updates the store's running statistics in place. Several threads may call it at the same time.
  */
-public final class ExportedBlock extends AbstractBlock implements NamedBlock {
+public final class ExportedBlock extends AbstractBlock implements NamedBlock, DirectBlock {
     private static final Pattern REASON =
             Pattern.compile("(?s).*" + ProgramWriter.MARK + "([^@\\n]+)" + ProgramWriter.MARK + "\\s*");
 
@@ -57,6 +62,17 @@ public final class ExportedBlock extends AbstractBlock implements NamedBlock {
     @Override
     public String call() {
         return name;
+    }
+
+    @Override
+    public Layer layers(LayerBuilder builder) {
+        Map<Value, Parameter> stored = new HashMap<>();
+        for (StoredTensor tensor : model.tensors()) stored.put(tensor.value(), parameters.get(tensor.name()));
+        try {
+            return GraphLayers.of(model, stored, builder);
+        } catch (UnsupportedLayer unsupported) {
+            throw unsupported.in("the exported model");
+        }
     }
 
     /** A parameter is initialised outside {@link #initialize} to draw another random model, which a file cannot give. */
@@ -181,7 +197,10 @@ public final class ExportedBlock extends AbstractBlock implements NamedBlock {
     }
 
     private TorchScript compile(boolean training) {
-        return TorchScript.differentiable(manager, ProgramWriter.body(model, training), ProgramWriter.arguments(model));
+        return TorchScript.differentiable(
+                manager,
+                ProgramWriter.body(model, training, TorchScript.oneDnn(manager)),
+                ProgramWriter.arguments(model));
     }
 
     /** PyTorch's message quotes the program. A failed call gives its reason last, and the compiler gives it first. */

@@ -9,14 +9,20 @@ import grapevine.pretrained.internal.export.StoredTensor.Role;
 import grapevine.pretrained.internal.files.Json;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A checked graph with its tensors. It is immutable and belongs to no engine. */
 public final class ExportedModel {
+    private static final Pattern LAYOUT_MATTERS =
+            Pattern.compile("(group|instance)_norm|(alpha_)?dropout_?|rrelu|bernoulli_");
+
     private final Value input;
     private final List<StoredTensor> tensors;
     private final List<Node> nodes;
@@ -25,6 +31,7 @@ public final class ExportedModel {
     private final Map<Value, StoredTensor> stored;
     private final Map<Value, Parameter.Type> normalising = new HashMap<>();
     private boolean overwritesInput;
+    private boolean overwritesViews; // whether a change in place may have to reach a view
 
     ExportedModel(Value input, List<StoredTensor> tensors, List<Node> nodes, Value output, long maxBatch) {
         this.input = input;
@@ -60,11 +67,16 @@ public final class ExportedModel {
     /** Stored tensors are shared by the clients, so no operator may overwrite one, not even through a view. */
     private void findOverwritten() {
         Map<Value, Value> origins = new HashMap<>();
+        Set<Value> viewed = new HashSet<>();
         for (Node node : nodes) {
             if (!node.operator().mayAlias()) continue;
             Value first = node.tensors().get(0), origin = origins.getOrDefault(first, first);
             for (Value result : node.results()) origins.put(result, origin);
-            if (!node.operator().inPlace()) continue;
+            if (!node.operator().inPlace()) {
+                viewed.add(origin);
+                continue;
+            }
+            overwritesViews |= viewed.contains(origin);
             if (stored.containsKey(origin))
                 throw new IllegalArgumentException("its forward pass changes "
                         + Json.shown(stored.get(origin).name()) + ", and only batch normalisation may keep a state");
@@ -170,6 +182,19 @@ public final class ExportedModel {
 
     boolean overwritesInput() {
         return overwritesInput;
+    }
+
+    /**
+     * Whether its images may have their channels side by side in memory, with which convolutions are faster. Then some
+     * views become copies, masks are drawn in another order, and group normalisation is several times slower.
+     */
+    boolean suitsChannelsLast() {
+        return !overwritesViews
+                && nodes.stream()
+                        .filter(node -> node.tensors().stream()
+                                .anyMatch(tensor -> tensor.shape().size() == 4))
+                        .noneMatch(node ->
+                                LAYOUT_MATTERS.matcher(node.operator().name()).matches());
     }
 
     /** The memory of the machine or its container; the engine's arrays are outside Java's heap. */

@@ -23,9 +23,11 @@ final class ProgramWriter {
 
     private final ExportedModel model;
     private final boolean training;
+    private final boolean channelsLast;
     private final StringBuilder text = new StringBuilder();
 
-    private ProgramWriter(ExportedModel model, boolean training) {
+    private ProgramWriter(ExportedModel model, boolean training, boolean channelsLast) {
+        this.channelsLast = channelsLast;
         this.model = model;
         this.training = training;
     }
@@ -37,14 +39,15 @@ final class ProgramWriter {
                 .toArray(String[]::new);
     }
 
-    static String body(ExportedModel model, boolean training) {
-        ProgramWriter writer = new ProgramWriter(model, training);
+    /** The program's lines. With {@code oneDnn}, convolutions may get their images with the channels last in memory. */
+    static String body(ExportedModel model, boolean training, boolean oneDnn) {
+        ProgramWriter writer = new ProgramWriter(model, training, oneDnn && model.suitsChannelsLast());
         writer.line("batch = torch.size(examples, 0)");
         writer.line("device = ops.prim.device(examples)");
         writer.writeInput();
         model.tensors().forEach(writer::writeStored);
         model.nodes().forEach(writer::write);
-        String output = model.output().variable();
+        String output = "torch.contiguous(" + model.output().variable() + ")";
         writer.line("return " + (model.output().shape().size() == 1 ? "torch.unsqueeze(" + output + ", 1)" : output));
         return writer.text.toString();
     }
@@ -75,7 +78,14 @@ final class ProgramWriter {
         Operator operator = node.operator();
         if (operator.kind() == Operator.Kind.EMBEDDING) requireIndices(node);
         String results = node.results().stream().map(Value::variable).collect(Collectors.joining(", "));
-        line(results + (operator.kind() == Operator.Kind.SPLIT ? ", = " : " = ") + call(node, training));
+        String call = call(node, training);
+        if (channelsLast
+                && operator.name().equals("conv2d")
+                && node.tensor("input").shape().size() == 4) {
+            String images = node.tensor("input").variable();
+            call = call.replace("(" + images + ",", "(torch.contiguous(" + images + ", memory_format=2),");
+        }
+        line(results + (operator.kind() == Operator.Kind.SPLIT ? ", = " : " = ") + call);
         for (Value result : node.results())
             stopIf(
                     "torch.size(" + result.variable() + ") != " + literal("int", result.shape()) + " or ops.prim.dtype("

@@ -1,0 +1,144 @@
+package grapevine.benchmarks;
+
+import ai.djl.ndarray.types.Shape;
+import ai.djl.nn.Activation;
+import ai.djl.nn.Block;
+import ai.djl.nn.Blocks;
+import ai.djl.nn.SequentialBlock;
+import ai.djl.nn.convolutional.Conv2d;
+import ai.djl.nn.core.Linear;
+import ai.djl.nn.pooling.Pool;
+import grapevine.Experiment;
+import grapevine.pretrained.Exported;
+import grapevine.privacy.DpSgd;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
+import org.openjdk.jmh.runner.options.Options;
+
+/** Convolutional networks that users bring, each beside the same round in PyTorch, or in Opacus if it is private. */
+final class NetworksReport implements Report {
+    static final String NAME = "Networks";
+
+    private static final String EXPORTED = "Exported", PRIVATE = "Private";
+    private static final Map<String, Supplier<Block>> ACTIVATIONS =
+            Map.of("relu", Activation::reluBlock, "tanh", Activation::tanhBlock, "gelu", Activation::geluBlock);
+    private static final List<String> ROWS = List.of( // the peers' scripts know them, without the ending Exported
+            "relu",
+            "tanh",
+            "gelu",
+            "reluExported",
+            "reluPrivate",
+            "tanhPrivate",
+            "resNet8",
+            "resNet20",
+            "resNet20BatchNorm",
+            "resNet20BatchNormExported",
+            "resNet18");
+
+    private final List<Trial> trials;
+    private final Budget budget;
+    private final Budget peerBudget;
+
+    NetworksReport(Options line) {
+        trials = new Parameters(line)
+                .words("row", ROWS).stream().map(NetworksReport::trial).toList();
+        budget = new Budget(0, 8, 5, 0.5, 120, 0.75).with(line);
+        peerBudget = new Budget(0, 0.5, 3, 0.5, 120, 0.75).with(line);
+    }
+
+    private static Trial trial(String row) {
+        if (!ROWS.contains(row))
+            throw new IllegalArgumentException("-p row needs some of " + String.join(", ", ROWS) + ", got " + row);
+        return new Trial(row, "ring(8).gossipSgd()", () -> experiment(row), Optional.empty(), false);
+    }
+
+    private static Experiment experiment(String row) {
+        String network = row.replace(EXPORTED, "").replace(PRIVATE, "");
+        Experiment ring = Experiment.ring(8)
+                .data(Workload.noise(network, 4096, 16))
+                .batch(Workload.BATCH)
+                .gossipSgd(0.001);
+        if (row.endsWith(EXPORTED)) return ring.model(exported(network));
+        if (!ACTIVATIONS.containsKey(network)) return ring.model(network);
+        Experiment small = ring.model(() -> small(ACTIVATIONS.get(network)));
+        return row.endsWith(PRIVATE) ? small.trainWith(new DpSgd(1, 1)) : small;
+    }
+
+    private static Block small(Supplier<Block> activation) {
+        SequentialBlock network = new SequentialBlock();
+        for (int filters : new int[] {6, 16})
+            network.add(Conv2d.builder()
+                            .setFilters(filters)
+                            .setKernelShape(new Shape(5, 5))
+                            .build())
+                    .add(activation.get())
+                    .add(Pool.maxPool2dBlock(new Shape(2, 2)));
+        return network.add(Blocks.batchFlattenBlock())
+                .add(Linear.builder().setUnits(120).build())
+                .add(activation.get())
+                .add(Linear.builder().setUnits(10).build());
+    }
+
+    private static Exported exported(String network) {
+        try {
+            Path file = Files.createTempFile(network, ".pt2");
+            file.toFile().deleteOnExit();
+            Peer torch = Peer.find("PyTorch", "torch").stream()
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException("only PyTorch can export the network"));
+            torch.run("torch_networks.py", network, file.toString());
+            return new Exported(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException();
+        }
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String caption() {
+        return "Noise in the shape of CIFAR-10, batches of 32, no measurements.\n"
+                + "relu, tanh, gelu: two 5x5 convolutions with max-pooling, and two dense layers, with this activation.\n"
+                + "Exported: written in PyTorch. Private: with DpSgd; Opacus takes the steps and mixes nothing.\n";
+    }
+
+    @Override
+    public List<Trial> trials() {
+        return trials;
+    }
+
+    @Override
+    public Budget budget() {
+        return budget;
+    }
+
+    @Override
+    public TextTable measure(TrialProcesses processes) throws IOException, InterruptedException {
+        List<Peer> torch = Peer.find("PyTorch", "torch"), opacus = Peer.find("Opacus", "opacus");
+        Map<String, List<Peer.Form>> theirs = new HashMap<>();
+        List<List<Object>> rows = new ArrayList<>();
+        for (int k = 0; k < trials.size(); k++) {
+            TrialResult ours = processes.alone(k);
+            String row = trials.get(k).name().replace(EXPORTED, "");
+            if (!theirs.containsKey(row))
+                for (Peer peer : row.endsWith(PRIVATE) ? opacus : torch) theirs.put(row, peer.measure(row, peerBudget));
+            rows.addAll(HeadlineReport.rows(trials.get(k), ours, theirs.getOrDefault(row, List.of())));
+        }
+        return new TextTable(HeadlineReport.COLUMNS, rows);
+    }
+}
