@@ -113,16 +113,17 @@ Tuned tune(String name, Sweep sweep, List<String> names, double[] sgd, double[] 
 
 // ---- The variances of Algorithm 1
 
-// Algorithm 1 with each start variance and each floor that is not above it.
+// Algorithm 1 with pairs of a start variance and a floor. The last three were added because the
+// best of the first nine lay at their edge.
 Map<String, KlAdamLiteral> literals() {
+    String pairs = scale == Scale.QUICK ? "1 1" : "1 1, 1 0.01, 1 1e-4, 1 1e-6, 0.01 0.01, "
+            + "0.01 1e-4, 0.01 1e-6, 1e-4 1e-4, 1e-4 1e-6, 1e-4 1e-8, 1e-6 1e-6, 1e-6 1e-8";
     var all = new LinkedHashMap<String, KlAdamLiteral>();
-    for (String start : scale == Scale.QUICK ? List.of("1") : List.of("1e-4", "0.01", "1"))
-        for (String floor : scale == Scale.QUICK ? List.of("1")
-                : List.of("1e-6", "1e-4", "0.01", "1")) {
-            double s2 = Double.parseDouble(start), least = Double.parseDouble(floor);
-            if (least <= s2) all.put("start " + start + ", floor " + floor,
-                    new KlAdamLiteral(0.01, 0.9, 0.999, 1e-8, 1, s2, least));
-        }
+    for (String pair : pairs.split(", ")) {
+        double[] s2 = Stream.of(pair.split(" ")).mapToDouble(Double::parseDouble).toArray();
+        all.put("start " + pair.replace(" ", ", floor "),
+                new KlAdamLiteral(0.01, 0.9, 0.999, 1e-8, 1, s2[0], s2[1]));
+    }
     return all;
 }
 
