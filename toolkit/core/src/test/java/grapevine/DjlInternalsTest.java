@@ -26,6 +26,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -83,11 +85,25 @@ class DjlInternalsTest {
         for (var field : FIELDS.entrySet()) {
             String name = Type.getInternalName(field.getKey());
             ClassWriter renamed = new ClassWriter(0);
-            read(name)
+            new ClassReader(read(name))
                     .accept(new ClassRemapper(renamed, new SimpleRemapper(name + "." + field.getValue(), "other")), 0);
-            Files.createDirectories(changed.resolve(name).getParent());
-            Files.write(changed.resolve(name + ".class"), renamed.toByteArray());
+            write(changed, name, renamed.toByteArray());
         }
+        assertTrainsAlike(changed, "layer 1 (LambdaBlock) cannot be read in this version");
+    }
+
+    @Tag("slow")
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aPyTorchWithoutTheRoutineGivesTheSameLossOnTheGeneralPath(@TempDir Path changed) throws Exception {
+        String name = "grapevine/machine/internal/kernels/NativeRoutines";
+        String code = new String(read(name), StandardCharsets.ISO_8859_1);
+        write(changed, name, code.replace("6brgemmE", "6absentE").getBytes(StandardCharsets.ISO_8859_1));
+        assertTrainsAlike(changed, "this version of PyTorch lacks a routine");
+    }
+
+    /** Trains in another process, in which the changed classes come first. */
+    private static void assertTrainsAlike(Path changed, String reason) throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -98,8 +114,7 @@ class DjlInternalsTest {
                 .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), said);
-        assertTrue(
-                said.contains("and not directly, because layer 1 (LambdaBlock) cannot be read in this version"), said);
+        assertTrue(said.contains("and not directly, because " + reason), said);
         assertFalse(said.contains("this version of DJL cannot"), said);
         try (Run run = Training.run()) {
             List<String> lines = said.lines().toList();
@@ -107,9 +122,14 @@ class DjlInternalsTest {
         }
     }
 
-    private static ClassReader read(String name) throws IOException {
+    private static byte[] read(String name) throws IOException {
         try (InputStream code = ClassLoader.getSystemResourceAsStream(name + ".class")) {
-            return new ClassReader(code);
+            return code.readAllBytes();
         }
+    }
+
+    private static void write(Path folder, String name, byte[] code) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        Files.write(folder.resolve(name + ".class"), code);
     }
 }

@@ -93,8 +93,8 @@ class ExportedDirectTest {
                 .map(k -> k % 3)
                 .toArray();
         Samples examples = new Samples(python.get("x").values(), labels);
-        List<Integer> shape = python.get("x").shape().stream().skip(1).map(Long::intValue)
-                .toList();
+        List<Integer> shape =
+                python.get("x").shape().stream().skip(1).map(Long::intValue).toList();
         Dataset data = new Dataset(name, shape, List.of("a", "b", "c"), examples, examples);
         List<int[]> shares = List.of(IntStream.range(0, labels.length).toArray());
         return new Classification(data, shares, new Exported(ExportedFixtures.file(name)).get(), "PyTorch", 0);
