@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /** Counts the runs that sweeps still need, and estimates their time from a few rounds. */
 final class SweepEstimate {
-    private static final int FEW = 32; // test examples, if measuring on all of them takes long
+    private static final int FEW = 32, GROWTH = 8; // test examples at first, and the factor while measuring is quick
     private static final double LONG = 2, ENOUGH = 0.2; // seconds
     private static final int MOST = 1000; // rounds
     private static final int USUAL_INTERVAL = 10; // rounds between two measurements
@@ -26,11 +26,11 @@ final class SweepEstimate {
     private record Speed(double round, double measurement) {}
 
     /** Data with only their first test examples. */
-    private record FewTests(Source data) implements Source {
+    private record FewTests(Source data, int most) implements Source {
         @Override
         public Dataset load() {
             Dataset all = data.load();
-            int kept = Math.min(FEW, all.test().size());
+            int kept = Math.min(most, all.test().size());
             return all.with(all.train(), all.test().at(IntStream.range(0, kept).toArray()));
         }
 
@@ -87,25 +87,35 @@ final class SweepEstimate {
                 setup.timing(),
                 setup.engine());
         if (costly.containsKey(size)) return costly.get(size);
-        Speed speed;
-        if (setup.learning() instanceof FromData from) {
-            int tests = from.data().forSeed(setup.seed()).load().test().size();
-            Speed few = measure(setup.with("data", new FewTests(from.data().forSeed(setup.seed()))));
-            speed = new Speed(few.round, few.measurement * Math.max(1, (double) tests / FEW));
-            if (speed.measurement < 10 * LONG && speed.round < LONG) speed = measure(setup);
-        } else speed = measure(setup);
+        Speed speed = setup.learning() instanceof FromData from
+                ? measure(setup, from.data().forSeed(setup.seed()))
+                : measure(setup);
         if (speed.round + speed.measurement > LONG) costly.put(size, speed);
         return speed;
     }
 
-    /** The first round and the first measurement are not timed, since they also prepare the model. */
+    /** Only a long measurement is scaled up to all test examples, since a short one may hardly depend on their number. */
+    private static Speed measure(Setup setup, Source data) {
+        int tests = data.load().test().size();
+        for (int some = FEW; some < tests / 2; some = (int) Math.min(tests, (long) GROWTH * some)) {
+            Speed few = measure(setup.with("data", new FewTests(data, some)), 0);
+            if (few.measurement > LONG || few.round > LONG) return new Speed(few.round, few.measurement * tests / some);
+        }
+        return measure(setup);
+    }
+
     private static Speed measure(Setup setup) {
+        return measure(setup, ENOUGH);
+    }
+
+    /** The first round and the first measurement are not timed, since they also prepare the model. */
+    private static Speed measure(Setup setup, double seconds) {
         try (Run run = Run.of(Experiment.of(setup).evaluateEvery(Integer.MAX_VALUE), true)) {
             run.run(1, round -> {});
             long begun = System.nanoTime();
             int rounds = 0;
             do run.run(1, round -> {});
-            while (++rounds < MOST && since(begun) < ENOUGH);
+            while (++rounds < MOST && since(begun) < seconds);
             double round = since(begun) / rounds;
             if (Thread.currentThread().isInterrupted()) throw new CancellationException("the estimate was interrupted");
             begun = System.nanoTime();

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Activation;
@@ -85,9 +84,8 @@ class GradientPathTest {
         assertEquals(
                 GENERAL + "layer 0.1 (Mish) calls a function that only the engine has",
                 path(around(Activation::mishBlock)));
-        assertEquals(
-                GENERAL + "layer 0.1 (LambdaBlock) calls sin",
-                path(around(() -> new LambdaBlock(x -> new NDList(x.head().sin())))));
+        assertEquals(GENERAL + "layer 0.1.0 (LambdaBlock) calls sin", path(around(() -> new SequentialBlock()
+                .addSingleton(x -> x.sin()))));
         assertEquals(
                 GENERAL + "layer 0.1 (maxPool2d) pools other windows than squares side by side without padding",
                 path(around(() -> Pool.maxPool2dBlock(new Shape(3, 3), new Shape(2, 2)))));
@@ -98,7 +96,9 @@ class GradientPathTest {
 
     @Test
     void otherReasonsAreNamedToo() {
-        assertEquals(GENERAL + "its convolutions are so large that the engine is as fast", path(RING.model("resNet8")));
+        assertEquals(
+                GENERAL + "its convolutions have over 130,000 numbers in their windows for one example",
+                path(RING.model("resNet8")));
         assertEquals("computed by the task itself", path(Experiment.ring(3).consensusOnly()));
     }
 

@@ -124,8 +124,8 @@ class WhatThereIsTest {
                 | `leNet` | LeNet-5 with ReLU and max-pooling. |
                 | `patchResNet` | A residual network with group normalisation whose windows do not overlap. It trains from scratch on a laptop. |
                 | `resNet8` | The smallest ResNet for small images, with group normalisation. |
-                | `resNet20` | ResNet-20, the usual network for CIFAR-10, with group normalisation. |
-                | `resNet20BatchNorm` | The same with batch normalisation, as in the paper. |
+                | `resNet20` | ResNet-20, the usual network for CIFAR-10, with group normalisation in 8 groups, and 1x1 convolutions in the shortcuts that change the shape. |
+                | `resNet20BatchNorm` | The same with batch normalisation. |
                 | `resNet18` | ResNet-18 for small images, with group normalisation. |
                 | `resNet50` | ResNet-50 for small images, with group normalisation. |
                 | `uNet` | A U-Net for segmentation; its widths default to `uNet(8, 16, 32)`. |

@@ -29,6 +29,7 @@ import grapevine.tasks.internal.layers.Layer;
 import grapevine.tasks.internal.layers.LayerBuilder;
 import grapevine.tasks.internal.layers.NegativeElbo;
 import grapevine.tasks.internal.layers.Objective;
+import grapevine.tasks.internal.layers.OneLogitLayer;
 import grapevine.tasks.internal.layers.Sequence;
 import grapevine.tasks.internal.layers.ShapedLayer;
 import grapevine.tasks.internal.layers.SquaredError;
@@ -58,15 +59,18 @@ final class DirectLayers {
      *
      * @param slices of the block's trained parameters
      * @param example the shape of one input
+     * @param oneLogit whether the block has one output for two classes
      * @throws UnsupportedLayer if a layer or the loss is unknown, the network is too large, or the engine has no {@link
      *     Products}
      */
-    static DirectNetwork of(Block block, Map<Parameter, Slice> slices, Shape example, Loss loss, NDManager manager) {
+    static DirectNetwork of(
+            Block block, Map<Parameter, Slice> slices, Shape example, boolean oneLogit, Loss loss, NDManager manager) {
         Optional<String> missing = Products.missingFor(manager);
         if (missing.isPresent()) throw UnsupportedLayer.because(missing.get());
         Objective objective = objective(block, loss);
         DirectLayers walk = new DirectLayers(new LayerBuilder(slices, example));
-        return walk.builder.network(block instanceof Vae vae ? walk.vae(vae) : walk.layer(block, ""), objective);
+        Layer layers = block instanceof Vae vae ? walk.vae(vae) : walk.layer(block, "");
+        return walk.builder.network(oneLogit ? new Sequence(List.of(layers, new OneLogitLayer())) : layers, objective);
     }
 
     private static Objective objective(Block block, Loss loss) {
@@ -83,13 +87,18 @@ final class DirectLayers {
         try {
             return translated(block, place);
         } catch (UnsupportedLayer unsupported) {
-            String name =
-                    block instanceof LambdaBlock lambda && !lambda.getName().equals(LambdaBlock.DEFAULT_NAME)
-                            ? Quoted.of(lambda.getName())
-                            : block.getClass().getSimpleName();
+            String name = block instanceof LambdaBlock lambda && hasName(lambda)
+                    ? Quoted.of(lambda.getName())
+                    : block.getClass().getSimpleName();
             throw unsupported.in(
                     (place.isEmpty() ? "the model" : "layer " + place) + (name.isEmpty() ? "" : " (" + name + ")"));
         }
+    }
+
+    /** Some of DJL's methods name a block after the class of its lambda. */
+    private static boolean hasName(LambdaBlock block) {
+        String name = String.valueOf(block.getName());
+        return !name.equals(LambdaBlock.DEFAULT_NAME) && !name.contains("$$Lambda");
     }
 
     private Layer translated(Block block, String place) {

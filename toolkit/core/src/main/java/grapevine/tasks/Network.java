@@ -111,9 +111,8 @@ final class Network implements AutoCloseable {
 
     /** The direct network, once it has given the block's outputs for two random examples. */
     private DirectNetwork translated() {
-        DirectNetwork layers = DirectLayers.of(block, trained(), input.slice(1), loss, manager);
+        DirectNetwork layers = DirectLayers.of(block, trained(), input.slice(1), adapter.oneLogit(), loss, manager);
         if (!untrained.isEmpty()) throw UnsupportedLayer.because("the model has frozen parameters");
-        if (!adapter.isPlain()) throw UnsupportedLayer.because("the model's outputs are converted for the task");
         if (!givesTheOutputs((row, examples) -> layers.outputs(row, examples, outputs)))
             throw UnsupportedLayer.because("its outputs would differ from the engine's");
         return layers;

@@ -225,6 +225,19 @@ class DirectNetworkTest {
     }
 
     @Test
+    void oneLogitForTwoClassesIsThatOfTheEngine() {
+        Samples two = new Samples(
+                DATA.train().features(),
+                Arrays.stream(DATA.train().labels()).map(k -> k % 2).toArray());
+        Dataset data = new Dataset("noise", IMAGE, List.of("a", "b"), two, two);
+        try (Task task = new Classification(data, SHARES, Models.mlp(1, 9), "PyTorch", 0);
+                Task reference = new Classification(data, SHARES, new Hidden().add(Models.mlp(1, 9)), "PyTorch", 0)) {
+            assertLikeTheEngine(task, reference, 5, 70);
+            assertScoresOfTheEngine(task, reference);
+        }
+    }
+
+    @Test
     void aVariationalAutoencoderIsThatOfTheEngine() {
         Supplier<Task> made = () -> new Autoencoder(DATA, SHARES, VaeModels.dense(IMAGE, 20, 3), "PyTorch", 0);
         Task onEngine;

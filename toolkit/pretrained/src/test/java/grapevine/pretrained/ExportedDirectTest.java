@@ -49,9 +49,9 @@ class ExportedDirectTest {
     @CsvSource({
         "ordinary, ''",
         "crossing, the exported model has branches that cross",
-        "reused, the operator linear of the exported model shares its parameters with another layer",
+        "reused, layer square (linear) of the exported model shares its parameters with another layer",
         "overwritten, the operator relu_ of the exported model changes a value that others read",
-        "grouped, the operator conv2d of the exported model has groups",
+        "grouped, layer conv (conv2d) of the exported model has groups",
         "scaled, the exported model calls mul"
     })
     void aGraphHasPythonsGradientsOnItsPath(String name, String reason) throws IOException {

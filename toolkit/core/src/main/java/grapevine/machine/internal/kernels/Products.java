@@ -32,7 +32,8 @@ public final class Products {
     public static Optional<String> missingFor(NDManager manager) {
         if (!(manager instanceof PtNDManager)) return Optional.of("that needs the engine PyTorch");
         if (!RawMemory.usable(manager.getDevice()))
-            return Optional.of("that needs the CPU, without " + RawMemory.DEVICE_NEUTRAL);
+            return Optional.of(
+                    manager.getDevice().isGpu() ? "that needs the CPU" : RawMemory.DEVICE_NEUTRAL + " is set");
         return FirstUse.MISSING;
     }
 

@@ -88,7 +88,8 @@ public final class LayerBuilder {
         Patches patches = new Patches((int) shape.get(0), axes[0], axes[1]);
         if (patches.overlap()) unfolded += (long) patches.size() * patches.pixels();
         if (unfolded > MOST_UNFOLDED)
-            throw UnsupportedLayer.because("its convolutions are so large that the engine is as fast");
+            throw UnsupportedLayer.because(
+                    "its convolutions have over 130,000 numbers in their windows for one example");
         return weighted(weights, biases, patches, new Shape(kernel.get(0), axes[0].outputs(), axes[1].outputs()));
     }
 

@@ -4,6 +4,7 @@ import static grapevine.tasks.internal.layers.UnsupportedLayer.unless;
 
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Parameter;
+import grapevine.core.Quoted;
 import grapevine.tasks.internal.layers.ActivationLayer;
 import grapevine.tasks.internal.layers.ActivationLayer.Function;
 import grapevine.tasks.internal.layers.Layer;
@@ -54,7 +55,9 @@ final class GraphLayers {
         graph.readers.put(model.output(), 1);
         model.nodes().forEach(graph::link);
         Layer layers = graph.between(model.input(), model.output());
-        unless(graph.made.size() == model.nodes().size(), "computes values that it does not return");
+        unless(
+                graph.made.size() == model.nodes().size(),
+                "changes a value through a view, or computes one that it does not use");
         return layers;
     }
 
@@ -100,10 +103,19 @@ final class GraphLayers {
                 layers.add(layer(node));
                 unless(builder.shape().equals(example(result)), "gives another shape than the file declares");
             } catch (UnsupportedLayer unsupported) {
-                throw unsupported.in("the operator " + node.operator().name() + " of the exported model");
+                throw unsupported.in(subject(node) + " of the exported model");
             }
         }
         return new Sequence(layers);
+    }
+
+    /** A call with weights is named after their module. */
+    private String subject(Node node) {
+        Parameter weights = node.get("weight") instanceof Value weight ? parameters.get(weight) : null;
+        String operator = node.operator().name();
+        return weights == null
+                ? "the operator " + operator
+                : "layer " + Quoted.of(weights.getName().replaceFirst("\\.weight$", "")) + " (" + operator + ")";
     }
 
     /** Whether only one call reads this value, also through views. */
