@@ -178,11 +178,15 @@ class ReproductionTest {
                         whole.table().toString(),
                         untuned.reuse(file).run(6).table().toString());
             } catch (IllegalArgumentException damaged) {
-                assertTrue(damaged.getMessage().startsWith("Reproduction needs a file that"), damaged.getMessage());
+                assertTrue(damaged.getMessage().startsWith("reuse(path) needs a file that"), damaged.getMessage());
                 refused++;
             }
         }
         assertTrue(refused > 20, refused + " of 30");
+        Files.writeString(file, "no runs");
+        String said = assertThrows(IllegalArgumentException.class, () -> paper.run("table-1", untuned, 6))
+                .getMessage();
+        assertTrue(said.startsWith("Reproduction needs a file that"), said);
     }
 
     @Test
