@@ -26,4 +26,4 @@ def package_table(javadoc: Path) -> str:
         for link, summary in zip(overview.select(".col-first a"), overview.select(".col-last:not(.table-header)"))
     ]
     start = f'Open <a href="../{FOLDER}/index.html">the Javadoc</a>, or one of its packages:'
-    return "\n".join(["## Packages", "", start, "", "| package | what it holds |", "|---|---|", *rows])
+    return "\n".join(["# API reference", "", start, "", "| package | what it holds |", "|---|---|", *rows])

@@ -15,8 +15,9 @@ from navigation import FRONT_PAGE, INDEX, SiteError, entries, nodes, parse, targ
 from notebook_page import NotebookPage
 from pygments.lexers import find_lexer_class_for_filename
 
-API, GALLERY = "docs/api.md", "notebooks"
-LISTED = ["*.md", "docs/*.md", "datasets/*/README.md", f"{GALLERY}/**/*.ipynb"]  # these have to be in the navigation
+API, GALLERY = "docs/api", "notebooks"
+# These have to be in the navigation.
+LISTED = ["*.md", "docs/*.md", "docs/studies/*.md", "datasets/*/README.md", f"{GALLERY}/**/*.ipynb"]
 GENERATED = {"build", "target", "__pycache__"}
 
 
@@ -24,14 +25,14 @@ class Pages:
     """Pages go into the folder source; files that Sphinx need not see go straight into the site."""
 
     def __init__(self, root: Path, source: Path, site: Path, packages: str) -> None:
-        """The table of packages ends the page on the API."""
+        """The table of packages is the page on the API, which only the site has."""
         self._root, self._source, self._site = root, source, site
         self._entries = entries(root)
         self._labels = {shown(root, entry.path): entry.label for entry in self._entries}
         self._children = {path: self._children_of(path) for path in self._labels}
         self._in_sidebar = {FRONT_PAGE, INDEX, *self._labels, *itertools.chain(*self._children.values())}
         self._notebooks: dict[str, NotebookPage] = {}
-        self._endings = {FRONT_PAGE: self._sidebar(), API: packages}
+        self._packages = packages
         self._dead: list[str] = []
 
     def write(self) -> None:
@@ -44,6 +45,7 @@ class Pages:
             if path not in written:
                 written.add(path)
                 waiting += self._write(path)
+        self._save(API, {"path": API}, self._packages)
         if self._dead:
             raise SiteError("site needs links that lead somewhere, got:", *sorted(self._dead))
 
@@ -68,13 +70,16 @@ class Pages:
             settings["nosearch"] = True
         if path not in self._in_sidebar:
             settings["orphan"] = True
-        ending = self._endings.get(path, "")
+        ending = self._sidebar() if path == FRONT_PAGE else ""
         if below := self._children.get(path):
             ending = toctree(f"/{document(self._root, child)}" for child in below)
-        page = self._source / f"{document(self._root, path)}.md"
-        page.parent.mkdir(parents=True, exist_ok=True)
-        page.write_text(f"---\n{json.dumps(settings)}\n---\n{text}\n\n{ending}\n", encoding="utf-8")
+        self._save(document(self._root, path), settings, f"{text}\n\n{ending}")
         return [*children, *self._links(str(settings["path"]), prose)]
+
+    def _save(self, name: str, settings: dict[str, object], text: str) -> None:
+        page = self._source / f"{name}.md"
+        page.parent.mkdir(parents=True, exist_ok=True)
+        page.write_text(f"---\n{json.dumps(settings)}\n---\n{text}\n", encoding="utf-8")
 
     def _links(self, page: str, markdown: str) -> list[str]:
         found = []
@@ -91,7 +96,7 @@ class Pages:
         trees = [toctree([f"All pages </{document(self._root, INDEX)}>"])]
         for part, members in itertools.groupby(self._entries, lambda entry: entry.part):
             trees.append(toctree([f"{entry.label} </{document(self._root, entry.path)}>" for entry in members], part))
-        return "\n\n".join(trees)
+        return "\n\n".join([*trees, toctree([f"/{API}"], "API")])
 
     def _children_of(self, folder: str) -> list[str]:
         """The pages below a folder's entry in the sidebar."""

@@ -32,10 +32,6 @@ INDEX = """# Manual
 | page | topic |
 |---|---|
 | [All notebooks](../notebooks) | |
-## API
-| page | topic |
-|---|---|
-| [API reference](api.md) | |
 """
 GUIDE = """# Guide
 Clients gossip in a [lesson](../notebooks/lesson.ipynb#Step-1:-mix), with a [source](../code/Ring.java) in a [folder](../code).
@@ -53,7 +49,6 @@ FILES = {
     "README.md": "# Front\nOn to the [next step](docs/guide.md#2-whats-next).",
     "docs/README.md": INDEX,
     "docs/guide.md": GUIDE,
-    "docs/api.md": "# API reference",
     "code/Ring.java": "package graphs; /** A ring. */ public class Ring { /** Mixes. */ public void gossip(int n) {} }",
     "code/package-info.java": "/** Who sends to whom. */ package graphs;",
 }
@@ -118,6 +113,17 @@ class SiteTest(unittest.TestCase):
             self.assertIn("Mixes.", page.locator(":target").inner_text())
         self.assertIn("Who sends to whom.", (self.site / "docs/api.html").read_text("utf-8"))
 
+    def test_code_needs_no_scrolling_sideways_on_any_screen(self):
+        self.write("docs/guide.md", GUIDE + f"```java\n{'ring.run(1); ' * 20}\n{'ring.seed(1)' * 20}\n```")
+        done = self.build()
+        self.assertEqual(0, done.returncode, done.stderr)
+        with offline_browser(self, self.site) as page:
+            page.goto((self.site / "docs/guide.html").as_uri())
+            for width in 400, 1280, 1920:
+                page.set_viewport_size({"width": width, "height": 800})
+                hidden = page.locator("html, article pre").evaluate_all("all => all.map(box => box.scrollWidth - box.clientWidth)")
+                self.assertEqual([0, 0, 0], hidden, width)
+
     def test_a_dead_anchor_fails_the_build_and_leaves_the_earlier_site(self):
         self.write("README.md", "# Front\n[gone](docs/guide.md#gone)")
         self.site.mkdir()
@@ -128,14 +134,15 @@ class SiteTest(unittest.TestCase):
         self.assertEqual("earlier", (self.site / "index.html").read_text())
 
     def test_links_to_missing_files_and_out_of_the_project_are_named(self):
-        self.write("docs/api.md", "[a](none.md) ![b](images/none.png) [c](../..) `[d](code.md)`")
-        self.assertEqual(("docs/api.md: ../..", "docs/api.md: images/none.png", "docs/api.md: none.md"), self.refusal()[1:])
+        self.write("docs/guide.md", "[a](none.md) ![b](images/none.png) [c](../..) `[d](code.md)`")
+        self.assertEqual(("docs/guide.md: ../..", "docs/guide.md: images/none.png", "docs/guide.md: none.md"), self.refusal()[1:])
 
     def test_a_page_or_a_folder_of_notebooks_that_the_index_lacks_is_named(self):
         self.write("docs/new.md", "# New")
+        self.write("docs/studies/new.md", "# New")
         self.write("notebooks/more/new.ipynb", "")
         self.write("notebooks/.ipynb_checkpoints/lesson.ipynb", "")
-        self.assertEqual(("docs/new.md", "notebooks/more/new.ipynb"), self.refusal()[1:])
+        self.assertEqual(("docs/new.md", "docs/studies/new.md", "notebooks/more/new.ipynb"), self.refusal()[1:])
 
     def test_a_page_that_the_index_has_twice_is_named(self):
         self.write("docs/README.md", INDEX + "| [Again](guide.md) | |")
@@ -150,7 +157,7 @@ class SiteTest(unittest.TestCase):
         )
 
     def test_the_real_index_has_its_parts_and_every_page_and_links_lead_to_files(self):
-        parts = ["Getting started", "Guides", "Write your own", "Reference", "Published systems", "Gallery", "API", "For maintainers"]
+        parts = ["Getting started", "Guides", "Write your own", "Reference", "Published systems", "Gallery", "For maintainers"]
         self.assertEqual(parts, list(dict.fromkeys(entry.part for entry in entries(ROOT))))
         Pages(ROOT, self.folder / "source", self.site, "").write()
 

@@ -56,7 +56,7 @@ class ManualTest {
 
     static List<Path> pages() throws IOException {
         List<Path> pages = new ArrayList<>();
-        for (String folder : List.of("", "docs", "docs/library", "toolkit", "toolkit/kernel"))
+        for (String folder : List.of("", "docs", "docs/studies", "docs/library", "toolkit", "toolkit/kernel"))
             try (Stream<Path> files = Files.list(ROOT.resolve(folder))) {
                 files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
             }
@@ -112,10 +112,13 @@ class ManualTest {
 
     @Test
     void theIndexListsEveryPage() throws IOException {
-        Path index = ROOT.resolve("docs/README.md");
+        Path docs = ROOT.resolve("docs");
+        String index = Files.readString(docs.resolve("README.md"));
         for (Path page : pages())
-            if (page.getParent().equals(index.getParent()) && !page.equals(index))
-                assertTrue(Files.readString(index).contains("(" + page.getFileName() + ")"), page.toString());
+            if (page.startsWith(docs) && !page.endsWith("README.md")) {
+                String link = docs.relativize(page).toString().replace('\\', '/');
+                assertTrue(index.contains("(" + link + ")"), link);
+            }
     }
 
     private static List<String> cells(Path page) throws IOException {
