@@ -51,8 +51,8 @@ final class NetworksReport implements Report {
     NetworksReport(Options line) {
         trials = new Parameters(line)
                 .words("row", ROWS).stream().map(NetworksReport::trial).toList();
-        budget = new Budget(0, 8, 5, 0.5, 120, 0.75).with(line);
-        peerBudget = new Budget(0, 0.5, 3, 0.5, 120, 0.75).with(line);
+        budget = new Budget(0, 8, 3, 3, 120, 0.75).with(line); // several rounds in a block, which ends in a measurement
+        peerBudget = new Budget(0, 0.5, 3, 2, 120, 0.75).with(line);
     }
 
     private static Trial trial(String row) {
