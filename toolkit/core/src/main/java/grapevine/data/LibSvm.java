@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.data.internal.io.MissingDownload;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.CouplesRows;
 import grapevine.data.internal.coupling.Coupling;
@@ -117,7 +118,7 @@ public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\
                 : DataFolder.find(file.toString())
                         .orElseThrow(() ->
                                 new IllegalArgumentException("LibSvm needs the file " + file + ", got none here or in "
-                                        + DataFolder.path() + "; fetch it from " + PAGE + " and put it there"));
+                                        + DataFolder.path() + "; fetch it from " + PAGE + " and put it there", new MissingDownload(file.toString())));
     }
 
     @CouplesRows

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 public final class Verifier {
     static final String NO_TIME = "the time was up; --minutes gives more";
     static final String TOO_LONG = "they take too long for this time limit; --minutes gives more";
-    static final String NO_DATA = "their data or models are not here; --download fetches them";
+    static final String NO_DATA = "their data or models are not here; --download fetches most of them";
     static final String UNSTABLE = "rounding grows so fast in them that another processor cannot give their numbers";
 
     private static final int[] NUDGES = {1, -1, 2, -2, 3, -3};
