@@ -1,7 +1,6 @@
 package grapevine.graph;
 
 import grapevine.graph.internal.GraphFile;
-import grapevine.graph.internal.NamedGraph;
 import grapevine.internal.names.FileNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -137,9 +136,10 @@ public record MixingMatrix(String name, Topology topology, double[][] weights)
      * @throws IllegalArgumentException if the file has no matrix whose rows or columns sum to 1
      */
     public static MixingMatrix read(Path file) {
-        NamedGraph graph = GraphFile.read(file, false);
-        double[][] weights = graph.weights();
-        return of(Topology.fromFile("read", file, graph), weights);
+        return GraphFile.read(file, false, graph -> {
+            double[][] weights = graph.weights();
+            return of(Topology.fromFile("read", file, graph), weights);
+        });
     }
 
     /** As {@link #read(Path)}, by the file's name: {@code read("weights.txt")}. */

@@ -314,7 +314,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
      * @throws IllegalArgumentException if the file is missing or no graph
      */
     public static List<String> readNames(Path file) {
-        return GraphFile.read(file, false).names();
+        return GraphFile.read(file, false, NamedGraph::names);
     }
 
     /** As {@link #readNames(Path)}, by the file's name: {@code readNames("sites.edges")}. */
@@ -323,7 +323,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
     }
 
     private static Topology fromFile(String call, Path file, boolean directed) {
-        return fromFile(call, file, GraphFile.read(file, directed));
+        return GraphFile.read(file, directed, graph -> fromFile(call, file, graph));
     }
 
     /** Prints the reader's notes. */

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
@@ -23,16 +24,25 @@ public final class GraphFile {
 
     private GraphFile() {}
 
-    /** Reads a graph, whose links are one-way if {@code directed} and the file does not say. */
+    /** Reads a graph, whose links are one-way if {@code directed} and the file does not say, and makes something of it. */
+    public static <T> T read(Path file, boolean directed, Function<NamedGraph, T> use) {
+        try {
+            return use.apply(read(file, directed));
+        } catch (OutOfMemoryError e) { // all that was read is garbage by now
+            throw new IllegalArgumentException(
+                    file.getFileName() + " needs more memory for its graph, got "
+                            + (Runtime.getRuntime().maxMemory() >> 20) + " MB in all; give Java more memory with -Xmx",
+                    e);
+        }
+    }
+
+    /** The graph itself. */
     public static NamedGraph read(Path file, boolean directed) {
         if (file == null || !Files.isRegularFile(file))
             throw new IllegalArgumentException("a graph needs " + FORMATS + ", got no file " + file);
         String name = file.getFileName().toString();
         NamedGraph graph = new NamedGraph(name);
-        byte[] bytes = bytes(file);
-        OtherFormats.refuseBinary(bytes, name, graph);
-        if (bytes.length > MOST_BYTES) throw graph.error("at most " + MOST_BYTES / 1_000_000 + " MB of text", "more");
-        String text = Normalizer.normalize(text(bytes), Normalizer.Form.NFC);
+        String text = text(file, name, graph);
         if (text.indexOf(0) >= 0) throw graph.error(FORMATS, "a file that is not text");
         OtherFormats.refuseText(text, name, graph);
         if (XML.matcher(text).lookingAt()) GraphMlReader.read(text.stripLeading(), directed, graph);
@@ -42,6 +52,13 @@ public final class GraphFile {
         else readLines(Line.all(text, graph), directed, graph);
         if (!graph.hasLinks()) throw graph.error("at least 1 link", "none");
         return graph;
+    }
+
+    private static String text(Path file, String name, NamedGraph graph) {
+        byte[] bytes = bytes(file);
+        OtherFormats.refuseBinary(bytes, name, graph);
+        if (bytes.length > MOST_BYTES) throw graph.error("at most " + MOST_BYTES / 1_000_000 + " MB of text", "more");
+        return Normalizer.normalize(text(bytes), Normalizer.Form.NFC);
     }
 
     private static void readLines(List<Line> lines, boolean directed, NamedGraph graph) {
