@@ -5,8 +5,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import grapevine.checkpoint.internal.Format3;
 import grapevine.core.Records;
+import grapevine.data.ByClient;
 import grapevine.data.Csv;
 import grapevine.data.CsvTexts;
+import grapevine.data.EarlierTable;
 import grapevine.data.LibSvm;
 import grapevine.data.Source;
 import grapevine.data.Target;
@@ -31,11 +33,26 @@ final class EarlierReaders {
 
     /** For a saved run. If it has no checksum, its format tells which reader it used. */
     static Setup ofRun(Setup setup, JsonObject saved) {
-        if (saved.has(CHECKSUM)) return matching(setup, saved.get(CHECKSUM).getAsString());
+        if (saved.has(CHECKSUM)) {
+            Setup found = matching(setup, saved.get(CHECKSUM).getAsString());
+            return lostClients(setup, found, saved) ? found.with("partition", new ByClient()) : found;
+        }
         Setup earlier = with(setup, Format3.isMigrated(saved) ? EarlierReaders::format3 : EarlierReaders::format4);
         return earlier.equals(setup)
                 ? setup
                 : matching(setup, earlier.learning().checksum());
+    }
+
+    /** Whether the saved run had a client for each shard by default, which the same call no longer gives. */
+    private static boolean lostClients(Setup typed, Setup found, JsonObject saved) {
+        return typed.learning() instanceof FromData today
+                && found.learning() instanceof FromData earlier
+                && !earlier.data().equals(today.data())
+                && today.partition().equals(today.data().partition())
+                && earlier.data().partition().equals(new ByClient())
+                && saved.getAsJsonObject("chosen").getAsJsonObject("learning").get("partition")
+                        instanceof JsonObject json
+                && new JsonPrimitive("ByClient").equals(json.get("record"));
     }
 
     /** The setup with the newest reader that gives data of this checksum; unchanged if none does. */
@@ -44,9 +61,13 @@ final class EarlierReaders {
                 setup,
                 with(setup, ImageSizes::defaults),
                 legacyModel(setup),
+                with(setup, EarlierReaders::guessed),
                 with(setup, EarlierReaders::unpaired),
                 with(setup, EarlierReaders::quoted),
                 with(setup, source -> quoted(unpaired(source))),
+                with(setup, source -> guessed(unpaired(source))),
+                with(setup, source -> guessed(quoted(source))),
+                with(setup, source -> guessed(quoted(unpaired(source)))),
                 with(setup, EarlierReaders::format4),
                 with(setup, EarlierReaders::format3));
         if (readers.stream().allMatch(setup::equals)) return setup;
@@ -73,6 +94,12 @@ final class EarlierReaders {
         }
     }
 
+    /** Up to 0.4.0, guesses overruled what a file or its folder declares. */
+    private static Source guessed(Source source) {
+        if (source instanceof CsvTexts texts) return texts.legacy(true);
+        return source instanceof Csv csv && !csv.legacy() ? new EarlierTable(csv) : source;
+    }
+
     /** Release 07a7cf10 took each file of a folder for a client. */
     private static Source unpaired(Source source) {
         return withTable(source, csv -> csv.pairs(false));
@@ -84,7 +111,7 @@ final class EarlierReaders {
     }
 
     private static Source withTable(Source source, UnaryOperator<Csv> change) {
-        if (source instanceof CsvTexts texts) return change.apply(texts.table()).texts(texts.column());
+        if (source instanceof CsvTexts texts) return Records.with(texts, "table", change.apply(texts.table()));
         return source instanceof Csv csv && !csv.legacy() ? change.apply(csv) : source;
     }
 
@@ -122,7 +149,8 @@ final class EarlierReaders {
         if (!(source.deepCopy() instanceof JsonObject json) || !json.has("record")) return source;
         String type = json.get("record").getAsString();
         if (type.equals("UngroupedSplit")) return json.get("source");
-        if (type.equals("Csv") || type.equals("Exported")) json.remove(LEGACY);
+        if (type.equals("EarlierTable")) return withoutReader(json.get("table"));
+        if (List.of("Csv", "CsvTexts", "Exported").contains(type)) json.remove(LEGACY);
         if (type.equals("Csv")) List.of("pairs", "quotes").forEach(json::remove);
         if (type.equals("ImageFolder")) json.remove("thumbnails");
         if (type.equals("Leaf")) json.asMap().remove("imageSize", new JsonPrimitive(LeafReader.IMAGE_SIZE));

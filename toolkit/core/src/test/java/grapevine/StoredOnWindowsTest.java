@@ -193,7 +193,7 @@ class StoredOnWindowsTest {
                 Files.writeString(sites.resolve(name), "a,label\n");
             assertEquals(
                     List.of("North.csv", "West.csv", "east.csv"),
-                    new SiteFiles(sites, null, List.of(), true)
+                    new SiteFiles(sites, null, List.of(), true, false)
                             .all().stream()
                                     .map(file -> file.getFileName().toString())
                                     .toList());

@@ -459,25 +459,29 @@ public record Csv(
      */
     @Override
     public Dataset load() {
-        return Memory.recall(List.of(this, states()), () -> Notes.print(read()));
+        return Memory.recall(List.of(this, states(false)), () -> Notes.print(read()));
     }
 
     /** Changes whenever one of the files is written. */
-    List<?> states() {
-        return siteFiles().all().stream().map(Csv::state).toList();
+    List<?> states(boolean earlier) {
+        return siteFiles(earlier).all().stream().map(Csv::state).toList();
     }
 
-    SiteFiles siteFiles() {
-        return new SiteFiles(file, test, files, pairs);
+    SiteFiles siteFiles(boolean earlier) {
+        return new SiteFiles(file, test, files, pairs, earlier);
     }
 
     /** Reads the file anew, and prints no notes. */
     Dataset read() {
-        if (legacy) return CsvFile.read(this);
-        return TableSources.read(options(), dialect(), reader -> reader.read(siteFiles()));
+        return legacy ? CsvFile.read(this) : readAs(false);
     }
 
-    TableOptions options() {
+    /** With {@code earlier}, here and below, it is read as an {@link EarlierTable}. */
+    Dataset readAs(boolean earlier) {
+        return TableSources.read(options(earlier), dialect(), reader -> reader.read(siteFiles(earlier)));
+    }
+
+    TableOptions options(boolean earlier) {
         return new TableOptions(
                 label,
                 seed,
@@ -490,7 +494,8 @@ public record Csv(
                 new CellFormat(decimal, dayFirst, missing),
                 new CellEdits(replace, missingIn, rescale),
                 dropUnlabelled,
-                TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window));
+                TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window),
+                earlier);
     }
 
     Dialect dialect() {
@@ -499,7 +504,11 @@ public record Csv(
 
     @Override
     public Partition partition() {
-        return clients != null || (Files.isDirectory(file) && siteFiles().namesSites())
+        return partition(false);
+    }
+
+    Partition partition(boolean earlier) {
+        return clients != null || (Files.isDirectory(file) && siteFiles(earlier).namesSites())
                 ? new ByClient()
                 : Source.super.partition();
     }
@@ -515,11 +524,11 @@ public record Csv(
 
     @CouplesRows
     List<Coupling> couplings() {
-        return TableSources.couplings(testSplit(), window);
+        return TableSources.couplings(testSplit(false), window);
     }
 
     /** Empty if files give the test rows. */
-    List<Coupling> testSplit() {
-        return siteFiles().hasTests() ? List.of() : List.of(Coupling.testSplit("call test(file)"));
+    List<Coupling> testSplit(boolean earlier) {
+        return siteFiles(earlier).hasTests() ? List.of() : List.of(Coupling.testSplit("call test(file)"));
     }
 }

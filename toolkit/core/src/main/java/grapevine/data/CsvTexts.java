@@ -7,6 +7,7 @@ import grapevine.data.internal.coupling.CouplesRows;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.tables.TextRows;
+import grapevine.internal.stored.Added;
 import java.util.List;
 
 /**
@@ -22,8 +23,9 @@ import java.util.List;
  *
  * @param table the file with its label, clients, test file and format
  * @param column the name of the column of texts
+ * @param legacy whether the file is read as an {@link EarlierTable}
  */
-public record CsvTexts(Csv table, String column) implements TextSource {
+public record CsvTexts(Csv table, String column, @Added("false") boolean legacy) implements TextSource {
 
     /**
      * Checks the values, and reads no file.
@@ -44,6 +46,16 @@ public record CsvTexts(Csv table, String column) implements TextSource {
         require(!table.legacy(), "texts(column) needs today's reader, got legacy(true)");
     }
 
+    /** Read by today's reader. */
+    public CsvTexts(Csv table, String column) {
+        this(table, column, false);
+    }
+
+    /** Reads the file as release 0.4.0 did. A run that it saved gets this setting if its data would change otherwise. */
+    public CsvTexts legacy(boolean legacy) {
+        return new CsvTexts(table, column, legacy);
+    }
+
     /**
      * Reads the file, or returns the texts from memory.
      *
@@ -52,12 +64,12 @@ public record CsvTexts(Csv table, String column) implements TextSource {
      */
     @Override
     public Texts texts() {
-        return Memory.recall(List.of(this, table.states()), this::read);
+        return Memory.recall(List.of(this, table.states(legacy)), this::read);
     }
 
     private Texts read() {
         TextRows rows = TableSources.withReader(
-                table.options(), table.dialect(), reader -> reader.readTexts(table.siteFiles(), column));
+                table.options(legacy), table.dialect(), reader -> reader.readTexts(table.siteFiles(legacy), column));
         Notes.print(rows.name(), rows.notes());
         return new Texts(rows.name(), rows.classes(), rows.clients(), examples(rows.train()), examples(rows.test()));
     }
@@ -70,11 +82,11 @@ public record CsvTexts(Csv table, String column) implements TextSource {
 
     @Override
     public Partition partition() {
-        return table.partition();
+        return table.partition(legacy);
     }
 
     @CouplesRows
     List<Coupling> couplings() {
-        return table.testSplit();
+        return table.testSplit(legacy);
     }
 }

@@ -309,7 +309,8 @@ public record TableSource(
                 new CellFormat(decimal, dayFirst, missing),
                 new CellEdits(replace, missingIn, rescale),
                 dropUnlabelled,
-                TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window));
+                TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window),
+                false);
         return Memory.recall(
                 table,
                 Arrays.asList(options, test),

@@ -6,15 +6,22 @@ import static grapevine.data.TableWriters.row;
 import static grapevine.data.TableWriters.values;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.tables.NamedColumns;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,5 +125,30 @@ class JsonTableTest {
         assertTrue(TableWriters.refusal(json(keys), 4).contains("for 1000 rows of 1001 columns"));
         assertTrue(TableWriters.refusal(json("{'label': [" + "1,".repeat(10_000) + "1]}"), 1)
                 .contains("save it as JSON Lines"));
+    }
+
+    private Csv packed(String row, int times) throws IOException {
+        Path file = folder.resolve("t.jsonl.gz");
+        try (Writer out =
+                new OutputStreamWriter(new GZIPOutputStream(Files.newOutputStream(file)), StandardCharsets.UTF_8)) {
+            Random random = new Random(0);
+            for (int i = 0; i < times; i++) out.write(row.formatted(random.nextInt(1000), random.nextBoolean()));
+        }
+        return new Csv(file, "label");
+    }
+
+    @Test
+    void recordsThatCompressWellAreRead() throws IOException {
+        Csv answers = packed("{\"" + "a long question ".repeat(40) + "\":%d,\"label\":%b}\n", 20_000);
+        assertTrue(40 * Files.size(answers.file()) < 13_000_000); // which is its size when unpacked
+        assertEquals(20_000, answers.test(answers.file()).read().train().size());
+    }
+
+    @Test
+    void aFileThatUnpacksFarBeyondThatIsRefused() throws IOException {
+        Csv blanks = packed("{\"x\":%d,\"label\":%b}" + " ".repeat(1_000_000) + "\n", 12);
+        assertTrue(assertThrows(UncheckedIOException.class, blanks::read)
+                .getMessage()
+                .endsWith("more than 10 MB when unpacked, 250 times its size; unpack it yourself if that is right"));
     }
 }

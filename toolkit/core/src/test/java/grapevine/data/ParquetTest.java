@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,8 +63,7 @@ class ParquetTest {
                 .fillMissing(true)
                 .read()
                 .notes()
-                .get(0)
-                .startsWith("warning: this is only one part"));
+                .contains("warning: this is only one part of a table; name its folder to read all parts"));
     }
 
     @Test
@@ -74,6 +75,16 @@ class ParquetTest {
         Path texts = parquet(rows, "SELECT repeat('a', 10000) AS x, true AS label FROM range(500)");
         assertTrue(TableWriters.refusal(new Csv(texts, "label"), 4)
                 .startsWith("t.parquet needs 7 MB of memory for 500 rows"));
+    }
+
+    @Test
+    void aFileTooWideForTheMemoryIsRefusedWithAdviceThatHelps() throws SQLException {
+        String columns =
+                IntStream.range(0, 3000).mapToObj(c -> "0.5::DOUBLE AS x" + c).collect(Collectors.joining(", "));
+        Path wide = parquet(folder.resolve("t.parquet"), "SELECT " + columns + ", range % 2 AS label FROM range(20)");
+        assertEquals(
+                "t.parquet needs to unpack within 64 MB of memory, got more; save it with fewer columns or in smaller row groups, or give Java more memory with -Xmx",
+                TableWriters.refusal(new Csv(wide, "label"), 64));
     }
 
     @Test

@@ -29,6 +29,11 @@ final class TableWriters {
         return new Csv(Path.of("src/test/resources/formats/tables", name), "label");
     }
 
+    /** A file or folder that release 0.4.0 misread. */
+    static Csv stored(String name) {
+        return new Csv(Path.of("src/test/resources/stored/7711a0ec/tables/data", name), "label");
+    }
+
     /** The values of a feature in the order of the file, with gaps filled. */
     static double[] values(Csv csv, String column) {
         Dataset data = csv.test(csv.file()).read();
@@ -49,10 +54,10 @@ final class TableWriters {
 
     /** The error in a heap of so many megabytes. */
     static String refusal(Csv csv, int megabytes) {
-        TableReader reader = new TableReader(csv.options(), csv.dialect(), (long) megabytes << 20);
+        TableReader reader = new TableReader(csv.options(false), csv.dialect(), (long) megabytes << 20);
         return Assertions.assertThrows(
                         IllegalArgumentException.class,
-                        () -> reader.read(new SiteFiles(csv.file(), null, List.of(), true)))
+                        () -> reader.read(new SiteFiles(csv.file(), null, List.of(), true, false)))
                 .getMessage();
     }
 

@@ -270,10 +270,12 @@ class UntidyTablesTest {
                 new CellFormat(null, null, List.of()),
                 CellEdits.NONE,
                 false,
-                RowChoices.NONE);
+                RowChoices.NONE,
+                false);
         TableReader reader = new TableReader(options, Dialect.AUTO, 1 << 20);
         return assertThrows(
-                        IllegalArgumentException.class, () -> reader.read(new SiteFiles(file, null, List.of(), true)))
+                        IllegalArgumentException.class,
+                        () -> reader.read(new SiteFiles(file, null, List.of(), true, false)))
                 .getMessage();
     }
 

@@ -26,6 +26,8 @@ import org.apache.commons.io.input.ChecksumInputStream;
 public final class Archive {
     private static final long LEAST = 10_000_000; // bytes
     private static final int TIMES = 20; // data sets compress to no less than a tenth
+    private static final int TABLE_TIMES = 250; // but JSON repeats its keys in each row, and flags repeat in any table
+    private static final long LARGEST_TABLE = 2_000_000_000; // bytes, beyond which TIMES holds for tables too
 
     private Archive() {}
 
@@ -52,7 +54,8 @@ public final class Archive {
     private static void unzip(Path archive, Path folder, Map<String, String> sums) throws IOException {
         try (ZipFile zip = ZipFile.builder().setPath(archive).get()) {
             List<ZipArchiveEntry> entries = Collections.list(zip.getEntries());
-            if (entries.stream().mapToLong(ZipArchiveEntry::getSize).sum() > most(archive)) throw tooLarge(archive);
+            if (entries.stream().mapToLong(ZipArchiveEntry::getSize).sum() > most(archive))
+                throw tooLarge(most(archive), TIMES);
             for (ZipArchiveEntry entry : entries)
                 try (InputStream content = ChecksumInputStream.builder()
                         .setInputStream(zip.getInputStream(entry))
@@ -96,11 +99,21 @@ public final class Archive {
 
     /** Unpacks a gzip'ed file, but not one that grows suspiciously large. */
     public static InputStream gunzip(Path file, InputStream content) throws IOException {
+        return gunzip(content, most(file), TIMES);
+    }
+
+    /** The same for a table, which may grow more. */
+    public static InputStream gunzipTable(Path file, InputStream content) throws IOException {
+        long size = Files.size(file), times = Math.max(TIMES, Math.min(TABLE_TIMES, LARGEST_TABLE / Math.max(1, size)));
+        return gunzip(content, Math.max(LEAST, times * size), times);
+    }
+
+    private static InputStream gunzip(InputStream content, long most, long times) throws IOException {
         return BoundedInputStream.builder()
                 .setInputStream(new GZIPInputStream(content, 1 << 16))
-                .setMaxCount(most(file))
-                .setOnMaxCount((most, count) -> {
-                    throw tooLarge(file);
+                .setMaxCount(most)
+                .setOnMaxCount((limit, count) -> {
+                    throw tooLarge(most, times);
                 })
                 .get();
     }
@@ -109,8 +122,8 @@ public final class Archive {
         return Math.max(LEAST, TIMES * Files.size(packed));
     }
 
-    private static IOException tooLarge(Path file) throws IOException {
-        return new IOException("more than " + most(file) / 1_000_000 + " MB when unpacked, " + TIMES
+    private static IOException tooLarge(long most, long times) {
+        return new IOException("more than " + most / 1_000_000 + " MB when unpacked, " + times
                 + " times its size; unpack it yourself if that is right");
     }
 }

@@ -27,10 +27,12 @@ final class ArffReader {
     private final String name;
     private final TextFile text;
     private final BufferedReader lines;
+    private final boolean earlier;
     private final List<Attribute> attributes = new ArrayList<>();
     private long line, sinceLine, firstWeight;
 
-    private ArffReader(String name, TextFile text, Charset charset) throws IOException {
+    private ArffReader(String name, TextFile text, Charset charset, boolean earlier) throws IOException {
+        this.earlier = earlier;
         this.name = name;
         this.text = text;
         lines = new BufferedReader(limited(text.reader(charset)));
@@ -52,7 +54,8 @@ final class ArffReader {
             throws IOException {
         return TextFile.decoded(file, dialect, notes, charset -> {
             try (TextFile text = new TextFile(file)) {
-                return new ArffReader(String.valueOf(file.getFileName()), text, charset).read(selection, budget, notes);
+                return new ArffReader(String.valueOf(file.getFileName()), text, charset, selection.earlier())
+                        .read(selection, budget, notes);
             }
         });
     }
@@ -78,9 +81,10 @@ final class ArffReader {
             for (int c = 0; c < zeros.length; c++) {
                 Attribute attribute = attributes.get(c);
                 if (attribute.numeric()) zeros[c] = Cell.number("0");
+                if (!attribute.numeric() && attribute.format() == null)
+                    rows.declare(c, attribute.values() == null ? Declared.TEXT : Declared.CATEGORIES);
                 if (attribute.values() == null) continue;
                 zeros[c] = Cell.of(attribute.values().stream().findFirst().orElse(""));
-                rows.declareCategories(c);
             }
             for (ArffLine row = next(); row != null; row = next())
                 rows.add(line, row.take('{') ? sparse(row, zeros.clone(), table) : dense(row, table), text.share());
@@ -189,8 +193,10 @@ final class ArffReader {
         if (!row.atEnd()) throw row.problem("to end after its values", row.rest(), "correct the row");
     }
 
-    private static Cell cell(Attribute attribute, String value, ArffLine row) {
+    private Cell cell(Attribute attribute, String value, ArffLine row) {
         if (!row.wasQuoted() && (value.isEmpty() || value.equals("?") || value.equals("<null>"))) return Cell.EMPTY;
+        if (attribute.numeric() && earlier) // it cut .0 down to a missing value
+        return new Cell(Cells.strip(value).replaceFirst("\\.0$", ""), Cell.Kind.NUMBER);
         if (attribute.numeric()) return Cell.number(Cells.strip(value));
         if (attribute.values() != null && !attribute.values().contains(value)) {
             if (value.equals("?")) return Cell.EMPTY;

@@ -12,6 +12,8 @@ record Cell(String text, Kind kind) {
     enum Kind {
         TEXT,
         NUMBER,
+        /** A time of 24 hours or more, written as the date on which it ends. */
+        LONG_TIME,
         UNUSABLE
     }
 
@@ -21,7 +23,10 @@ record Cell(String text, Kind kind) {
 
     /** Programs write the same class as 1 and as 1.0. */
     static Cell number(String text) {
-        return new Cell(text.endsWith(".0") ? text.substring(0, text.length() - 2) : text, Kind.NUMBER);
+        if (!text.endsWith(".0")) return new Cell(text, Kind.NUMBER);
+        String whole = text.substring(0, text.length() - 2);
+        if (whole.isEmpty() || whole.equals("-") || whole.equals("+")) return new Cell("0", Kind.NUMBER);
+        return new Cell(whole.indexOf('.') < 0 ? whole : text, Kind.NUMBER);
     }
 
     /** The fewest digits that identify the double of this text: 8.2 for 8.199999999999999. */

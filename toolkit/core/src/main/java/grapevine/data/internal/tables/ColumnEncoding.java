@@ -138,6 +138,8 @@ public record ColumnEncoding(
         if (type == Type.WORDS) return positions(new WordColumn(List.of(text), format, literal));
         ParsedColumn parsed =
                 type == Type.DATE ? ParsedColumn.dates(text, format, this) : ParsedColumn.numbers(text, format, this);
+        if (!parsed.times.isEmpty() && parsed.times.cardinality() < parsed.valid)
+            report.note("warning: {} has both dates and times without a date, which count as 1 January 1970", name);
         boolean bare = parsed.bare == parsed.valid;
         if (bare && !unit.isEmpty() && (!text.typed || unit.equals("%")))
             report.note("read {} in " + unit + ", like the training rows", name);

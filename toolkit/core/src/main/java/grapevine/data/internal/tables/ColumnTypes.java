@@ -22,22 +22,58 @@ record ColumnTypes(String table, TableOptions options, Report report) {
 
     /** The column of a feature, given the attempt to read it as numbers. */
     TypedColumn feature(List<TextColumn> parts, NumericColumn numbers) {
-        if (numbers.isValid()) return numeric(numbers);
+        String name = parts.get(0).name();
+        boolean codes = Declared.of(parts) == Declared.TEXT && hasBareNumbers(numbers) && !asksForNumbers(name);
+        if (numbers.isValid() && !codes) return numeric(numbers);
         NumericColumn dates = NumericColumn.dates(parts, options.format());
         if (dates.isMostlyValid() && !dates.hasMonths()) return numeric(dates);
-        WordColumn words = new WordColumn(parts, options.format(), false);
-        String name = parts.get(0).name();
+        if (codes) return codes(parts, numbers);
+        WordColumn words = new WordColumn(parts, options.format(), Declared.needsLiteralWords(parts));
         int count = words.words().size();
         if (dates.isMostlyValid() && (count > MAX_WORDS || hardlyRepeat(words)))
             return numeric(dates); // few months are categories
-        boolean codes = numbers.bare() == 0 && count <= FEW && 2 * count <= words.known(); // 1st, 2nd, 3rd
-        if (numbers.isMostlyValid() && !codes) return numeric(numbers);
+        boolean ranks = numbers.bare() == 0 && count <= FEW && 2 * count <= words.known(); // 1st, 2nd, 3rd
+        if (numbers.isMostlyValid() && !ranks) return numeric(numbers);
         if (numbers.isMostlyValid()) report.note("read {} as words, since the numbers have no common unit", name);
         if (count <= MAX_WORDS)
             for (ParsedColumn part : numbers.parts())
                 if (part.bare > 0)
                     report.problem(part.text.problem(part.firstBare, "only words", wordsOrLeaveOut(name)));
+        if (words.encoding().literal()) Declared.noteKept(parts, words, report);
         return words(words.merged(report), false);
+    }
+
+    /** A quantity with a unit, such as 5 g, can only be written as text. */
+    private static boolean hasBareNumbers(NumericColumn numbers) {
+        return numbers.bare() > 0 && (!numbers.isMostlyValid() || numbers.unit().isEmpty());
+    }
+
+    /** Whether the user's options treat the cells of this column as numbers. */
+    private boolean asksForNumbers(String name) {
+        return options.format().decimal() != null
+                || options.edits().all().stream()
+                        .filter(edit -> Cells.nameKey(edit.column()).equals(Cells.nameKey(name)))
+                        .anyMatch(edit -> edit instanceof CellEdits.Rescaling
+                                || (edit instanceof CellEdits.Replacement change
+                                        && NumberParser.isNumber(change.to())
+                                        && !NumberParser.isNumber(change.from())));
+    }
+
+    /** Declared texts that look like numbers, such as the diagnosis 401.9. */
+    private TypedColumn codes(List<TextColumn> parts, NumericColumn numbers) {
+        WordColumn words = new WordColumn(parts, options.format(), true);
+        String name = parts.get(0).name();
+        String asNumbers = Cells.call("decimal", String.valueOf(numbers.parts().get(0).mark));
+        if (numbers.isMostlyValid() && (words.words().size() > MAX_WORDS || hardlyRepeat(words))) {
+            report.problem(table + " needs numbers or words that repeat in " + name + ", got " + words.counted()
+                    + " different texts such as " + Cells.shown(words.words().get(0)) + "; call " + asNumbers
+                    + " if they are numbers, or " + Cells.call("words", name) + " if they are codes");
+            return new TypedColumn(words);
+        }
+        if (numbers.isMostlyValid())
+            report.note("read {} as words, since the file has them as texts; " + asNumbers + " overrules", name);
+        Declared.noteKept(parts, words, report);
+        return words(words, false);
     }
 
     private static boolean hardlyRepeat(WordColumn column) {
@@ -71,6 +107,12 @@ record ColumnTypes(String table, TableOptions options, Report report) {
         if (!options.fillMissing()) column.reportMissing(report, "a value", cell -> fillOrLeaveOut(name));
         if (!encoding.unit().isEmpty())
             report.note("read {} as numbers in " + encoding.unit() + "; words(columns) overrules", name);
+        if (column.type() == ColumnEncoding.Type.NUMBER
+                && encoding.unit().isEmpty()
+                && column.parts().stream().anyMatch(part -> part.valid > 0 && part.text.declared != Declared.NOTHING)
+                && !asksForNumbers(name))
+            report.note("read the texts in {} as numbers; words(columns) overrules", name);
+        if (!options.earlier()) column.mixedScales().ifPresent(report::problem);
         if (column.type() == ColumnEncoding.Type.DATE)
             report.note("read {} as dates or times, one number each; words(columns) overrules", name);
         else if (column.isValid()) ColumnWarnings.leadingZeros(column.parts().get(0).text, report);
@@ -115,16 +157,27 @@ record ColumnTypes(String table, TableOptions options, Report report) {
         return typed;
     }
 
-    /** The column of labels: sorted classes, or numbers to predict. */
-    TypedColumn label(List<TextColumn> parts, boolean literal) {
-        String name = parts.get(0).name();
-        NumericColumn numbers = NumericColumn.numbers(parts, options.format());
-        boolean guessed = options.numeric() == null
-                && !literal
-                && numbers.isMostlyValid()
+    private static boolean areMeasurements(NumericColumn numbers) {
+        return numbers.isMostlyValid()
                 && (numbers.isValid() || numbers.bare() > 0)
                 && Labels.areMeasurements(
                         Arrays.stream(numbers.values()).filter(Double::isFinite).toArray());
+    }
+
+    /** Whether the files declare labels that would not stay the classes that they are, unless they are read as written. */
+    boolean hasDeclaredClasses(List<TextColumn> parts) {
+        if (Boolean.TRUE.equals(options.numeric()) || !Declared.needsLiteralWords(parts)) return false;
+        if (options.numeric() != null || Declared.of(parts) == Declared.CATEGORIES) return true;
+        NumericColumn numbers = NumericColumn.numbers(parts, options.format());
+        return !areMeasurements(numbers) || (Declared.of(parts) == Declared.TEXT && hasBareNumbers(numbers));
+    }
+
+    /** The column of labels: sorted classes, or numbers to predict. */
+    TypedColumn label(List<TextColumn> parts, boolean askedForWords) {
+        String name = parts.get(0).name();
+        NumericColumn numbers = NumericColumn.numbers(parts, options.format());
+        boolean declared = !askedForWords && hasDeclaredClasses(parts), literal = askedForWords || declared;
+        boolean guessed = options.numeric() == null && !literal && areMeasurements(numbers);
         if (guessed) report.note("read " + name + " as a number to predict; target(Target.CLASSES) overrules");
         if (guessed || Boolean.TRUE.equals(options.numeric())) {
             numbers.report(report, "correct it, or call target(Target.CLASSES)");
@@ -133,7 +186,9 @@ record ColumnTypes(String table, TableOptions options, Report report) {
             return new TypedColumn(numbers.encoding(false), numbers.values());
         }
         WordColumn classes = new WordColumn(parts, options.format(), literal).merged(report);
-        if (!literal && classes.words().size() <= Labels.MAX_CLASSES)
+        boolean texts = declared && Declared.of(parts) != Declared.CATEGORIES;
+        if (texts) Declared.noteKept(parts, classes, report);
+        if ((!literal || texts) && classes.words().size() <= Labels.MAX_CLASSES)
             ColumnWarnings.similarWords(name, classes.words(), report);
         UnaryOperator<String> remedy = cell -> drop(parts, literal)
                 + (cell.isEmpty() || literal ? "" : ", or " + Cells.call("words", name) + " if it is one");
@@ -144,12 +199,16 @@ record ColumnTypes(String table, TableOptions options, Report report) {
         else if (numbers.isValid() && !literal) numbers.reportMissing(report, "a label", remedy);
         else classes.reportMissing(report, "a label", remedy);
         int count = classes.words().size();
-        if (count > Labels.MAX_CLASSES)
+        if (texts && options.numeric() == null && 2 * count > classes.known() && areMeasurements(numbers))
+            report.problem(table + " needs numbers or labels that repeat in " + name + ", got " + classes.counted()
+                    + " different texts such as " + Cells.shown(classes.words().get(0))
+                    + "; call target(Target.NUMBER) or target(Target.CLASSES)");
+        else if (count > Labels.MAX_CLASSES)
             report.problem(table + " needs at most " + Labels.MAX_CLASSES + " different labels in " + name + ", got "
                     + classes.counted() + "; name a column of classes");
         else classes.sorted();
         if (options.numeric() == null
-                && !literal
+                && (!literal || texts)
                 && count > MIN_IDS
                 && (2 * count > classes.known() || numbers.isMostlyValid()))
             report.note("read " + name + " as " + count + " classes; target(Target.NUMBER) overrules");
@@ -184,9 +243,11 @@ record ColumnTypes(String table, TableOptions options, Report report) {
                         .toArray());
     }
 
-    private TypedColumn clients(List<TextColumn> parts, boolean literal) {
+    private TypedColumn clients(List<TextColumn> parts, boolean askedForWords) {
         String name = parts.get(0).name();
+        boolean literal = askedForWords || Declared.needsLiteralWords(parts);
         WordColumn clients = new WordColumn(parts, options.format(), literal).merged(report);
+        if (literal && !askedForWords) Declared.noteKept(parts, clients, report);
         clients.reportMissing(report, "a client", ifUnnamed(name));
         if (!literal) ColumnWarnings.similarWords(name, clients.words(), report);
         if (clients.words().size() < WordColumn.MAX_COUNTED) clients.sorted(NaturalOrder.comparator());

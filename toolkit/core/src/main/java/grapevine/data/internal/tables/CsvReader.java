@@ -169,8 +169,7 @@ final class CsvReader {
 
     private void fill(TextTable table, String[] header, TextFile text) throws IOException {
         boolean labelled = selection.needed().contains(selection.label());
-        RowFilter filter =
-                new RowFilter(table, header, labelled ? table.find(selection.label()) : -1, selection.totals());
+        RowFilter filter = new RowFilter(table, header, labelled ? table.find(selection.label()) : -1, selection);
         int every = Math.max(1, CHECK_EVERY / table.names().size()), checked = 0, tenths = 0;
         boolean large = Files.size(file) >= LARGE;
         try {

@@ -55,6 +55,11 @@ final class DateParser {
                 "1");
     }
 
+    /** Whether the text begins like 18:30, and so has no date. */
+    static boolean isTime(String text) {
+        return text.startsWith(":", 1) || text.startsWith(":", 2);
+    }
+
     /** Whether the text begins like 31.12.2024. */
     static boolean isDotted(String text) {
         return text.matches("\\d{1,2}\\..*");

@@ -69,6 +69,7 @@ final class JsonTableReader {
                 });
                 typed.add(number, row, (double) added / (double) count);
             });
+            typed.declareTexts();
             return typed.finish("give each value a key of its own");
         }
     }

@@ -116,7 +116,7 @@ public final class NewRows {
                                 Stream.ofNullable(encoding.clients()),
                                 Objects.requireNonNullElse(encoding.windows(), RowChoices.NONE).columns().stream())
                         .toList(),
-                null);
+                Selection.Totals.LAST);
     }
 
     /** The options of a source do not apply to new rows, so neither notes nor errors name them. */

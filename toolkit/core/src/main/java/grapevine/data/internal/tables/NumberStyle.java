@@ -55,13 +55,24 @@ record NumberStyle(Type type, int digits) {
         return code.matches("(?s).*[hs].*") ? new NumberStyle(Type.TIME, 0) : PLAIN;
     }
 
-    /** @throws NumberFormatException if the value is no number */
-    Cell cell(String value, boolean from1904) {
+    /** The day from which a workbook counts. */
+    static LocalDate zero(boolean from1904) {
+        return from1904 ? LocalDate.of(1904, 1, 1) : LocalDate.of(1899, 12, 31);
+    }
+
+    /**
+     * The cell of a number; with {@code earlier}, as release 0.4.0 read it.
+     *
+     * @throws NumberFormatException if the value is no number
+     */
+    Cell cell(String value, boolean from1904, boolean earlier) {
         if (type == Type.PERCENT)
             return Cell.number(
                     plain(Cell.shortest(value).movePointRight(2).round(EXCEL).stripTrailingZeros()) + "%");
         if (type != Type.PLAIN) {
             double days = Double.parseDouble(value);
+            if (type == Type.TIME && !earlier && days >= 1 && days < ParsedColumn.LONGEST_TIME)
+                return new Cell(date(days, zero(from1904), false), Cell.Kind.LONG_TIME);
             if (days >= 0 && days < LAST_DAY + 1) return Cell.of(date(days, from1904));
         }
         boolean asItIs = value.length() <= SHORT || value.indexOf('.') < 0;
@@ -76,10 +87,14 @@ record NumberStyle(Type type, int digits) {
 
     /** Excel counts a 29 February in 1900, so the days before it are one off. */
     private String date(double days, boolean from1904) {
-        LocalDate zero = from1904 ? LocalDate.of(1904, 1, 1) : LocalDate.of(1899, 12, days < FALSE_LEAP_DAY ? 31 : 30);
+        LocalDate zero = zero(from1904).minusDays(from1904 || days < FALSE_LEAP_DAY ? 0 : 1);
+        return date(days, zero, days < 1 && (type == Type.TIME || !from1904));
+    }
+
+    private static String date(double days, LocalDate zero, boolean clockOnly) {
         LocalDateTime time = zero.atStartOfDay().plus(Math.round(days * MILLIS), ChronoUnit.MILLIS);
         String clock = DateTimeFormatter.ISO_LOCAL_TIME.format(time);
-        if (days < 1 && (type == Type.TIME || !from1904)) return clock;
+        if (clockOnly) return clock;
         return time.toLocalDate() + (clock.equals("00:00:00") ? "" : " " + clock);
     }
 }

@@ -3,8 +3,10 @@ package grapevine.data.internal.tables;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** A column read as numbers or dates, with a part from each file. Each file may write them in its own way. */
 record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
@@ -66,6 +68,23 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
     /** Whether the first date of a file names only a month. */
     boolean hasMonths() {
         return parts.stream().anyMatch(part -> part.valid > 0 && DateParser.isMonth(part.text.cell(part.firstBare)));
+    }
+
+    /** The message about the first of the rarer kind, if there are both dates and times without a date. */
+    Optional<String> mixedScales() {
+        int times = parts.stream().mapToInt(part -> part.times.cardinality()).sum();
+        if (times == 0 || times == valid()) return Optional.empty();
+        boolean dates = 2 * times <= valid();
+        return parts.stream()
+                .flatMap(part -> IntStream.range(0, part.values.length)
+                        .filter(row -> !Double.isNaN(part.values[row]) && part.times.get(row) == dates)
+                        .limit(1)
+                        .mapToObj(row -> part.text.problem(
+                                row,
+                                (dates ? "a date" : "a time without a date") + " like the other rows",
+                                "correct it, or call " + Cells.call("missingIn", part.text.name(), part.text.cell(row))
+                                        + " if it marks a gap")))
+                .findFirst();
     }
 
     void report(Report report, String remedy) {

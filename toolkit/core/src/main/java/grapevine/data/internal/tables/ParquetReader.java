@@ -11,15 +11,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Reads a Parquet file through DuckDB. Its size is checked first, and only the selected columns are unpacked. */
-record ParquetReader(Path file, Selection selection, MemoryBudget budget, Consumer<String> notes) {
-    private static final String MAGIC = "PAR1", PART = "part-\\d{5}-.*\\.parquet";
+record ParquetReader(Path file, Selection selection, MemoryBudget budget) {
+    private static final String MAGIC = "PAR1";
     private static final int BATCH = 2048, COPIES = 3; // DuckDB hands over so many rows at once, and Java copies them
 
     static boolean endsLikeParquet(Path file) throws IOException {
@@ -33,10 +31,6 @@ record ParquetReader(Path file, Selection selection, MemoryBudget budget, Consum
     TextTable read() throws IOException {
         if (!endsLikeParquet(file))
             throw new IllegalArgumentException(name() + " needs to be complete, got a cut Parquet file; copy it again");
-        if (isOneOfSeveralParts())
-            notes.accept(
-                    "warning: this is only one part of a table that Spark wrote, and in a folder each part is a client;"
-                            + " write it with coalesce(1), or name the clients with clients(column)");
         try (Connection database = DuckDb.open(name(), budget.heap());
                 Statement sql = database.createStatement()) {
             return read(sql);
@@ -45,7 +39,7 @@ record ParquetReader(Path file, Selection selection, MemoryBudget budget, Consum
             throw new IllegalArgumentException(
                     reason.contains("Out of Memory")
                             ? name() + " needs to unpack within " + (budget.heap() >> 20)
-                                    + " MB of memory, got more; save it in smaller row groups, or give Java more memory with -Xmx"
+                                    + " MB of memory, got more; save it with fewer columns or in smaller row groups, or give Java more memory with -Xmx"
                             : name() + " needs to be Parquet that DuckDB reads, got an error ("
                                     + reason.replaceFirst("(?s).*Error: (Failed to read file \".*?\": )?", "")
                                             .lines()
@@ -53,15 +47,6 @@ record ParquetReader(Path file, Selection selection, MemoryBudget budget, Consum
                                             .orElse("")
                                     + "); copy it again, or save the table as CSV",
                     e);
-        }
-    }
-
-    private boolean isOneOfSeveralParts() throws IOException {
-        if (!name().matches(PART)) return false;
-        try (Stream<Path> beside = Files.list(file.toAbsolutePath().getParent())) {
-            return beside.filter(other -> String.valueOf(other.getFileName()).matches(PART))
-                            .count()
-                    > 1;
         }
     }
 
@@ -87,7 +72,8 @@ record ParquetReader(Path file, Selection selection, MemoryBudget budget, Consum
             Report report = new Report();
             for (int c : stored) {
                 Column column = columns.get(c);
-                if (column.categorical()) rows.declareCategories(c);
+                if (column.categorical()) rows.declare(c, Declared.CATEGORIES);
+                else if (column.isText()) rows.declare(c, Declared.TEXT);
                 if (column.unusable() != null)
                     report.problem(name() + " needs numbers, dates or words in "
                             + Cells.shown(table.names().get(c)) + ", got " + column.unusable() + "; "

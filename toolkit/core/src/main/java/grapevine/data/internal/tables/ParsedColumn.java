@@ -10,6 +10,11 @@ import java.util.stream.IntStream;
 
 /** An attempt to read all cells of a column as numbers or as dates, with the cells that did not fit. */
 final class ParsedColumn {
+    /** A cell of Excel that is shown as a time and has more days is a date, from the year 1927 on. */
+    static final int LONGEST_TIME = 10_000;
+
+    private static final int SUMMARY_ROWS = 3; // at the end, among which a sum without a name is looked for
+
     final TextColumn text;
 
     /** NaN where a cell is missing or invalid. */
@@ -23,6 +28,9 @@ final class ParsedColumn {
 
     /** The first row of each kind; -1 if there is none. */
     int firstBare = -1, firstInvalid = -1, firstMissing = -1, firstOtherUnit = -1;
+
+    /** The rows that have a time without a date. */
+    final BitSet times = new BitSet();
 
     /** The unit of the first number; null if there is no number but a bare 0, which fits any unit. */
     String unit;
@@ -64,6 +72,10 @@ final class ParsedColumn {
             }
             row++;
         }
+    }
+
+    boolean isMostlyValid() {
+        return valid > 0 && valid >= invalid;
     }
 
     private void count(int row, String cellUnit) {
@@ -152,6 +164,23 @@ final class ParsedColumn {
 
     /** Reads dates. The order of day and month is the user's, else the one that fits more cells, else that of {@code like}, which may be null. */
     static ParsedColumn dates(TextColumn text, CellFormat format, ColumnEncoding like) {
+        ParsedColumn column = inBestOrder(text, format, like);
+        // Times are never negative, except in a model of 0.4.0 that learned the long ones as dates of 1900.
+        if (column.valid > 0) column.findTimes(like == null || like.scaling().mean() >= 0 ? text.timeZero : 0);
+        return column;
+    }
+
+    /** Also counts the times of 24 hours or more from the day {@code zero}, unless it is 0. */
+    private void findTimes(long zero) {
+        int row = 0;
+        for (TextColumn.Cursor cell = text.cursor(); cell.advance(); row++)
+            if (zero != 0 && values[row] < (double) (zero + LONGEST_TIME)) {
+                values[row] -= (double) zero;
+                times.set(row);
+            } else if (Math.abs(values[row]) <= 2 && DateParser.isTime(cell.text())) times.set(row);
+    }
+
+    private static ParsedColumn inBestOrder(TextColumn text, CellFormat format, ColumnEncoding like) {
         if (format.dayFirst() != null) return inOrder(text, format, format.dayFirst());
         Boolean trained = like == null ? null : like.dayFirst();
         boolean order = trained == null || trained;
@@ -210,8 +239,13 @@ final class ParsedColumn {
         else if (odd >= 0)
             report.problem(text.problem(odd, expectedUnit.isEmpty() ? needed : "the unit " + expectedUnit, remedy));
         else if (ambiguity != null) report.problem(ambiguity);
-        if (endsWithSum())
+        if (holdsSum(values.length - 1))
             report.note("warning: the last row holds the sum of {}; remove it if it is no example", text.name());
+        else if (IntStream.range(values.length - SUMMARY_ROWS, values.length - 1)
+                .anyMatch(this::holdsSum))
+            report.note(
+                    "warning: one of the last rows holds the sum of {}; remove those that are no examples",
+                    text.name());
         for (String guess : guesses) report.note(guess, text.name());
     }
 
@@ -220,14 +254,14 @@ final class ParsedColumn {
         if (ambiguity != null) report.problem(ambiguity);
     }
 
-    /** Whether the last value is the sum of the others, and too large to be so by chance. */
-    private boolean endsWithSum() {
+    /** Whether a value is the sum of those above it, and too large to be so by chance. */
+    private boolean holdsSum(int last) {
         double sum = 0, largest = 0;
-        for (int row = 0; row < values.length - 1; row++) {
+        for (int row = 0; row < last; row++) {
             if (Double.isNaN(values[row])) continue;
             sum += values[row];
             largest = Math.max(largest, Math.abs(values[row]));
         }
-        return Math.abs(sum) > 3 * largest && Math.abs(values[values.length - 1] / sum - 1) < 1e-3;
+        return Math.abs(sum) > 3 * largest && Math.abs(values[last] / sum - 1) < 1e-3;
     }
 }

@@ -2,12 +2,14 @@ package grapevine.data.internal.tables;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Passes the rows of a file on to its table, except for comments, repeated headers, units, totals and footnotes. */
 final class RowFilter {
@@ -19,13 +21,17 @@ final class RowFilter {
     private final TextTable table;
     private final String[] header;
     private final int width, least, label;
-    private final Map<String, List<String>> skipped = new LinkedHashMap<>();
+    private final Map<String, List<Long>> skipped = new LinkedHashMap<>();
     private final Matcher total = TOTAL.matcher("");
 
     /** Rows that are skipped only if no data follow, by line. */
     private final Map<Long, String[]> footer = new LinkedHashMap<>();
 
-    private boolean totalIsAValue;
+    /** Null if the table is not searched for more summaries than a last row. */
+    private final SummaryRows summaries;
+
+    private final boolean skipsAll;
+    private boolean totalIsAValue, accepted;
 
     /** The labels of the first rows that begin like a total, and the number of rows above the last of them. */
     private final List<String> totalLabels = new ArrayList<>();
@@ -33,16 +39,20 @@ final class RowFilter {
     private int aboveLastTotal;
 
     /** The header may be null; {@code label} is the position of a column that every row must fill, or -1. */
-    RowFilter(TextTable table, String[] header, int label, boolean totals) {
+    RowFilter(TextTable table, String[] header, int label, Selection selection) {
         this.table = table;
         this.header = header;
         this.label = label;
-        totalIsAValue = !totals;
+        totalIsAValue = selection.totals() == Selection.Totals.NONE;
+        skipsAll = selection.totals() == Selection.Totals.ALL;
+        boolean labelled = label >= 0 || Cells.find(selection.elsewhere(), selection.label()) >= 0;
+        summaries = labelled && !totalIsAValue && !selection.earlier() ? new SummaryRows(table) : null;
         width = table.names().size();
         least = header == null ? width : width - (header.length - RowParser.used(header));
     }
 
     void accept(long line, String[] row) {
+        accepted = true;
         if (label >= 0 && label < row.length) watch(row);
         if (Arrays.equals(row, header)) skip("the header again", line);
         else if (row.length < least && row[0].startsWith("#")) skip("a comment", line);
@@ -77,6 +87,7 @@ final class RowFilter {
         if (row.length < least || RowParser.used(row) > width)
             throw new IllegalArgumentException(
                     table.name() + " line " + line + " needs " + width + " columns, got " + row.length);
+        if (summaries != null) summaries.watch(row);
         table.add(line, row);
     }
 
@@ -117,7 +128,7 @@ final class RowFilter {
     }
 
     private void skip(String what, long line) {
-        skipped.computeIfAbsent(what, first -> new ArrayList<>()).add(Long.toString(line));
+        skipped.computeIfAbsent(what, first -> new ArrayList<>()).add(line);
     }
 
     /** Ends the table, and tells what was skipped. */
@@ -125,7 +136,25 @@ final class RowFilter {
         if (totalLabels.size() < SURE_VALUES && aboveLastTotal >= table.rows() - 2)
             table.doubtfulLabels.addAll(totalLabels);
         footer.forEach((line, row) -> skip(isTotal(row) ? "totals" : "a footnote", line));
-        skipped.forEach((what, lines) ->
-                notes.accept("skipped " + what + " in line " + Cells.listed(lines) + "; skipLines(lines) overrules"));
+        if (summaries != null && accepted) skipSummaries(notes);
+        skipped.forEach((what, lines) -> notes.accept(
+                "skipped " + what + " in line " + listed(lines.stream()) + "; skipLines(lines) overrules"));
+    }
+
+    private void skipSummaries(Consumer<String> notes) {
+        SummaryRows.Found found = summaries.find(skipped.containsKey("totals"));
+        BitSet doubtful = found.doubtful();
+        if (skipsAll) found.sure().stream().forEach(row -> skip("totals", table.line(row)));
+        else doubtful.or(found.sure());
+        if (!doubtful.isEmpty())
+            notes.accept("warning: what looks like a summary in line "
+                    + listed(doubtful.stream().mapToObj(table::line))
+                    + " is read as an example, such as " + Cells.shown(summaries.name(doubtful.nextSetBit(0)))
+                    + "; remove it if it is none");
+        if (skipsAll) table.remove(found.sure());
+    }
+
+    private static String listed(Stream<Long> lines) {
+        return Cells.listed(lines.sorted().map(String::valueOf).toList());
     }
 }

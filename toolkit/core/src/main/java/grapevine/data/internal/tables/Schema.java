@@ -104,6 +104,10 @@ final class Schema {
         return words.contains(c) || parts(c).stream().allMatch(part -> part.nominal);
     }
 
+    private boolean hasLiteralCategories(List<TextColumn> parts) {
+        return Declared.of(parts) == Declared.CATEGORIES && Declared.needsLiteralWords(parts);
+    }
+
     private boolean isEmpty(int c) {
         return parts(c).stream().allMatch(part -> part.characters() == 0);
     }
@@ -137,7 +141,7 @@ final class Schema {
             report.note("left out {}: empty", name);
             describe(c, "left out: empty");
         } else if (parts.size() < tables.size()) describe(c, "left out: not in all files");
-        else if (isLiteral(c)) add(types.literalWords(parts));
+        else if (isLiteral(c) || hasLiteralCategories(parts)) add(types.literalWords(parts));
         else {
             NumericColumn numbers = NumericColumn.numbers(parts, options.format());
             int problems = report.problems();

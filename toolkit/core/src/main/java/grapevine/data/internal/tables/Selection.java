@@ -16,12 +16,35 @@ import java.util.stream.Stream;
  * @param needed the columns that a table must have; the first one identifies its header
  * @param optional further columns to store if they are there
  * @param leaveOut the columns not to store; null: all that are not needed, as for new rows
- * @param totals whether a last row that begins with a word such as "Total" is skipped
+ * @param totals what becomes of rows that begin with a word such as "Total"
+ * @param earlier whether the cells are read as release 0.4.0 did
+ * @param elsewhere the columns that the file need not have, since its folders give them
  */
-record Selection(String label, List<String> needed, List<String> optional, List<String> leaveOut, boolean totals) {
+record Selection(
+        String label,
+        List<String> needed,
+        List<String> optional,
+        List<String> leaveOut,
+        Totals totals,
+        boolean earlier,
+        List<String> elsewhere) {
 
-    Selection(String label, List<String> needed, List<String> optional, List<String> leaveOut) {
-        this(label, needed, optional, leaveOut, true);
+    /** Which summary rows are skipped. */
+    enum Totals {
+        NONE,
+        /** Only a last one. Others get a warning, so that no row decides whether another is read. */
+        LAST,
+        ALL
+    }
+
+    /** Some columns of rows that are not for training. */
+    Selection(String label, List<String> needed, List<String> optional, Totals totals) {
+        this(label, needed, optional, null, totals, false, List.of());
+    }
+
+    /** Some columns of the table that has these options. */
+    static Selection of(TableOptions options, List<String> needed, List<String> optional) {
+        return new Selection(options.label(), needed, optional, null, Totals.ALL, options.earlier(), List.of());
     }
 
     /** The columns for training. One of several files need not have those that are left out. */
@@ -38,7 +61,25 @@ record Selection(String label, List<String> needed, List<String> optional, List<
                 options.leaveOut().stream()
                         .filter(name -> !name.equals(options.clients())
                                 && !options.rows().columns().contains(name))
-                        .toList());
+                        .toList(),
+                Totals.ALL,
+                options.earlier(),
+                List.of());
+    }
+
+    /** The same for a file whose folders give these columns. */
+    Selection besides(List<String> columns) {
+        return new Selection(label, needed, optional, leaveOut, totals, earlier, columns);
+    }
+
+    /** Whether the cells of a column with this name are wanted. */
+    boolean stores(String column) {
+        if (leaveOut != null) return Cells.find(leaveOut, column) < 0;
+        return Cells.find(needed, column) >= 0 || Cells.find(optional, column) >= 0;
+    }
+
+    private boolean isIn(TextTable table, String column) {
+        return table.find(column) >= 0 || Cells.find(elsewhere, column) >= 0;
     }
 
     /** Checks the header, which messages call {@code place}, and tells the table which columns to skip. */
@@ -47,10 +88,10 @@ record Selection(String label, List<String> needed, List<String> optional, List<
         String got = ", got [" + Cells.listed(names) + "]";
         if (leaveOut != null)
             Records.require(
-                    table.find(label) >= 0 && names.size() > 1,
+                    isIn(table, label) && names.size() + elsewhere.size() > 1,
                     place + " needs the label column " + Quoted.of(label) + " and at least one other" + got + remedy);
         List<String> absent =
-                needed.stream().filter(name -> table.find(name) < 0).distinct().toList();
+                needed.stream().filter(name -> !isIn(table, name)).distinct().toList();
         Records.require(
                 absent.isEmpty(),
                 place + " needs the column" + (absent.size() > 1 ? "s " : " ") + Cells.listed(absent) + got);
@@ -64,6 +105,8 @@ record Selection(String label, List<String> needed, List<String> optional, List<
             if (chosen.contains(names.get(c)) == (leaveOut != null)) table.skip(c);
             else if (!stored.add(names.get(c)))
                 throw new IllegalArgumentException(place + " needs columns of different names" + got);
-        Records.require(leaveOut == null || stored.size() > 1, place + " needs a column that is not left out" + got);
+        Records.require(
+                leaveOut == null || stored.size() + elsewhere.size() > 1,
+                place + " needs a column that is not left out" + got);
     }
 }

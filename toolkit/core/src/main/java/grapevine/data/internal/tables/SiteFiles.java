@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Finds the training and test files of a table: single files, or the files of each site in a folder. */
 public final class SiteFiles {
 
-    private static final int MAX_DEPTH = 3, MAX_ENTRIES = 200_000;
+    private static final int MAX_DEPTH = 3, MAX_COLUMN_FOLDERS = 8, MAX_ENTRIES = 200_000;
     private static final Pattern DELIMITED = Pattern.compile("(?i)\\.(csv|tsv|data)(\\.gz)?$"),
             PROSE = Pattern.compile("(?i)(read[ _-]?me|licen[cs]e|changelog|citation)\\b.*"),
             HIDDEN = Pattern.compile("[.~].*|__MACOSX|Thumbs\\.db|desktop\\.ini");
@@ -32,15 +32,18 @@ public final class SiteFiles {
     final boolean folder;
 
     private final List<String> patterns;
+    private final boolean shards;
 
     /**
      * Lists the files, and reads none.
      *
      * @param tests a file or folder of test rows, or null
      * @param patterns globs that choose the files in a folder; empty: its tables
-     * @param pairs whether a name such as east_test.csv marks test rows
+     * @param pairs whether a name such as east_test.csv marks test rows, and shards are one table
+     * @param earlier whether shards count as any other files, as in release 0.4.0
      */
-    public SiteFiles(Path path, Path tests, List<String> patterns, boolean pairs) {
+    public SiteFiles(Path path, Path tests, List<String> patterns, boolean pairs, boolean earlier) {
+        shards = pairs && !earlier;
         this.path = path;
         this.patterns = patterns;
         folder = Files.isDirectory(path);
@@ -54,6 +57,35 @@ public final class SiteFiles {
                 .thenComparing(SiteFile::name, NaturalOrder.comparator());
         train.sort(order);
         test.sort(order);
+        noteShards();
+    }
+
+    private void noteShards() {
+        if (!folder && Shards.isShard(name()) && hasOtherShards())
+            notes.add("warning: this is only one part of a table; name its folder to read all parts");
+        List<SiteFile> pieces = train.stream().filter(SiteFile::shard).toList();
+        List<String> columns = pieces.stream()
+                .flatMap(file -> file.columns().keySet().stream())
+                .distinct()
+                .toList();
+        if (!columns.isEmpty())
+            notes.add(
+                    "read the names of folders as " + Cells.listed(columns) + "; clients(column) makes clients of one");
+        else if (pieces.size() > 1) notes.add("joined the shards " + names(pieces) + "; pairs(false) overrules");
+        if (patterns.isEmpty())
+            notes.addAll(Shards.incomplete(Stream.concat(train.stream(), test.stream())
+                    .filter(file -> file.shard() && file.columns().isEmpty())
+                    .map(SiteFile::name)
+                    .toList()));
+    }
+
+    private boolean hasOtherShards() {
+        return Stream.ofNullable(path.toAbsolutePath().getParent().toFile().list())
+                        .flatMap(Stream::of)
+                        .filter(other ->
+                                Shards.isShard(other) && Shards.whole(other).equals(Shards.whole(name())))
+                        .count()
+                > 1;
     }
 
     /** Refuses what is no glob. */
@@ -80,9 +112,13 @@ public final class SiteFiles {
         return Stream.concat(train.stream(), test.stream()).map(SiteFile::file).toList();
     }
 
-    /** Whether the training files name sites. A lone train.csv beside test.csv does not. */
+    /** Whether the training files name sites. A lone train.csv beside test.csv does not, nor do the shards of one table. */
     public boolean namesSites() {
-        return folder && !(train.size() == 1 && train.get(0).site().isEmpty());
+        boolean oneTable = !train.isEmpty()
+                && train.stream()
+                        .allMatch(file -> file.site().equals(train.get(0).site()))
+                && train.stream().allMatch(SiteFile::shard);
+        return folder && !oneTable && !(train.size() == 1 && train.get(0).site().isEmpty());
     }
 
     String name() {
@@ -93,9 +129,24 @@ public final class SiteFiles {
         return String.valueOf(path.toAbsolutePath().normalize().getFileName());
     }
 
-    /** Refuses a folder without tables, or with the same table in two formats. */
+    /** Refuses a folder without tables, with the same table in two formats, or with test shards that would be trained on. */
     void requireTables() {
         Records.require(!train.isEmpty(), none(path));
+        List<SiteFile> lone = train.stream()
+                .filter(file ->
+                        file.shard() && (file.part() == SiteFile.Part.TEST || file.part() == SiteFile.Part.VALIDATION))
+                .toList();
+        Records.require(
+                lone.isEmpty(),
+                name() + " needs training files beside " + names(lone) + ", got none of the same site;"
+                        + " choose the files with files(patterns), or call pairs(false) to train on them");
+        List<SiteFile> nameless = train.stream()
+                .filter(file -> file.shard() && file.site().isEmpty())
+                .toList();
+        Records.require(
+                nameless.isEmpty() || !namesSites(),
+                name() + " needs the shards of one table or files of sites, got both: " + names(train)
+                        + "; choose the files with files(patterns)");
         Records.require(
                 train.stream()
                                 .map(file -> TableFiles.stem(file.name()))
@@ -124,13 +175,13 @@ public final class SiteFiles {
             if (files.isEmpty())
                 files = top.stream().filter(isFile.and(SiteFiles::isTable)).toList();
             if (files.isEmpty())
-                files = entries(place, MAX_DEPTH, other).stream()
+                files = below(place, other).stream()
                         .filter(isFile.and(SiteFiles::isTable))
                         .toList();
         } else {
             List<PathMatcher> matchers =
                     patterns.stream().map(SiteFiles::matcher).toList();
-            files = entries(place, MAX_DEPTH, other).stream()
+            files = below(place, other).stream()
                     .filter(isFile.and(entry -> matchers.stream().anyMatch(glob -> glob.matches(entry))))
                     .filter(entry -> patterns.contains(slashed(entry))
                             || !PROSE.matcher(String.valueOf(entry.getFileName()))
@@ -138,7 +189,22 @@ public final class SiteFiles {
                     .toList();
         }
         nameTheRest(place, other, files);
-        return files.stream().map(file -> SiteFile.in(place, slashed(file))).toList();
+        return files.stream()
+                .map(file -> SiteFile.in(place, slashed(file), shards))
+                .toList();
+    }
+
+    /** The entries of the subfolders too. Folders such as month=12 do not count towards the depth. */
+    private List<Path> below(Path place, Path other) {
+        List<Path> near = entries(place, MAX_DEPTH, other);
+        if (!shards || near.stream().allMatch(entry -> columnFolders(entry) == 0)) return near;
+        return entries(place, MAX_DEPTH + MAX_COLUMN_FOLDERS, other).stream()
+                .filter(entry -> entry.getNameCount() - columnFolders(entry) <= MAX_DEPTH)
+                .toList();
+    }
+
+    private static long columnFolders(Path entry) {
+        return Stream.of(slashed(entry).split("/", -1)).filter(Shards::isColumn).count();
     }
 
     private static boolean isTable(Path file) {
@@ -226,12 +292,17 @@ public final class SiteFiles {
             boolean paired = trained.contains(site) || (site.isEmpty() ? !trained.isEmpty() : plain.contains(site));
             if (pairs && file.part() == SiteFile.Part.TEST && (paired || (site.isEmpty() && !plain.isEmpty())))
                 tests.add(file.withoutPart());
-            else if (pairs && file.part() == SiteFile.Part.VALIDATION && paired) validation.add(file.withoutPart());
+            else if (pairs
+                    && file.part() == SiteFile.Part.VALIDATION
+                    && (paired || (file.shard() && site.isEmpty() && !plain.isEmpty())))
+                validation.add(file.withoutPart());
             else rest.add(file);
         }
         boolean divided = rest.size() < files.size();
-        rest.forEach(file ->
-                train.add((divided || testFolder) && file.part() == SiteFile.Part.TRAIN ? file.withoutPart() : file));
+        rest.forEach(file -> train.add(
+                (divided || testFolder || file.shard()) && file.part() == SiteFile.Part.TRAIN
+                        ? file.withoutPart()
+                        : file));
         List<SiteFile> lone =
                 rest.stream().filter(file -> file.part() == SiteFile.Part.TEST).toList();
         if (pairs && !lone.isEmpty() && lone.size() < files.size())

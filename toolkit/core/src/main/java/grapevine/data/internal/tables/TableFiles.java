@@ -53,7 +53,7 @@ final class TableFiles {
             return switch (format) {
                 case CSV -> new CsvReader(file, dialect, selection, budget, notes).read();
                 case WORKBOOK -> new WorkbookReader(file, dialect, selection, budget, notes).read();
-                case PARQUET -> new ParquetReader(file, selection, budget, notes).read();
+                case PARQUET -> new ParquetReader(file, selection, budget).read();
                 case JSON -> JsonTableReader.read(file, dialect, selection, budget, notes);
                 case ARFF -> ArffReader.read(file, dialect, selection, budget, notes);
             };

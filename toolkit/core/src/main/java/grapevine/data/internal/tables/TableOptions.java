@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  *
  * @param numeric whether the label is a number to predict; null: inferred
  * @param clients the column that names the client of each row, or null
+ * @param earlier whether the table is read as release 0.4.0 did
  */
 public record TableOptions(
         String label,
@@ -23,7 +24,8 @@ public record TableOptions(
         CellFormat format,
         CellEdits edits,
         boolean dropUnlabelled,
-        RowChoices rows) {
+        RowChoices rows,
+        boolean earlier) {
 
     /** The columns that say where, when and of whom a row is, and those that are corrected. */
     List<String> otherColumns() {

@@ -50,6 +50,7 @@ public final class TableReader {
         files.notes.forEach(report.findings()::note);
         List<TextTable> tables = new ArrayList<>();
         MemoryBudget left = budget;
+        boolean sites = files.namesSites();
         Map<Path, Dialect> dialects =
                 TableFiles.dialects(files.train.stream().map(SiteFile::file).toList(), dialect);
         for (SiteFile file : files.train) {
@@ -58,11 +59,13 @@ public final class TableReader {
                     selection,
                     left,
                     files.folder ? note -> report.note("{}: " + note, file.name()) : report::note);
+            if (file.shard() && table.rows() == 0) continue; // Spark writes such parts
             Records.require(!files.folder || table.rows() > 0, table.name() + " needs at least 1 row, got none");
-            if (!files.namesSites()) table.comesFrom("", "");
+            if (!sites) table.comesFrom("", "");
             tables.add(table);
             left = left.minus(table);
         }
+        Records.require(!tables.isEmpty(), files.name() + " needs at least 1 row, got none");
         return tables;
     }
 
@@ -84,7 +87,10 @@ public final class TableReader {
     private void correct(List<TextTable> tables) {
         new CellEditor(options.edits(), options.clients(), options.format(), report)
                 .correctTraining(tables, options.words());
-        if (options.dropUnlabelled() && !options.rows().hasWindows()) UnlabelledRows.drop(tables, options, report);
+        if (!options.dropUnlabelled() || options.rows().hasWindows()) return;
+        ColumnTypes types = new ColumnTypes(tables.get(0).name(), options, report);
+        UnlabelledRows.drop(
+                tables, options, types.hasDeclaredClasses(TextTable.parts(tables, options.label())), report);
     }
 
     /** Reads one column as texts, with the classes and clients that {@link #read(SiteFiles)} gives their rows. */
@@ -93,7 +99,7 @@ public final class TableReader {
         List<String> all = Stream.of(List.of(options.label(), column), options.otherColumns())
                 .flatMap(List::stream)
                 .toList();
-        List<TextTable> tables = tables(files, new Selection(options.label(), all, List.of(), null));
+        List<TextTable> tables = tables(files, Selection.of(options, all, List.of()));
         TestRows tests = testRows(files, tables);
         correct(tables);
         Examples examples = new Examples(name, tables, options, tests.areGiven(), report);

@@ -106,7 +106,7 @@ final class TestRows {
     private <T> List<T> each(List<String> columns, List<ColumnEncoding> trained, BiFunction<TextTable, Report, T> use) {
         List<String> needed =
                 Stream.concat(Stream.of(options.label()), columns.stream()).toList();
-        Selection selection = new Selection(options.label(), needed, options.otherColumns(), null);
+        Selection selection = Selection.of(options, needed, options.otherColumns());
         List<T> results = new ArrayList<>();
         for (Input input : inputs) {
             Report notes = new Report();

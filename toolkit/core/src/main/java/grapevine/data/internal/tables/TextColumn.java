@@ -29,8 +29,14 @@ final class TextColumn {
     /** Whether its cells were numbers in memory, whose text has a decimal point. */
     boolean typed;
 
-    /** Whether its file declares categories that look like numbers or missing values, so they are read as written. */
+    /** What its file says about its cells. */
+    Declared declared = Declared.NOTHING;
+
+    /** Instead of that, for the reader of 0.4.0: whether it has declared categories that look like no words. */
     boolean nominal;
+
+    /** The day, counted from 1970, at which its times of 24 hours or more begin; 0 if it has none. */
+    long timeZero;
 
     /** The separator of its file; empty for a table in memory. */
     String separator = "";

@@ -66,7 +66,7 @@ final class TextFile implements AutoCloseable {
     private InputStream unpacked() throws IOException {
         InputStream bytes = new BufferedInputStream(counted);
         gzip = head(bytes).startsWith("\037\213");
-        return gzip ? new BufferedInputStream(Archive.gunzip(file, bytes)) : bytes;
+        return gzip ? new BufferedInputStream(Archive.gunzipTable(file, bytes)) : bytes;
     }
 
     /** The first bytes after unpacking, one in each character. A file is read once: by this, or as text. */

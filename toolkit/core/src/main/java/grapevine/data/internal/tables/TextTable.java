@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /** The cells of one file or table as text, by column. */
 final class TextTable {
@@ -20,13 +19,12 @@ final class TextTable {
     private static final int SAMPLED_LENGTH = 60;
 
     private String name, site = "";
-    private final List<String> header;
-    private final List<String> names;
+    private final String unit;
+    private final List<String> header = new ArrayList<>(), names = new ArrayList<>();
     private final Map<String, Integer> positions = new HashMap<>();
-    private final TextColumn[] columns;
-    private final boolean[] skipped;
-    private final TextColumn[] samples;
-    private final int[] sampledRows;
+    private TextColumn[] columns = {}, samples = {};
+    private boolean[] skipped = {};
+    private int[] sampledRows = {};
     private long[] lines = new long[16];
     private int rows;
 
@@ -45,17 +43,32 @@ final class TextTable {
     /** An empty table; {@code unit} is what messages count, "line" or "row". */
     TextTable(String name, List<String> header, String unit) {
         this.name = name;
-        this.header = header;
-        names = IntStream.range(0, header.size())
-                .mapToObj(c -> header.get(c).isEmpty() ? defaultName(c) : header.get(c))
-                .toList();
-        columns = names.stream()
-                .map(column -> new TextColumn(column, row -> this.name + " " + unit + " " + lines[row]))
-                .toArray(TextColumn[]::new);
-        skipped = new boolean[columns.length];
-        samples = new TextColumn[columns.length];
-        sampledRows = new int[columns.length];
-        for (int c = 0; c < columns.length; c++) positions.putIfAbsent(names.get(c), c);
+        this.unit = unit;
+        widen(header);
+    }
+
+    private void widen(List<String> more) {
+        int width = names.size() + more.size();
+        columns = Arrays.copyOf(columns, width);
+        samples = Arrays.copyOf(samples, width);
+        skipped = Arrays.copyOf(skipped, width);
+        sampledRows = Arrays.copyOf(sampledRows, width);
+        for (String cell : more) {
+            int c = names.size();
+            header.add(cell);
+            names.add(cell.isEmpty() ? defaultName(c) : cell);
+            columns[c] = new TextColumn(names.get(c), row -> name + " " + unit + " " + lines[row]);
+            positions.putIfAbsent(names.get(c), c);
+        }
+    }
+
+    /** Appends a column that has this cell in all rows so far. */
+    void addColumn(String column, String cell, boolean stored) {
+        int c = names.size();
+        widen(List.of(column));
+        if (!stored) skip(c);
+        for (int row = 0; row < (stored ? rows : Math.min(rows, sampledRows[c])); row++)
+            (stored ? columns[c] : samples[c]).add(cell);
     }
 
     static String defaultName(int position) {
@@ -181,12 +194,17 @@ final class TextTable {
         return columns[position];
     }
 
+    /** The line of a row in its file. */
+    long line(int row) {
+        return lines[row];
+    }
+
     String name() {
         return name;
     }
 
     List<String> names() {
-        return names;
+        return Collections.unmodifiableList(names);
     }
 
     int rows() {

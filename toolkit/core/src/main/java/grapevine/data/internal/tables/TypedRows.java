@@ -2,21 +2,19 @@ package grapevine.data.internal.tables;
 
 import grapevine.internal.notes.UserNotes;
 import java.io.InterruptedIOException;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Fills a table with cells of known types, within the memory budget, and shows the progress of a large one. */
 final class TypedRows implements AutoCloseable {
     static final int MAX_COLUMNS = 100_000, MAX_CELLS = 2_000_000_000;
     private static final int CHECK_EVERY = 1 << 18, LARGE = 20_000_000; // characters, and one for each cell
-    private static final CellFormat USUAL = new CellFormat(null, null, List.of());
 
     private final TextTable table;
     private final Selection selection;
     private final MemoryBudget budget;
     private final String[] unusable;
-    private final boolean[] categories, hasCommaText;
+    private final boolean[] hasNumber, hasLongTime, hasCommaText;
     private long characters, visited, checked;
     private int tenths;
 
@@ -28,7 +26,8 @@ final class TypedRows implements AutoCloseable {
         this.selection = selection;
         this.budget = budget;
         unusable = new String[table.names().size()];
-        categories = new boolean[unusable.length];
+        hasNumber = new boolean[unusable.length];
+        hasLongTime = new boolean[unusable.length];
         hasCommaText = new boolean[unusable.length];
     }
 
@@ -57,9 +56,35 @@ final class TypedRows implements AutoCloseable {
                     + Math.round(cells) + "; save it with fewer columns");
     }
 
-    /** The file says that this column holds categories. */
-    void declareCategories(int column) {
-        categories[column] = true;
+    /** The file says what this column holds. */
+    void declare(int column, Declared type) {
+        table.column(column).declared = type;
+    }
+
+    /** After the last row of JSON, whose cells have types. A writer that gives no number at all may have quoted them. */
+    void declareTexts() {
+        boolean numbers = IntStream.range(0, hasNumber.length).anyMatch(c -> hasNumber[c]);
+        for (int c = 0; c < hasNumber.length; c++)
+            if (!hasNumber[c]) declare(c, numbers ? Declared.TEXT : Declared.LOOSE_TEXT);
+    }
+
+    /**
+     * After the last row of a sheet. People type its words, so only a column of numbers that are all texts tells something.
+     *
+     * @param timeZero see {@link TextColumn#timeZero}
+     */
+    void declareSheet(long timeZero) {
+        for (int c = 0; c < hasNumber.length; c++) {
+            if (hasLongTime[c]) table.column(c).timeZero = timeZero;
+            if (!hasNumber[c] && areNumbers(table.column(c))) declare(c, Declared.LOOSE_TEXT);
+        }
+    }
+
+    private static boolean areNumbers(TextColumn column) {
+        NumberParser parser = new NumberParser('.');
+        for (TextColumn.Cursor cell = column.cursor(); cell.advance(); )
+            if (cell.to > cell.from && Double.isNaN(parser.parse(cell))) return false;
+        return true;
     }
 
     /** Adds a row, after which this share of the file has been read. Null stands for an empty cell. */
@@ -76,10 +101,12 @@ final class TypedRows implements AutoCloseable {
         for (int c = 0; c < cells.length; c++) {
             Cell cell = cells[c] == null ? Cell.EMPTY : cells[c];
             texts[c] = cell.text();
+            hasNumber[c] |= cell.kind() == Cell.Kind.NUMBER;
             if (!table.stores(c)) continue;
             characters += 1 + texts[c].length();
             if (cell.kind() == Cell.Kind.UNUSABLE) unusable[c] = texts[c];
             else if (cell.kind() == Cell.Kind.TEXT) hasCommaText[c] |= texts[c].indexOf(',') >= 0;
+            else if (cell.kind() == Cell.Kind.LONG_TIME) hasLongTime[c] = true;
             else if (texts[c].indexOf('.') >= 0) table.column(c).typed = true;
         }
         if (characters - before > CHECK_EVERY) expect(table.rows() + 1L, (double) characters);
@@ -110,8 +137,9 @@ final class TypedRows implements AutoCloseable {
         for (int c = 0; c < unusable.length; c++) {
             TextColumn column = table.column(c);
             if (column.typed) column.tableDecimal = '.';
-            if (categories[c]) column.nominal = wouldBeMisread(column);
-            else if (column.typed && hasCommaText[c]) requirePoints(column, report);
+            if (column.typed && hasCommaText[c] && column.declared != Declared.CATEGORIES)
+                requirePoints(column, report);
+            if (selection.earlier()) forgetDeclaration(column);
             int row = unusable[c] == null ? -1 : first(column, unusable[c]);
             if (row >= 0) report.problem(column.problem(row, "a number, date or word", orLeaveOut(remedy, c)));
         }
@@ -127,18 +155,11 @@ final class TypedRows implements AutoCloseable {
         return -1;
     }
 
-    /** Whether some category looks like a number, a date or a missing value. */
-    private static boolean wouldBeMisread(TextColumn column) {
-        Set<String> seen = new HashSet<>(Set.of(""));
-        for (TextColumn.Cursor cell = column.cursor(); cell.advance(); ) {
-            String text = cell.text();
-            if (seen.size() > WordColumn.MAX_COUNTED) break;
-            if (seen.add(text)
-                    && (NumberParser.isNumber(text)
-                            || USUAL.isMissingWord(text, false)
-                            || !Double.isNaN(DateParser.parse(text, true)))) return true;
-        }
-        return false;
+    /** Release 0.4.0 heeded only categories that look like numbers, dates or missing values. */
+    private static void forgetDeclaration(TextColumn column) {
+        column.nominal = column.declared == Declared.CATEGORIES
+                && Declared.words(List.of(column)).stream().anyMatch(Declared::looksLikeNoWord);
+        column.declared = Declared.NOTHING;
     }
 
     /** Beside the text 3,5, the number 2.125 would pass for 2125. */

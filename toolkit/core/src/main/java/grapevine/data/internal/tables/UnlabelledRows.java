@@ -20,14 +20,14 @@ final class UnlabelledRows {
         return missing;
     }
 
-    /** Takes these rows out of the tables, with a note of their number. */
-    static void drop(List<TextTable> tables, TableOptions options, Report report) {
+    /** Takes these rows out of the tables, with a note of their number. Among {@code declared} classes, NA is one. */
+    static void drop(List<TextTable> tables, TableOptions options, boolean declared, Report report) {
         int count = 0;
         for (TextTable table : tables) {
             BitSet missing = of(
                     table.column(table.find(options.label())),
                     options.format(),
-                    options.isWords(table, options.label()));
+                    declared || options.isWords(table, options.label()));
             if (missing.cardinality() == table.rows())
                 report.problem(table.name() + " needs a label in at least 1 row, got none"
                         + (tables.size() > 1 ? "; choose the other files with files(patterns)" : ""));

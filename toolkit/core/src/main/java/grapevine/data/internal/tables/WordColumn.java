@@ -166,6 +166,11 @@ final class WordColumn {
                 .toList();
     }
 
+    /** The number of rows that have this spelling. */
+    int count(String word) {
+        return counts.get(word);
+    }
+
     /** The number of rows that have a word. */
     int known() {
         return counts.values().stream().mapToInt(Integer::intValue).sum();

@@ -22,10 +22,12 @@ final class Workbook {
 
     private final List<Cell> texts = new ArrayList<>();
     private final List<NumberStyle> styles = new ArrayList<>();
+    private final boolean earlier;
     private boolean from1904;
 
-    Workbook(String name, WorkbookParts parts, MemoryBudget budget) throws IOException {
+    Workbook(String name, WorkbookParts parts, MemoryBudget budget, boolean earlier) throws IOException {
         this.parts = parts;
+        this.earlier = earlier;
         String main = parts.main(), folder = FilenameUtils.getPath(main);
         String links = folder + "_rels/" + FilenameUtils.getName(main) + ".rels";
         budget.requireBytes(name, STYLE_FACTOR * parts.size(links), "its list of parts", "save the sheet as CSV");
@@ -98,8 +100,13 @@ final class Workbook {
             case "b" -> Cell.of(value.equals("0") || value.equals("false") ? "FALSE" : "TRUE");
             case "e" -> Cell.of("#N/A");
             case "str", "inlineStr", "d" -> Cell.of(XmlPart.unescaped(value));
-            default -> style(style.isEmpty() ? 0 : Integer.parseInt(style)).cell(value.strip(), from1904);
+            default -> style(style.isEmpty() ? 0 : Integer.parseInt(style)).cell(value.strip(), from1904, earlier);
         };
+    }
+
+    /** The day at which its times begin, counted from 1970. */
+    long timeZero() {
+        return NumberStyle.zero(from1904).toEpochDay();
     }
 
     private Cell text(int index) throws IOException {

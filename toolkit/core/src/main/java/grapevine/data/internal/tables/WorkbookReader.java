@@ -17,8 +17,10 @@ record WorkbookReader(Path file, Dialect dialect, Selection selection, MemoryBud
 
     TextTable read() throws IOException {
         try (WorkbookParts parts = new WorkbookParts(file)) {
-            SheetChoice choice =
-                    new SheetChoice(name(), new Workbook(name(), parts, budget), new HeaderRow(dialect, selection));
+            SheetChoice choice = new SheetChoice(
+                    name(),
+                    new Workbook(name(), parts, budget, selection.earlier()),
+                    new HeaderRow(dialect, selection));
             return read(choice, choice.sheet(notes));
         } catch (InterruptedIOException | ClosedByInterruptException e) {
             throw e;
@@ -68,6 +70,7 @@ record WorkbookReader(Path file, Dialect dialect, Selection selection, MemoryBud
             if (!hidden.isEmpty() && selection.leaveOut() != null)
                 notes.accept("warning: the hidden columns " + Cells.listed(hidden)
                         + " are read too; call leaveOut(columns) if they are no features");
+            typed.declareSheet(choice.book().timeZero());
             return typed.finish("recalculate and save the workbook in Excel or LibreOffice");
         }
     }
@@ -94,8 +97,7 @@ record WorkbookReader(Path file, Dialect dialect, Selection selection, MemoryBud
             int above)
             throws IOException {
         boolean labelled = selection.needed().contains(selection.label());
-        RowFilter filter =
-                new RowFilter(table, header, labelled ? table.find(selection.label()) : -1, selection.totals());
+        RowFilter filter = new RowFilter(table, header, labelled ? table.find(selection.label()) : -1, selection);
         SheetSurvey.Filler filler = survey.new Filler(above);
         int read = 0, hidden = 0, firstHidden = 0, firstGap = 0, previous = above;
         for (SheetRows.Row row = rows.next(); row != null; row = rows.next()) {

@@ -1,0 +1,78 @@
+package grapevine.data.internal.tables;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What a file says about the cells of a column, from the weakest statement to the strongest. */
+enum Declared {
+    NOTHING,
+
+    /** Texts from a writer that may put numbers into texts too. Words stay as written, but numbers are numbers. */
+    LOOSE_TEXT,
+
+    TEXT,
+    CATEGORIES;
+
+    private static final CellFormat USUAL = new CellFormat(null, null, List.of());
+
+    /** What all files say that have a value in the column. */
+    static Declared of(List<TextColumn> parts) {
+        return parts.stream()
+                .filter(part -> part.characters() > 0)
+                .map(part -> part.declared)
+                .min(Comparator.naturalOrder())
+                .orElse(NOTHING);
+    }
+
+    /** Whether the words are declared, and guesses would merge them or take them for something else. */
+    static boolean needsLiteralWords(List<TextColumn> parts) {
+        if (of(parts) == NOTHING) return false;
+        Set<String> words = words(parts);
+        return words.stream().anyMatch(Declared::looksLikeNoWord)
+                || words.stream().map(WordColumn::key).distinct().count() < words.size();
+    }
+
+    /** The different cells, as far as they are counted. */
+    static Set<String> words(List<TextColumn> parts) {
+        Set<String> words = new HashSet<>();
+        for (TextColumn part : parts)
+            for (TextColumn.Cursor cell = part.cursor(); words.size() < WordColumn.MAX_COUNTED && cell.advance(); )
+                words.add(cell.text());
+        words.remove("");
+        return words;
+    }
+
+    /** Whether it looks like a number, a date or a missing value. */
+    static boolean looksLikeNoWord(String text) {
+        return USUAL.isMissingWord(text, false)
+                || (NumberParser.hasDigit(text)
+                        && (NumberParser.isNumber(text) || !Double.isNaN(DateParser.parse(text, true))));
+    }
+
+    /** Tells where texts stay as written although a CSV file would have merged them, or taken them for gaps. */
+    static void noteKept(List<TextColumn> parts, WordColumn column, Report report) {
+        if (of(parts) == CATEGORIES) return;
+        String name = parts.get(0).name();
+        List<String> words = column.words().stream()
+                .sorted(Comparator.comparingInt(column::count).reversed())
+                .toList();
+        List<String> marks =
+                words.stream().filter(word -> USUAL.isMissingWord(word, false)).toList();
+        if (!marks.isEmpty())
+            report.note(
+                    "kept " + Cells.listed(marks) + " in {}, since the file has it as text; missing(marks) overrules",
+                    name);
+        Map<String, String> seen = new HashMap<>();
+        for (String word : words) {
+            String other = seen.putIfAbsent(WordColumn.key(word), word);
+            if (other == null) continue;
+            report.note("kept " + Cells.shown(other) + " and " + Cells.shown(word) + " apart in " + name
+                    + ", since the file has them as texts; " + Cells.call("replace", name, word, other) + " overrules");
+            return;
+        }
+    }
+}

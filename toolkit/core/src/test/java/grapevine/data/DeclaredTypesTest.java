@@ -1,0 +1,233 @@
+package grapevine.data;
+
+import static grapevine.data.CsvCasesTest.refusal;
+import static grapevine.data.TableWriters.features;
+import static grapevine.data.TableWriters.parquet;
+import static grapevine.data.TableWriters.row;
+import static grapevine.data.TableWriters.sheet;
+import static grapevine.data.TableWriters.stored;
+import static grapevine.data.TableWriters.values;
+import static grapevine.data.TableWriters.workbook;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a file declares beats what the reader guesses. */
+class DeclaredTypesTest {
+    @TempDir
+    Path folder;
+
+    private Csv file(String name, String text) throws IOException {
+        return new Csv(Files.writeString(folder.resolve(name), text), "label");
+    }
+
+    /** Thirty records, with single quotes for double ones. */
+    private Csv json(IntFunction<String> record) throws IOException {
+        return file(
+                "t.jsonl",
+                IntStream.range(0, 30)
+                        .mapToObj(i -> "{" + record.apply(i).replace('\'', '"') + "}\n")
+                        .collect(Collectors.joining()));
+    }
+
+    private static String cycle(int i, String... cells) {
+        return cells[i % cells.length];
+    }
+
+    private Csv book(String format, double... days) throws IOException {
+        String styles = "<styleSheet><numFmts><numFmt numFmtId='164' formatCode='" + format
+                + "'/></numFmts><cellXfs><xf/><xf numFmtId='164'/></cellXfs></styleSheet>";
+        String rows = row("took", "label")
+                + IntStream.range(0, days.length)
+                        .mapToObj(i -> row("<c s='1'><v>" + days[i] + "</v></c>", cycle(i, "a", "b")))
+                        .collect(Collectors.joining());
+        return new Csv(
+                workbook(Files.createTempFile(folder, "t", ".xlsx"), Map.of("styles", styles, "sheet", sheet(rows))),
+                "label");
+    }
+
+    @Test
+    void aZeroWithoutItsFirstDigitIsZero() throws IOException {
+        assertArrayEquals(new double[] {0, .5, .7, 0, .9, .6, .8, .4, .3, .2}, values(stored("bare-zero.arff"), "x"));
+        String head = "@relation r\n@attribute x real\n@attribute label {a,b}\n@data\n";
+        assertArrayEquals(
+                new double[] {0, 0, 0, 2}, values(file("t.arff", head + "-.0,a\n+.0,b\n{0 .0}\n2.0,b\n"), "x"));
+        assertTrue(refusal(file("t.arff", head + "1.5.0,a\n2,b\n3,a\n")).contains("in x, got 1.5.0"));
+    }
+
+    @Test
+    void declaredCategoriesAreNeverMerged() {
+        Dataset data = stored("case.arff").read();
+        assertEquals(List.of("CM7", "Cm7", "G7"), data.classes());
+        assertEquals(
+                List.of("x", "g=AABB", "g=AaBb", "g=aabb"),
+                data.metadata().encoding().featureNames());
+        assertEquals(List.of(), data.notes());
+        assertEquals(
+                List.of("AABB", "AaBb", "aabb"),
+                stored("case.arff").clients("g").read().metadata().clients().stream()
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
+    void categoriesStayApartAcrossFiles() throws IOException {
+        String head = "@relation r\n@attribute x real\n@attribute label {hid,hId,hod}\n@data\n";
+        file("east.arff", head + "1.5,hid\n2.5,hod\n".repeat(5));
+        file("west.arff", head + "3.5,hId\n4.5,hod\n".repeat(5));
+        assertEquals(
+                List.of("hId", "hid", "hod"), new Csv(folder, "label").read().classes());
+    }
+
+    @Test
+    void aDeclaredClassIsNoMissingLabel() throws IOException {
+        Csv countries = file(
+                "t.arff", "@relation r\n@attribute x real\n@attribute label {NA,ZA}\n@data\n1.5,NA\n2.5,ZA\n3.5,?\n");
+        Dataset data = countries.dropUnlabelled(true).test(countries.file()).read();
+        assertEquals(List.of("NA", "ZA"), data.classes());
+        assertEquals(2, data.train().size());
+    }
+
+    @Test
+    void textLabelsStayAsWrittenInEveryTypedFormat() throws IOException {
+        List<String> versions = List.of("3.1", "3.10", "3.9");
+        assertEquals(versions, stored("strlabel.parquet").read().classes());
+        IntFunction<String> label = i -> versions.get(i % 3);
+        Dataset lines =
+                json(i -> "'x':" + i % 7 + ",'label':'" + label.apply(i) + "'").read();
+        assertEquals(versions, lines.classes());
+        assertEquals(
+                List.of(
+                        "kept 3.1 and 3.10 apart in label, since the file has them as texts; replace(\"label\", \"3.10\", \"3.1\") overrules"),
+                lines.notes());
+        String head = "@relation r\n@attribute x real\n@attribute label string\n@data\n";
+        assertEquals(
+                versions,
+                file("t.arff", head + "1,3.1\n2,3.10\n3,3.9\n".repeat(4)).read().classes());
+        String rows = row("x", "label") + (row(1, "3.1") + row(2, "3.10") + row(3, "3.9")).repeat(4);
+        assertEquals(
+                versions,
+                new Csv(workbook(folder.resolve("t.xlsx"), Map.of("sheet", sheet(rows))), "label")
+                        .read()
+                        .classes());
+        assertEquals(
+                List.of("3.1", "3.10", "4.0"),
+                stored("reviews.jsonl").texts("text").texts().classes());
+    }
+
+    @Test
+    void spellingsAndMarksInTextsStayUntilTheUserSaysOtherwise() throws IOException {
+        Csv table = json(i -> "'x':" + i % 7 + ",'land':'" + cycle(i, "NA", "ZA") + "','label':'"
+                + cycle(i, "ripe", "Ripe", "raw") + "'");
+        assertEquals(List.of("x", "land=NA", "land=ZA"), features(table));
+        assertEquals(List.of("Ripe", "raw", "ripe"), table.read().classes());
+        assertTrue(table.read()
+                .notes()
+                .contains("kept NA in land, since the file has it as text; missing(marks) overrules"));
+        assertEquals(List.of("x", "land=ZA"), features(table.missing("NA").fillMissing(true)));
+        assertEquals(
+                List.of("raw", "ripe"),
+                table.replace("label", "Ripe", "ripe").read().classes());
+    }
+
+    @Test
+    void codesInATextColumnAreCategories() {
+        Csv codes = stored("strcode.parquet").leaveOut("site");
+        assertEquals(List.of("x", "code=401.9", "code=250.10", "code=250.1", "code=428.0"), features(codes));
+        assertEquals(
+                List.of("read code as words, since the file has them as texts; decimal(\".\") overrules"),
+                codes.read().notes().subList(0, 1));
+        assertArrayEquals(new double[] {401.9, 250.1}, Arrays.copyOf(values(codes.decimal("."), "code"), 2));
+    }
+
+    @Test
+    void numbersInTextsThatHardlyRepeatAreRefused() throws SQLException {
+        Path file = parquet(
+                folder.resolve("t.parquet"),
+                "SELECT (range * 7 % 30 + 0.5)::VARCHAR AS price, range % 2 AS label FROM range(30)");
+        assertEquals(
+                "t.parquet needs numbers or words that repeat in price, got 30 different texts such as 0.5; call decimal(\".\") if they are numbers, or words(\"price\") if they are codes",
+                refusal(new Csv(file, "label")));
+        assertEquals(
+                "t.parquet needs numbers or labels that repeat in price, got 30 different texts such as 0.5; call target(Target.NUMBER) or target(Target.CLASSES)",
+                refusal(new Csv(file, "price")));
+        assertTrue(new Csv(file, "price").target(Target.NUMBER).read().numeric());
+    }
+
+    @Test
+    void textsThatCanOnlyBeQuantitiesAreNumbers() throws IOException {
+        assertEquals(
+                List.of("x", "mass"),
+                features(json(i -> "'x':" + i % 7 + ",'mass':'" + i % 4 + " g','label':" + i % 2)));
+        Csv levels = json(i -> "'dose':'" + cycle(i, "low", "high") + "','label':" + i % 3);
+        assertEquals(
+                List.of("dose"), features(levels.replace("dose", "low", "1").replace("dose", "high", "5")));
+        Csv quoted = json(i -> "'x':'" + i % 7 + ".5','label':'" + cycle(i, "a", "b") + "'");
+        assertEquals(1.5, values(quoted, "x")[1]);
+        assertEquals(
+                List.of("read the texts in x as numbers; words(columns) overrules"),
+                quoted.read().notes());
+    }
+
+    @Test
+    void ordinaryTypedFilesNeedNoNote() throws IOException {
+        for (String[] labels : new String[][] {{"yes", "no"}, {"0", "1"}})
+            assertEquals(
+                    List.of(),
+                    json(i -> "'x':" + i % 7 + ",'soil':'" + cycle(i, "clay", "sand", "loam") + "','label':'"
+                                    + cycle(i, labels) + "'")
+                            .read()
+                            .notes());
+    }
+
+    @Test
+    void timesOfADayOrMoreKeepTheScaleOfShorterOnes() throws IOException {
+        assertEquals(1.1, values(stored("dur.xlsx"), "took")[0]); // 26:24
+        double[] days = {0.25, 1, 1.5, 59.5, 60.5, 400};
+        assertArrayEquals(days, values(book("h:mm", days), "took"));
+        assertArrayEquals(new double[] {19723.25, 19723.5}, values(book("h:mm", 45292.25, 45292.5), "took"));
+    }
+
+    @Test
+    void newRowsMayHaveLongerTimesThanTheTrainingRows() throws IOException {
+        var encoding = book("h:mm", 0.25, 0.75, 0.25, 0.75)
+                .test(book("h:mm", 0.5).file())
+                .read()
+                .metadata()
+                .encoding();
+        float encoded = encoding.encode(book("h:mm", 1.25).file())[0];
+        assertEquals(1.25, encoding.columns().get(0).scaling().restore(encoded), 1e-6);
+    }
+
+    @Test
+    void datesAndTimesInOneColumnAreRefused() throws IOException {
+        Csv zeros = stored("date-zero.xlsx");
+        assertEquals(
+                "needs a date like the other rows in took, got 00:00:00; correct it, or call missingIn(\"took\", \"00:00:00\") if it marks a gap",
+                refusal(zeros).replaceFirst("date-zero.xlsx row \\d+ ", ""));
+        assertTrue(Arrays.stream(values(zeros.missingIn("took", "00:00:00").fillMissing(true), "took"))
+                .allMatch(day -> day > 19_000));
+        assertTrue(refusal(book("h:mm", 0.5, 45292.5, 0.25))
+                .contains("row 3 needs a time without a date like the other rows"));
+        assertTrue(refusal(file("t.csv", "day,label\n2024-01-01,a\n18:30,b\n2024-01-03,a\n"))
+                .startsWith("t.csv line 3 needs a date like"));
+        Path mixed = folder.resolve("t.csv");
+        Dataset tested = file("dates.csv", "day,label\n2024-01-01,a\n2024-01-02,b\n")
+                .test(mixed)
+                .read();
+        assertTrue(tested.notes().toString().contains("warning: day has both dates and times without a date"));
+    }
+}

@@ -1,0 +1,126 @@
+package grapevine.data;
+
+import static grapevine.data.TableWriters.stored;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import grapevine.data.internal.tables.NewRows;
+import grapevine.fixtures.StandardError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Totals, subtotals and other statistics among the rows of a table. */
+class SummaryRowsTest {
+    /** The sums are 21 and 210 in the east, and 57 and 420 in the west. */
+    private static final String HEAD = "plot,area,label\n",
+            EAST = "East,3,20\nEast,1,40\nEast,6,10\nEast,2,60\nEast,5,30\nEast,4,50\n",
+            WEST = "West,9,95\nWest,12,45\nWest,7,75\nWest,11,55\nWest,8,85\nWest,10,65\n";
+
+    @TempDir
+    Path folder;
+
+    private Csv csv(String text) throws IOException {
+        return new Csv(Files.writeString(folder.resolve("t.csv"), text), "label").target(Target.NUMBER);
+    }
+
+    private static int rows(Dataset data) {
+        return data.train().size() + data.test().size();
+    }
+
+    private static List<String> about(Dataset data) {
+        return data.notes().stream()
+                .filter(note -> note.contains("summary") || note.contains("totals"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"total-mean.csv, 'line 62, 63'", "total-mean.xlsx, 'row 62, 63'", "subtotals.xlsx, '64, 65'"})
+    void theSummariesOfASpreadsheetAreSkipped(String name, String lines) {
+        Dataset data = stored(name).read();
+        assertEquals(60, rows(data));
+        assertEquals(1, about(data).size());
+        assertTrue(
+                about(data).get(0).endsWith(lines + "; skipLines(lines) overrules"),
+                about(data).get(0));
+    }
+
+    @Test
+    void summariesAreSkippedWhereverTheyStand() throws IOException {
+        String clean = csv(HEAD + EAST + WEST).read().checksum();
+        for (String same : List.of(
+                EAST + WEST + "Mean,6.5,52.5\nSD,3.61,25.5\n",
+                EAST + WEST + "Min,1,10\nMax,12,95\nMedian,6.5,52.5\nn,12,12\n",
+                EAST + WEST + "Total,99,999\nAverage,9,99\n", // which were not updated
+                EAST + WEST + "Std. Dev.,3.6,25.5\nTotal,78,630\n",
+                "Total,78,630\n" + EAST + WEST,
+                EAST + "Subtotal,21,210\n" + WEST + "Subtotal,57,420\n",
+                "Total East,21,210\n" + EAST + "Total West,57,420\n" + WEST,
+                EAST + "East Average,3.5,35\n" + WEST + "West Average,9.5,70\nGrand Average,6.5,52.5\n")) {
+            Dataset data = csv(HEAD + same).read();
+            assertEquals(clean, data.checksum(), same);
+            assertEquals(1, about(data).size(), same);
+            assertTrue(about(data).get(0).startsWith("skipped totals"), same);
+        }
+    }
+
+    @Test
+    void theNameMayStandInASecondColumnOrOneThatIsLeftOut() throws IOException {
+        String rows = EAST + "Total,21,210\n" + WEST + "Total,57,420\n";
+        assertEquals(12, rows(csv(HEAD + rows).leaveOut("plot").read()));
+        assertEquals(
+                12, rows(csv("year," + HEAD + rows.replaceAll("(?m)^", "2024,")).read()));
+    }
+
+    @Test
+    void aSummaryThatItsNumbersDoNotProveIsNamed() throws IOException {
+        Dataset data = csv(HEAD + EAST + "East Total,25,300\n" + WEST).read();
+        assertEquals(13, rows(data));
+        assertEquals(
+                List.of(
+                        "warning: what looks like a summary in line 8 is read as an example, such as East Total; remove it if it is none"),
+                about(data));
+    }
+
+    @Test
+    void aSumWithoutANameIsNamedEvenAboveAMean() throws IOException {
+        String numbers = (HEAD + EAST + WEST).replaceAll("(?m)^\\w+,", "");
+        assertTrue(
+                csv(numbers + "78,630\n6.5,52.5\n")
+                        .read()
+                        .notes()
+                        .contains(
+                                "warning: one of the last rows holds the sum of label, area; remove those that are no examples"));
+    }
+
+    @Test
+    void valuesThatSoundLikeSummariesAreExamples() throws IOException {
+        for (String rows : List.of(
+                "Average,2,20\n" + EAST + "Average,5,40\n" + WEST + "Average,4,30\n",
+                EAST + "Max,12,95\n" + WEST,
+                "min,4,30\n" + EAST + "max,2,20\n" + WEST + "min,3,20\nmax,5,50\n",
+                EAST + "Total Recall,4,30\n" + WEST)) {
+            Dataset data = csv(HEAD + rows).read();
+            assertEquals(rows.lines().count(), rows(data), rows);
+            assertEquals(List.of(), about(data), rows);
+        }
+        Dataset all = csv(HEAD + EAST + "Total,21,210\n" + WEST).skipLines(0).read();
+        assertEquals(13, rows(all));
+        assertEquals(List.of(), about(all));
+    }
+
+    @Test
+    void aTestFileLosesItsSubtotalsButAPeersFileOnlyNamesThem() throws IOException {
+        Path other = Files.writeString(folder.resolve("other.csv"), HEAD + EAST + "Total,21,210\n" + WEST);
+        Dataset data = csv(HEAD + EAST + WEST).test(other).read();
+        assertEquals(12, data.test().size());
+        List<String> told = StandardError.linesOf(() ->
+                assertEquals(13, NewRows.labelled(data.metadata().encoding(), other, List.of(), false).labels.length));
+        assertTrue(told.toString().contains("what looks like a summary in line 8"), told.toString());
+    }
+}
