@@ -74,6 +74,19 @@ class HouseTest {
                 .check(HOUSE);
     }
 
+    /** With no cycles, this leaves one order: loading uses formats, and both use the types of columns. */
+    @Test
+    void formatsOfTablesAreKnownToLoadingAlone() {
+        String tables = "grapevine.data.internal.tables";
+        classes()
+                .that()
+                .resideInAPackage(tables + ".formats")
+                .should()
+                .onlyHaveDependentClassesThat()
+                .resideInAnyPackage(tables + ".formats", tables + ".loading")
+                .check(HOUSE);
+    }
+
     @Test
     void coreKnowsOnlyTheGraphTheMachineAndStatistics() {
         room("core", "grapevine.graph..", "grapevine.machine..", "ai.djl..", "org.apache.commons.math3..")

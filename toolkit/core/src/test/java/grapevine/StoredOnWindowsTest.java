@@ -15,7 +15,7 @@ import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import grapevine.charts.PictureText;
 import grapevine.data.Csv;
-import grapevine.data.internal.tables.SiteFiles;
+import grapevine.data.internal.tables.loading.SiteFiles;
 import grapevine.fixtures.NotebookCells;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.names.StoredPaths;

@@ -6,7 +6,7 @@ import grapevine.core.Quoted;
 import grapevine.data.internal.coupling.CouplesRows;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.io.Memory;
-import grapevine.data.internal.tables.TextRows;
+import grapevine.data.internal.tables.loading.TextRows;
 import grapevine.internal.stored.Added;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.data.Samples;
-import grapevine.data.internal.tables.NewRows;
+import grapevine.data.internal.tables.loading.NewRows;
 import grapevine.inference.internal.AdapterFolder;
 import grapevine.inference.internal.InputEncoding;
 import grapevine.inference.internal.InputFiles;

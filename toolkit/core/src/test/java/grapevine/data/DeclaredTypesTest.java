@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.data.internal.tables.loading.NewRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -208,7 +209,7 @@ class DeclaredTypesTest {
                 .read()
                 .metadata()
                 .encoding();
-        float encoded = encoding.encode(book("h:mm", 1.25).file())[0];
+        float encoded = NewRows.of(encoding, book("h:mm", 1.25).file()).features[0];
         assertEquals(1.25, encoding.columns().get(0).scaling().restore(encoded), 1e-6);
     }
 

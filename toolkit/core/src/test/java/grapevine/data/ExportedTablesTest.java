@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.tables.TableEncoding;
+import grapevine.data.internal.tables.loading.NewRows;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -141,9 +142,9 @@ class ExportedTablesTest {
         ByteArrayOutputStream told = new ByteArrayOutputStream();
         System.setErr(new PrintStream(told, true, StandardCharsets.UTF_8));
         try {
-            encoding.encode(csv("a,b\n1,2\n3,4\n,\n\n").file());
+            NewRows.of(encoding, csv("a,b\n1,2\n3,4\n,\n\n").file());
             assertEquals(0, told.size());
-            encoding.encode(csv("a,b\n1,2\n,\n3,4\n").file());
+            NewRows.of(encoding, csv("a,b\n1,2\n,\n3,4\n").file());
         } finally {
             System.setErr(before);
         }

@@ -4,7 +4,7 @@ import static grapevine.data.TableWriters.stored;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.tables.NewRows;
+import grapevine.data.internal.tables.loading.NewRows;
 import grapevine.fixtures.StandardError;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,7 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
-import grapevine.data.internal.tables.NamedColumns;
+import grapevine.data.internal.tables.loading.NamedColumns;
+import grapevine.data.internal.tables.loading.NewRows;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -78,7 +79,7 @@ class TableFormatsTest {
         Path renamed = Files.copy(written(name).file(), folder.resolve("renamed.csv"));
         assertSameData(csv, new Csv(renamed, "label"));
         var encoding = csv.read().metadata().encoding();
-        assertArrayEquals(encoding.encode(csv.file()), encoding.encode(renamed));
+        assertArrayEquals(NewRows.of(encoding, csv.file()).features, NewRows.of(encoding, renamed).features);
         assertEquals(
                 csv.test(csv.file()).read().checksum(), csv.test(renamed).read().checksum());
         assertEquals(

@@ -2,8 +2,8 @@ package grapevine.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import grapevine.data.internal.tables.SiteFiles;
-import grapevine.data.internal.tables.TableReader;
+import grapevine.data.internal.tables.loading.SiteFiles;
+import grapevine.data.internal.tables.loading.TableReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

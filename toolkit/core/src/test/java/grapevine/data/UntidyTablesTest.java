@@ -12,10 +12,11 @@ import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.Scaling;
-import grapevine.data.internal.tables.SiteFiles;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.TableOptions;
-import grapevine.data.internal.tables.TableReader;
+import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.SiteFiles;
+import grapevine.data.internal.tables.loading.TableReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -212,15 +213,18 @@ class UntidyTablesTest {
         TableEncoding encoding = csv.test(csv.file()).load().metadata().encoding();
         float[] expected = {0.625f, 0, 1, -1.5f, 0, 0};
         Path file = csv("soil,other,x\nSand,,2.125\npeat,,0\n").file();
-        assertArrayEquals(expected, encoding.encode(file));
+        assertArrayEquals(expected, NewRows.of(encoding, file).features);
         assertArrayEquals(
-                expected, encoding.encode(csv("x;soil\n2,125 g;sand\n0;peat\n").file()));
-        assertArrayEquals(expected, encoding.encode(Table.read().csv(file.toFile())));
+                expected,
+                NewRows.of(encoding, csv("x;soil\n2,125 g;sand\n0;peat\n").file()).features);
+        assertArrayEquals(expected, NewRows.of(encoding, Table.read().csv(file.toFile())).features);
         assertArrayEquals(
-                expected, encoding.encode(List.of(Map.of("x", 2.125, "soil", "sand"), Map.of("x", 0, "soil", "peat"))));
+                expected,
+                NewRows.of(encoding, List.of(Map.of("x", 2.125, "soil", "sand"), Map.of("x", 0, "soil", "peat")))
+                        .features);
         assertEquals(
                 "the input needs the column soil, got [x]",
-                assertThrows(IllegalArgumentException.class, () -> encoding.encode(List.of(Map.of("x", 1))))
+                assertThrows(IllegalArgumentException.class, () -> NewRows.of(encoding, List.of(Map.of("x", 1))))
                         .getMessage());
         assertEquals(
                 "t.csv line 2 needs a label of the training rows in label, got c; correct it, or call dropUnlabelled(true) to leave out this row",
@@ -232,7 +236,7 @@ class UntidyTablesTest {
         for (String name : List.of("index-pandas", "units", "words-case", "large-numbers", "na-is-a-word")) {
             Csv csv = CsvCasesTest.csv(name).fillMissing(true).legacy(true);
             Samples train = csv.load().train();
-            float[] all = csv.load().metadata().encoding().encode(csv.file());
+            float[] all = NewRows.of(csv.load().metadata().encoding(), csv.file()).features;
             assertTrue(
                     distinctRows(all, train.width()).containsAll(distinctRows(train.features(), train.width())), name);
         }

@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.tables.NamedColumns;
-import grapevine.data.internal.tables.NewRows;
+import grapevine.data.internal.tables.loading.NamedColumns;
+import grapevine.data.internal.tables.loading.NewRows;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -4,7 +4,7 @@ import static grapevine.core.Records.require;
 import static grapevine.internal.Arguments.required;
 
 import grapevine.core.Quoted;
-import grapevine.data.internal.tables.NamedColumns;
+import grapevine.data.internal.tables.loading.NamedColumns;
 import grapevine.studies.internal.recommendation.Names;
 import grapevine.studies.internal.recommendation.Words;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
 import grapevine.core.Records;
-import grapevine.data.internal.tables.NamedColumns;
+import grapevine.data.internal.tables.loading.NamedColumns;
 import grapevine.data.internal.text.WordCounts;
 import grapevine.studies.internal.Embeddings;
 import grapevine.studies.internal.metainf.Columns;

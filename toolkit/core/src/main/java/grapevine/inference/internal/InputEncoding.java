@@ -10,9 +10,9 @@ import grapevine.data.Source;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.FeatureRanges;
 import grapevine.data.internal.tables.Metadata;
-import grapevine.data.internal.tables.NewRows;
 import grapevine.data.internal.tables.Scaling;
 import grapevine.data.internal.tables.TableEncoding;
+import grapevine.data.internal.tables.loading.NewRows;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
@@ -159,7 +159,8 @@ public record InputEncoding(
 
     /** The features of rows with values by column name. */
     public float[] encode(List<? extends Map<String, ?>> rows) {
-        return scale(namedColumns("predict(row)").encode(rows));
+        TableEncoding columns = namedColumns("predict(row)");
+        return scale(rows.isEmpty() ? new float[0] : NewRows.of(columns, rows).features);
     }
 
     /** The features of examples given as numbers. */

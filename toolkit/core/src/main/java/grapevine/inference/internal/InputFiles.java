@@ -7,6 +7,7 @@ import grapevine.data.internal.formats.LibSvmFile;
 import grapevine.data.internal.formats.NpzFile;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Reading;
+import grapevine.data.internal.tables.loading.NewRows;
 import grapevine.inference.internal.InputEncoding.Kind;
 import grapevine.internal.notes.UserNotes;
 import java.io.File;
@@ -47,7 +48,7 @@ public final class InputFiles {
     }
 
     private static float[] features(InputEncoding input, Path file, boolean numpy) {
-        if (input.kind() == Kind.TABLE) return input.table().encode(file);
+        if (input.kind() == Kind.TABLE) return NewRows.of(input.table(), file).features;
         if (numpy) return NpzFile.features(file, input.shape(), input.kind() == Kind.IMAGE);
         if (input.kind() == Kind.LIBSVM) return LibSvmFile.read(file).dense(input.width(), input.firstIndex());
         return numbers(file, input.width());

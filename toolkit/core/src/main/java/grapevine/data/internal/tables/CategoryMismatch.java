@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Finds sites that write the same categories in different ways, such as 0, 1 and no, yes. That sites have different
  * categories is not enough: the words must be synonyms or of different kinds, or the rows of two labels look alike.
  */
-final class CategoryMismatch {
+public final class CategoryMismatch {
 
     private static final int MAX_WORDS = 100, MAX_CODES = 6, MIN_SHIFTED_ROWS = 20;
     private static final double FREQUENT = 0.02;
@@ -49,7 +49,7 @@ final class CategoryMismatch {
      *
      * @param features those that can show two labels to be one; empty unless the column has the labels
      */
-    static String find(TypedColumn column, Sites sites, List<TypedColumn> features) {
+    public static String find(TypedColumn column, Sites sites, List<TypedColumn> features) {
         TypedColumn categories = column.isWords() ? column : column.asWords(MAX_CODES);
         if (sites.count() == 0 || categories == null || categories.encoding.width() > MAX_WORDS) return null;
         return new CategoryMismatch(categories, sites, features).find();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The user's corrections to cells, which {@link CellEditor} makes before the types of the columns are decided. */
+/** The user's corrections to cells, which {@code CellEditor} makes before the types of the columns are decided. */
 @Persistent("model files and job files")
 public record CellEdits(List<Replacement> replacements, List<GapMark> gaps, List<Rescaling> rescalings) {
 
@@ -14,7 +14,7 @@ public record CellEdits(List<Replacement> replacements, List<GapMark> gaps, List
     public static final CellEdits NONE = new CellEdits(List.of(), List.of(), List.of());
 
     /** A correction in one column. */
-    sealed interface Edit {
+    public sealed interface Edit {
         String column();
 
         /** The sites whose rows it changes; empty: all rows. */
@@ -85,7 +85,7 @@ public record CellEdits(List<Replacement> replacements, List<GapMark> gaps, List
         return List.copyOf(clients);
     }
 
-    List<Edit> all() {
+    public List<Edit> all() {
         return Stream.<List<? extends Edit>>of(replacements, gaps, rescalings)
                 .<Edit>flatMap(List::stream)
                 .toList();
@@ -120,7 +120,7 @@ public record CellEdits(List<Replacement> replacements, List<GapMark> gaps, List
     }
 
     /** Whether a correction of this column names this cell, in any spelling. */
-    boolean mentions(String column, String cell) {
+    public boolean mentions(String column, String cell) {
         return all().stream()
                 .filter(edit -> Cells.nameKey(edit.column()).equals(Cells.nameKey(column)))
                 .flatMap(CellEdits::textsOf)

@@ -36,7 +36,7 @@ public record CellFormat(String decimal, Boolean dayFirst, List<String> missing)
         return missing.contains(text) || (literal ? text.isEmpty() : MISSING.contains(text.toLowerCase(Locale.ROOT)));
     }
 
-    boolean isMissingNumber(String text) {
+    public boolean isMissingNumber(String text) {
         return isMissingWord(text, false) || NO_NUMBER.contains(text.toLowerCase(Locale.ROOT));
     }
 }

@@ -10,14 +10,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The text of a cell: how it is cleaned, compared and quoted in messages. */
-final class Cells {
+public final class Cells {
     private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}]+");
     private static final int MAX_LISTED = 20;
 
     private Cells() {}
 
     /** Without surrounding spaces of any kind. */
-    static String strip(String text) {
+    public static String strip(String text) {
         int from = 0, to = text.length();
         while (from < to && isSpace(text.charAt(from))) from++;
         while (from < to && isSpace(text.charAt(to - 1))) to--;
@@ -30,12 +30,12 @@ final class Cells {
     }
 
     /** With each accented letter as one character. */
-    static String composed(String text) {
+    public static String composed(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFC);
     }
 
     /** What the spellings of a word share: no letter case, no final full stop, plain spaces and punctuation. */
-    static String key(String text) {
+    public static String key(String text) {
         String plain = Normalizer.normalize(strip(text), Normalizer.Form.NFKC)
                 .replace('‘', '\'')
                 .replace('’', '\'')
@@ -47,12 +47,12 @@ final class Cells {
     }
 
     /** What the spellings of a column's name share. NumPy's savetxt puts "# " before the first. */
-    static String nameKey(String name) {
+    public static String nameKey(String name) {
         return key(name.startsWith("# ") ? name.substring(2) : name);
     }
 
     /** The position of a name: as it is written, or else in its only other spelling; -1 if there is none. */
-    static int find(List<String> names, String name) {
+    public static int find(List<String> names, String name) {
         int exact = names.indexOf(name);
         if (exact >= 0) return exact;
         String key = nameKey(name);
@@ -63,7 +63,7 @@ final class Cells {
     }
 
     /** A call to paste, such as {@code words("grade")}. */
-    static String call(String method, String... arguments) {
+    public static String call(String method, String... arguments) {
         return method + Stream.of(arguments).map(Cells::literal).collect(Collectors.joining(", ", "(", ")"));
     }
 
@@ -73,18 +73,18 @@ final class Cells {
     }
 
     /** A cell on one line of a message. */
-    static String shown(String text) {
+    public static String shown(String text) {
         return text.isEmpty() ? "none" : SPACES.matcher(Quoted.of(text)).replaceAll(" ");
     }
 
     /** The first few, with commas. */
-    static String listed(List<String> texts) {
+    public static String listed(List<String> texts) {
         return texts.stream().limit(MAX_LISTED).map(Cells::shown).collect(Collectors.joining(", "))
                 + (texts.size() > MAX_LISTED ? " and " + (texts.size() - MAX_LISTED) + " more" : "");
     }
 
     /** Such as {@code 1 line} or {@code 2 lines}. */
-    static String count(long count, String noun) {
+    public static String count(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 }

@@ -43,7 +43,7 @@ public record ColumnEncoding(
     private static final Map<String, String> BOOLEANS = Map.of("t", "true", "y", "true", "f", "false", "n", "false");
 
     /** The position of a word that the training rows lack. */
-    static final int UNKNOWN = -1;
+    public static final int UNKNOWN = -1;
 
     /** What the cells of a column are. */
     public enum Type {
@@ -134,7 +134,7 @@ public record ColumnEncoding(
     }
 
     /** The values of new cells: numbers, or positions of words or {@link #UNKNOWN}; NaN where they are missing. */
-    double[] read(TextColumn text, CellFormat format, Report report) {
+    public double[] read(TextColumn text, CellFormat format, Report report) {
         if (type == Type.WORDS) return positions(new WordColumn(List.of(text), format, literal));
         ParsedColumn parsed =
                 type == Type.DATE ? ParsedColumn.dates(text, format, this) : ParsedColumn.numbers(text, format, this);

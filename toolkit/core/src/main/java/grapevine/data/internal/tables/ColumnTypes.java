@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Decides from all cells of a column what it holds. A column that cannot be used is reported as a problem. */
-record ColumnTypes(String table, TableOptions options, Report report) {
+public record ColumnTypes(String table, TableOptions options, Report report) {
     private static final int MAX_WORDS = 100, MAX_WORDS_ASKED_FOR = 1000, FEW = 20, MIN_IDS = 10;
 
     /** A float is precise enough if the range of a column has this many of its steps. */
@@ -165,7 +165,7 @@ record ColumnTypes(String table, TableOptions options, Report report) {
     }
 
     /** Whether the files declare labels that would not stay the classes that they are, unless they are read as written. */
-    boolean hasDeclaredClasses(List<TextColumn> parts) {
+    public boolean hasDeclaredClasses(List<TextColumn> parts) {
         if (Boolean.TRUE.equals(options.numeric()) || !Declared.needsLiteralWords(parts)) return false;
         if (options.numeric() != null || Declared.of(parts) == Declared.CATEGORIES) return true;
         NumericColumn numbers = NumericColumn.numbers(parts, options.format());
@@ -173,7 +173,7 @@ record ColumnTypes(String table, TableOptions options, Report report) {
     }
 
     /** The column of labels: sorted classes, or numbers to predict. */
-    TypedColumn label(List<TextColumn> parts, boolean askedForWords) {
+    public TypedColumn label(List<TextColumn> parts, boolean askedForWords) {
         String name = parts.get(0).name();
         NumericColumn numbers = NumericColumn.numbers(parts, options.format());
         boolean declared = !askedForWords && hasDeclaredClasses(parts), literal = askedForWords || declared;
@@ -227,7 +227,7 @@ record ColumnTypes(String table, TableOptions options, Report report) {
     }
 
     /** The client of each row, by a column or else by its file; null if there are none. */
-    TypedColumn clients(List<TextTable> tables) {
+    public TypedColumn clients(List<TextTable> tables) {
         if (options.clients() != null)
             return clients(
                     TextTable.parts(tables, options.clients()), options.isWords(tables.get(0), options.clients()));

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads dates and times as days since 1970. A time without a zone counts as UTC. */
-final class DateParser {
+public final class DateParser {
     private static final int MAX_LENGTH = 60, PIVOT = 69; // years 69 to 99 are in the 20th century, as in POSIX
     private static final double DAY = 86_400;
     private static final Pattern FORM = Pattern.compile(
@@ -27,7 +27,7 @@ final class DateParser {
     private DateParser() {}
 
     /** NaN unless the text is a date, a time, or both; {@code dayFirst} decides about 01/02/2024. */
-    static double parse(String text, boolean dayFirst) {
+    public static double parse(String text, boolean dayFirst) {
         if (text.length() > MAX_LENGTH || !NumberParser.hasDigit(text)) return Double.NaN;
         Matcher parts = FORM.matcher(text);
         try {
@@ -61,7 +61,7 @@ final class DateParser {
     }
 
     /** Whether the text begins like 31.12.2024. */
-    static boolean isDotted(String text) {
+    public static boolean isDotted(String text) {
         return text.matches("\\d{1,2}\\..*");
     }
 

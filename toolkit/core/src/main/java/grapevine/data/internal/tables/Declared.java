@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** What a file says about the cells of a column, from the weakest statement to the strongest. */
-enum Declared {
+public enum Declared {
     NOTHING,
 
     /** Texts from a writer that may put numbers into texts too. Words stay as written, but numbers are numbers. */
@@ -37,7 +37,7 @@ enum Declared {
     }
 
     /** The different cells, as far as they are counted. */
-    static Set<String> words(List<TextColumn> parts) {
+    public static Set<String> words(List<TextColumn> parts) {
         Set<String> words = new HashSet<>();
         for (TextColumn part : parts)
             for (TextColumn.Cursor cell = part.cursor(); words.size() < WordColumn.MAX_COUNTED && cell.advance(); )
@@ -47,7 +47,7 @@ enum Declared {
     }
 
     /** Whether it looks like a number, a date or a missing value. */
-    static boolean looksLikeNoWord(String text) {
+    public static boolean looksLikeNoWord(String text) {
         return USUAL.isMissingWord(text, false)
                 || (NumberParser.hasDigit(text)
                         && (NumberParser.isNumber(text) || !Double.isNaN(DateParser.parse(text, true))));

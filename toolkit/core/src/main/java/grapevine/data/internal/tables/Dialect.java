@@ -48,7 +48,7 @@ public record Dialect(
         columns = List.copyOf(columns);
     }
 
-    boolean hasHeader() {
+    public boolean hasHeader() {
         return header == null ? columns.isEmpty() : header;
     }
 
@@ -58,7 +58,7 @@ public record Dialect(
     }
 
     /** The same with other choices. */
-    Dialect with(Integer lines, Boolean enclose) {
+    public Dialect with(Integer lines, Boolean enclose) {
         return new Dialect(separator, charset, header, lines, columns, hint, enclose, sheet);
     }
 }

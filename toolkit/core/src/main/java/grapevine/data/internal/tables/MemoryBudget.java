@@ -6,18 +6,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Refuses a table that cannot fit into a heap of so many bytes, before the memory is taken. */
-record MemoryBudget(long heap) {
+public record MemoryBudget(long heap) {
     private static final int ROW_BYTES = 70; // line number, order, hash and the like
     private static final double USABLE = 0.8, MEGABYTE = 1 << 20;
     private static final int MAX_ARRAY = Integer.MAX_VALUE - 8, NAMED = 3;
     private static final String FEWER = "call leaveOut(columns), take fewer rows";
 
-    static MemoryBudget ofHeap() {
+    public static MemoryBudget ofHeap() {
         return new MemoryBudget(Runtime.getRuntime().maxMemory());
     }
 
     /** What is left beside a table that has been read. */
-    MemoryBudget minus(TextTable table) {
+    public MemoryBudget minus(TextTable table) {
         return new MemoryBudget(heap - (long) (bytes(table) / USABLE));
     }
 
@@ -35,7 +35,7 @@ record MemoryBudget(long heap) {
     }
 
     /** Checks a file of which this share has been read. The projection is given a margin, since rows vary. */
-    void requireText(TextTable table, double share) {
+    public void requireText(TextTable table, double share) {
         double bytes = bytes(table);
         if (Math.max(bytes, bytes / share / 1.25) <= USABLE * heap) return;
         throw refusal(
@@ -49,7 +49,7 @@ record MemoryBudget(long heap) {
     }
 
     /** Checks the size that a file announces, before its cells are read. */
-    void requireCells(String name, long rows, int columns, double characters) {
+    public void requireCells(String name, long rows, int columns, double characters) {
         double cells = (double) rows * columns;
         double bytes = (double) ROW_BYTES * (double) rows + Math.max(characters + cells, 12 * cells);
         if (bytes > USABLE * heap || rows > MAX_ARRAY / 2)
@@ -57,7 +57,7 @@ record MemoryBudget(long heap) {
     }
 
     /** Checks a first pass that has seen this share of a file, and so many rows with these columns. */
-    void requireProjected(String name, long rows, int columns, double share, Selection selection) {
+    public void requireProjected(String name, long rows, int columns, double share, Selection selection) {
         int stored = selection.leaveOut() == null
                 ? selection.needed().size()
                 : Math.max(1, columns - selection.leaveOut().size());
@@ -71,12 +71,12 @@ record MemoryBudget(long heap) {
     }
 
     /** Checks what a reader holds beside the cells, such as the texts of a workbook. */
-    void requireBytes(String name, long bytes, String what, String remedy) {
+    public void requireBytes(String name, long bytes, String what, String remedy) {
         if (bytes > USABLE * heap / 2) throw refusal(name, 2.0 * (double) bytes, what, remedy);
     }
 
     /** Checks the features of so many rows. */
-    void requireFeatures(String name, long rows, List<ColumnEncoding> columns) {
+    public void requireFeatures(String name, long rows, List<ColumnEncoding> columns) {
         long width = columns.stream().mapToLong(ColumnEncoding::width).sum();
         double bytes =
                 (double) rows * (double) (Float.BYTES * width + (long) Double.BYTES * columns.size() + ROW_BYTES);

@@ -18,17 +18,17 @@ public final class MemoryTable {
         this.table = table.copy();
     }
 
-    TextTable read(Selection selection) {
+    public TextTable read(Selection selection) {
         return read(table, selection);
     }
 
-    static TextTable read(Table table, Selection selection) {
+    public static TextTable read(Table table, Selection selection) {
         return read(name(table), table.columnNames(), table.rowCount(), selection, row -> table.columns().stream()
                 .map(column -> column.isMissing(row) ? null : column.get(row))
                 .toArray());
     }
 
-    static TextTable read(List<? extends Map<String, ?>> rows, Selection selection) {
+    public static TextTable read(List<? extends Map<String, ?>> rows, Selection selection) {
         List<String> names = rows.stream()
                 .flatMap(row -> row.keySet().stream())
                 .distinct()

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Reads a number as people write it: 1,234.5, 3,82E+00, $5, (12), 33.1 g. Not thread-safe. */
-final class NumberParser {
+public final class NumberParser {
     private static final int MAX_LENGTH = 100, EXACT_DIGITS = 15;
     private static final double[] POWERS = IntStream.rangeClosed(0, EXACT_DIGITS)
             .mapToDouble(n -> Math.pow(10, n))
@@ -22,12 +22,12 @@ final class NumberParser {
     private final Matcher accounting = ACCOUNTING.matcher("");
 
     /** The unit of the last number; empty if it had none. */
-    String unit = "";
+    public String unit = "";
 
     /** Whether any number so far had a decimal mark, or a thousands mark. */
     boolean sawDecimal, sawThousands;
 
-    NumberParser(char decimal) {
+    public NumberParser(char decimal) {
         this.decimal = decimal;
         matcher = (decimal == '.' ? WITH_POINT : WITH_COMMA).matcher("");
     }
@@ -46,12 +46,12 @@ final class NumberParser {
         return !Double.isNaN(new NumberParser(decimal).parse(TextColumn.Cursor.on(text)));
     }
 
-    static boolean isNumber(String text) {
+    public static boolean isNumber(String text) {
         return isNumber(text, '.') || isNumber(text, ',');
     }
 
     /** NaN unless the text is a number within the range of a float. */
-    double parse(TextColumn.Cursor cell) {
+    public double parse(TextColumn.Cursor cell) {
         unit = "";
         double value = plain(cell);
         if (Double.isNaN(value)) value = decorated(cell.text());

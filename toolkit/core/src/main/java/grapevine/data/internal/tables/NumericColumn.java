@@ -9,9 +9,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** A column read as numbers or dates, with a part from each file. Each file may write them in its own way. */
-record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
+public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
 
-    static NumericColumn numbers(List<TextColumn> texts, CellFormat format) {
+    public static NumericColumn numbers(List<TextColumn> texts, CellFormat format) {
         return new NumericColumn(
                 ColumnEncoding.Type.NUMBER,
                 texts.stream()
@@ -19,7 +19,7 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
                         .toList());
     }
 
-    static NumericColumn dates(List<TextColumn> texts, CellFormat format) {
+    public static NumericColumn dates(List<TextColumn> texts, CellFormat format) {
         return new NumericColumn(
                 ColumnEncoding.Type.DATE,
                 texts.stream()
@@ -27,7 +27,7 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
                         .toList());
     }
 
-    int valid() {
+    public int valid() {
         return parts.stream().mapToInt(part -> part.valid).sum();
     }
 
@@ -45,7 +45,7 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
     }
 
     /** Whether each file has only values of one unit, and missing ones. */
-    boolean isValid() {
+    public boolean isValid() {
         return valid() > 0 && invalid() == 0 && parts.stream().allMatch(part -> part.firstOtherUnit < 0);
     }
 
@@ -57,7 +57,7 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
                 .orElse("");
     }
 
-    double[] values() {
+    public double[] values() {
         return parts.size() == 1
                 ? parts.get(0).values
                 : parts.stream()
@@ -87,11 +87,11 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
                 .findFirst();
     }
 
-    void report(Report report, String remedy) {
+    public void report(Report report, String remedy) {
         for (ParsedColumn part : parts) part.report(report, type.needed, unit(), remedy);
     }
 
-    void reportMissing(Report report, String needed, UnaryOperator<String> remedy) {
+    public void reportMissing(Report report, String needed, UnaryOperator<String> remedy) {
         for (ParsedColumn part : parts)
             if (part.firstMissing >= 0)
                 report.problem(

@@ -9,22 +9,22 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** An attempt to read all cells of a column as numbers or as dates, with the cells that did not fit. */
-final class ParsedColumn {
+public final class ParsedColumn {
     /** A cell of Excel that is shown as a time and has more days is a date, from the year 1927 on. */
-    static final int LONGEST_TIME = 10_000;
+    public static final int LONGEST_TIME = 10_000;
 
     private static final int SUMMARY_ROWS = 3; // at the end, among which a sum without a name is looked for
 
     final TextColumn text;
 
     /** NaN where a cell is missing or invalid. */
-    final double[] values;
+    public final double[] values;
 
     /** The number of cells that were read, of these without a unit, and of those that are neither read nor missing. */
     int valid, bare, invalid;
 
     /** The rows that are neither read nor missing. */
-    final BitSet invalidRows = new BitSet();
+    public final BitSet invalidRows = new BitSet();
 
     /** The first row of each kind; -1 if there is none. */
     int firstBare = -1, firstInvalid = -1, firstMissing = -1, firstOtherUnit = -1;
@@ -33,15 +33,15 @@ final class ParsedColumn {
     final BitSet times = new BitSet();
 
     /** The unit of the first number; null if there is no number but a bare 0, which fits any unit. */
-    String unit;
+    public String unit;
 
     /** The conventions that the cells used; null where they used none. */
     String decimal;
 
-    Boolean dayFirst;
+    public Boolean dayFirst;
 
     /** The decimal mark that was tried. */
-    char mark = '.';
+    public char mark = '.';
 
     /** Whether dates have the month first and dots between their parts, which is rare. */
     boolean dottedMonthFirst;
@@ -74,7 +74,7 @@ final class ParsedColumn {
         }
     }
 
-    boolean isMostlyValid() {
+    public boolean isMostlyValid() {
         return valid > 0 && valid >= invalid;
     }
 
@@ -90,7 +90,7 @@ final class ParsedColumn {
      * Reads numbers. The decimal mark is the user's, else the one that fits more cells, else that of the table, else
      * the one that suits the training rows, whose column is {@code trained} or null.
      */
-    static ParsedColumn numbers(TextColumn text, CellFormat format, ColumnEncoding trained) {
+    public static ParsedColumn numbers(TextColumn text, CellFormat format, ColumnEncoding trained) {
         if (format.decimal() != null && !text.typed)
             return withMark(text, format, format.decimal().charAt(0));
         char mark = text.tableDecimal == ',' ? ',' : '.', other = mark == ',' ? '.' : ',';
@@ -150,7 +150,7 @@ final class ParsedColumn {
         return false;
     }
 
-    static ParsedColumn withMark(TextColumn text, CellFormat format, char mark) {
+    public static ParsedColumn withMark(TextColumn text, CellFormat format, char mark) {
         NumberParser parser = new NumberParser(mark);
         ParsedColumn column = new ParsedColumn(text, format, parser::parse, () -> parser.unit);
         column.mark = mark;
@@ -163,7 +163,7 @@ final class ParsedColumn {
     }
 
     /** Reads dates. The order of day and month is the user's, else the one that fits more cells, else that of {@code like}, which may be null. */
-    static ParsedColumn dates(TextColumn text, CellFormat format, ColumnEncoding like) {
+    public static ParsedColumn dates(TextColumn text, CellFormat format, ColumnEncoding like) {
         ParsedColumn column = inBestOrder(text, format, like);
         // Times are never negative, except in a model of 0.4.0 that learned the long ones as dates of 1900.
         if (column.valid > 0) column.findTimes(like == null || like.scaling().mean() >= 0 ? text.timeZero : 0);
@@ -203,7 +203,7 @@ final class ParsedColumn {
         return best;
     }
 
-    static ParsedColumn inOrder(TextColumn text, CellFormat format, boolean dayFirst) {
+    public static ParsedColumn inOrder(TextColumn text, CellFormat format, boolean dayFirst) {
         ParsedColumn column = new ParsedColumn(text, format, cell -> DateParser.parse(cell.text(), dayFirst), () -> "");
         column.dayFirst = dayFirst;
         column.dottedMonthFirst = !dayFirst && column.valid > 0 && DateParser.isDotted(text.cell(column.firstBare));
@@ -228,7 +228,7 @@ final class ParsedColumn {
     }
 
     /** Reports the guesses, and the first cell that is not {@code needed} or has not the expected unit. */
-    void report(Report report, String needed, String expectedUnit, String remedy) {
+    public void report(Report report, String needed, String expectedUnit, String remedy) {
         int odd = firstOtherUnit;
         if (unit != null && !unit.equals(expectedUnit))
             odd = IntStream.range(0, values.length)
@@ -250,7 +250,7 @@ final class ParsedColumn {
     }
 
     /** Reports an unclear decimal mark, before the numbers are written anew. */
-    void reportAmbiguity(Report report) {
+    public void reportAmbiguity(Report report) {
         if (ambiguity != null) report.problem(ambiguity);
     }
 

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Collects the guesses and problems of one reading, so that all are told at once. */
-final class Report {
+public final class Report {
     private static final int MAX_PROBLEMS = 50;
 
     private final Set<String> notes = new LinkedHashSet<>();
@@ -19,36 +19,36 @@ final class Report {
     private Report findings;
 
     /** For what checks of the folder, the sites and the split have found; see {@link Metadata#findings}. */
-    Report findings() {
+    public Report findings() {
         if (findings == null) findings = new Report();
         return findings;
     }
 
-    void note(String line) {
+    public void note(String line) {
         notes.add(line);
     }
 
     /** A guess that may hold for several columns, whose names replace the {} in one line. */
-    void note(String line, String column) {
+    public void note(String line, String column) {
         notes.add(line);
         columnNotes.computeIfAbsent(line, first -> new LinkedHashSet<>()).add(column);
     }
 
-    void problem(String line) {
+    public void problem(String line) {
         problems.add(line);
     }
 
-    int problems() {
+    public int problems() {
         return problems.size();
     }
 
     /** A note without the option that overrules it. */
-    static String withoutOption(String note) {
+    public static String withoutOption(String note) {
         return note.replaceFirst("; [^;]* overrules$", "");
     }
 
     /** Replaces an error's advice to call an option of {@code Csv}, for readers that have none. */
-    static <T> T withoutOptions(Supplier<T> read) {
+    public static <T> T withoutOptions(Supplier<T> read) {
         try {
             return read.get();
         } catch (IllegalArgumentException e) {
@@ -64,7 +64,7 @@ final class Report {
     }
 
     /** A second way to read what was refused. If it fails too, the first error stands. */
-    static <T> T orThrow(IllegalArgumentException first, Supplier<T> second) {
+    public static <T> T orThrow(IllegalArgumentException first, Supplier<T> second) {
         try {
             return second.get();
         } catch (IllegalArgumentException again) {
@@ -73,7 +73,7 @@ final class Report {
         }
     }
 
-    List<String> notes() {
+    public List<String> notes() {
         return notes.stream()
                 .map(line -> columnNotes.containsKey(line)
                         ? line.replace("{}", Cells.listed(List.copyOf(columnNotes.get(line))))
@@ -82,7 +82,7 @@ final class Report {
     }
 
     /** Throws an {@link IllegalArgumentException} with a line for each problem, if there are any. */
-    void requireNoProblems() {
+    public void requireNoProblems() {
         if (problems.isEmpty()) return;
         throw new IllegalArgumentException(problems.stream().limit(MAX_PROBLEMS).collect(Collectors.joining("\n"))
                 + (problems.size() > MAX_PROBLEMS ? "\nand " + (problems.size() - MAX_PROBLEMS) + " more" : ""));

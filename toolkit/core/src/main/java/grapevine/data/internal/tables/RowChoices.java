@@ -40,24 +40,24 @@ public record RowChoices(List<String> latest, String groups, int length, int hor
     }
 
     /** The option that holds out rows, for messages. */
-    String call() {
+    public String call() {
         return groups != null ? "holdOutGroups" : times().isEmpty() ? "holdOutLastRows" : "holdOutLatest";
     }
 
-    boolean hasWindows() {
+    public boolean hasWindows() {
         return length > 0;
     }
 
-    List<String> times() {
+    public List<String> times() {
         return Objects.requireNonNullElse(latest, List.of());
     }
 
     /** The columns whose values tell one series from another. */
-    List<String> ids() {
+    public List<String> ids() {
         return Stream.of(groups, series).filter(Objects::nonNull).toList();
     }
 
-    List<String> columns() {
+    public List<String> columns() {
         return Stream.concat(times().stream(), ids().stream()).toList();
     }
 }

@@ -9,7 +9,7 @@ package grapevine.data.internal.tables;
  *     refused, or else it could be told from the ordinary file without these rows
  */
 public record RowDependence(String what, String remedy, boolean unusual) {
-    static final RowDependence
+    public static final RowDependence
             MERGED_CELLS = new RowDependence("the values of merged cells", "give each row its own values", false),
             QUOTES =
                     new RowDependence("the meaning of quotes", "remove the quotes that do not enclose one cell", false),

@@ -8,13 +8,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Gives each column of one or more tables its role and type: label, client, feature, or left out. */
-final class Schema {
-    final List<TypedColumn> features = new ArrayList<>();
-    final List<ColumnSummary> summary = new ArrayList<>();
-    final TypedColumn label;
+public final class Schema {
+    public final List<TypedColumn> features = new ArrayList<>();
+    public final List<ColumnSummary> summary = new ArrayList<>();
+    public final TypedColumn label;
 
     /** Null if neither a column nor the files name the clients. */
-    final TypedColumn clients;
+    public final TypedColumn clients;
 
     private final List<TextTable> tables;
     private final TextTable first;
@@ -26,7 +26,7 @@ final class Schema {
     private final Set<Integer> words, keep, leaveOut;
 
     /** Converts the tables, whose text is released; throws with all problems that their columns have. */
-    Schema(String name, List<TextTable> tables, TableOptions options, Report report) {
+    public Schema(String name, List<TextTable> tables, TableOptions options, Report report) {
         this.name = name;
         this.tables = tables;
         this.options = options;
@@ -70,7 +70,7 @@ final class Schema {
                 name + " needs at least 2 different labels in " + options.label() + ", got " + label.encoding.words());
         Records.require(forecasts || !features.isEmpty(), name + " needs a column of features with values, got none");
         for (TypedColumn feature : features)
-            if (!keep.contains(first.find(feature.encoding.name())) && Leakage.repeatsLabel(feature, label))
+            if (!keep.contains(first.find(feature.encoding.name())) && LabelLeaks.repeatsLabel(feature, label))
                 report.note("warning: " + feature.encoding.name() + " repeats the label; call "
                         + Cells.call("leaveOut", feature.encoding.name()) + " unless new rows will have it");
         SiteWarnings.warn(label, features, sites, report.findings());
@@ -162,13 +162,13 @@ final class Schema {
         String name = first.names().get(c);
         boolean unnamed = first.isUnnamed(c)
                 && (name.startsWith("Unnamed: 0") || IntStream.range(0, c).allMatch(first::isUnnamed));
-        boolean idName = Leakage.hasIdName(first.names(), c);
-        String index = Leakage.index(parts, numbers, unnamed, idName, options.format());
+        boolean idName = LabelLeaks.hasIdName(first.names(), c);
+        String index = LabelLeaks.index(parts, numbers, unnamed, idName, options.format());
         if (index != null) {
             report.note("left out " + name + ": " + index + "; "
                     + Cells.call(numbers.isValid() ? "keep" : "words", name) + " overrules");
             describe(c, "left out: " + index);
-        } else if ((idName && Leakage.canBeIds(numbers)) || Leakage.isCounter(numbers))
+        } else if ((idName && LabelLeaks.canBeIds(numbers)) || LabelLeaks.isCounter(numbers))
             report.note("warning: " + name + " looks like an id or a counter, but is a feature; call "
                     + Cells.call("leaveOut", name) + " or " + Cells.call("keep", name));
         return index != null;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param earlier whether the cells are read as release 0.4.0 did
  * @param elsewhere the columns that the file need not have, since its folders give them
  */
-record Selection(
+public record Selection(
         String label,
         List<String> needed,
         List<String> optional,
@@ -30,7 +30,7 @@ record Selection(
         List<String> elsewhere) {
 
     /** Which summary rows are skipped. */
-    enum Totals {
+    public enum Totals {
         NONE,
         /** Only a last one. Others get a warning, so that no row decides whether another is read. */
         LAST,
@@ -38,17 +38,17 @@ record Selection(
     }
 
     /** Some columns of rows that are not for training. */
-    Selection(String label, List<String> needed, List<String> optional, Totals totals) {
+    public Selection(String label, List<String> needed, List<String> optional, Totals totals) {
         this(label, needed, optional, null, totals, false, List.of());
     }
 
     /** Some columns of the table that has these options. */
-    static Selection of(TableOptions options, List<String> needed, List<String> optional) {
+    public static Selection of(TableOptions options, List<String> needed, List<String> optional) {
         return new Selection(options.label(), needed, optional, null, Totals.ALL, options.earlier(), List.of());
     }
 
     /** The columns for training. One of several files need not have those that are left out. */
-    static Selection of(TableOptions options, boolean several) {
+    public static Selection of(TableOptions options, boolean several) {
         List<String> needed = new ArrayList<>(List.of(options.label()));
         needed.addAll(options.words());
         needed.addAll(options.keep());
@@ -68,12 +68,12 @@ record Selection(
     }
 
     /** The same for a file whose folders give these columns. */
-    Selection besides(List<String> columns) {
+    public Selection besides(List<String> columns) {
         return new Selection(label, needed, optional, leaveOut, totals, earlier, columns);
     }
 
     /** Whether the cells of a column with this name are wanted. */
-    boolean stores(String column) {
+    public boolean stores(String column) {
         if (leaveOut != null) return Cells.find(leaveOut, column) < 0;
         return Cells.find(needed, column) >= 0 || Cells.find(optional, column) >= 0;
     }
@@ -83,7 +83,7 @@ record Selection(
     }
 
     /** Checks the header, which messages call {@code place}, and tells the table which columns to skip. */
-    void apply(TextTable table, String place, String remedy) {
+    public void apply(TextTable table, String place, String remedy) {
         List<String> names = table.names();
         String got = ", got [" + Cells.listed(names) + "]";
         if (leaveOut != null)

@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Warns where sites disagree about labels, categories, units or gaps. Such faults look like heterogeneity. */
-final class SiteWarnings {
+public final class SiteWarnings {
 
     private SiteWarnings() {}
 
@@ -30,7 +30,7 @@ final class SiteWarnings {
         GapCodes.warn(all, sites, report);
     }
 
-    static void warn(String mismatch, Report report) {
+    public static void warn(String mismatch, Report report) {
         if (mismatch != null) report.note("warning: " + mismatch);
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The rows of each site, for the checks that compare sites. */
-final class Sites {
+public final class Sites {
 
     /** Sites with fewer values show too little to be compared. */
     static final int MIN_ROWS = 5;
@@ -16,7 +16,7 @@ final class Sites {
     private final List<int[]> rows = new ArrayList<>();
 
     /** {@code clients} is null if the table names none. Of a large site, evenly spaced rows are taken. */
-    Sites(TypedColumn clients) {
+    public Sites(TypedColumn clients) {
         int count = clients == null ? 0 : clients.encoding.width();
         names = count < 2 || count > MAX_SITES ? List.of() : clients.encoding.words();
         if (names.isEmpty()) return;

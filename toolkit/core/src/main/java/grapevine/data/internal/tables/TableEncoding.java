@@ -3,13 +3,10 @@ package grapevine.data.internal.tables;
 import grapevine.core.Records;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tech.tablesaw.api.Table;
 
 /**
  * The encoding that was fitted on the training rows, for new rows. These need the feature columns, by name and in any
@@ -48,7 +45,7 @@ public record TableEncoding(
         missing = List.copyOf(missing);
     }
 
-    static TableEncoding of(String label, List<ColumnEncoding> columns, TableOptions options, Dialect dialect) {
+    public static TableEncoding of(String label, List<ColumnEncoding> columns, TableOptions options, Dialect dialect) {
         CellEdits edits = options.edits().equals(CellEdits.NONE) ? null : options.edits();
         RowChoices windows = options.rows().hasWindows() ? options.rows() : null;
         return new TableEncoding(
@@ -86,22 +83,7 @@ public record TableEncoding(
                 .toList();
     }
 
-    /** The features of the rows of a file in any dialect. */
-    public float[] encode(Path file) {
-        return NewRows.of(this, file).features;
-    }
-
-    /** The features of the rows of a table. */
-    public float[] encode(Table table) {
-        return NewRows.of(this, table).features;
-    }
-
-    /** The features of rows that map names of columns to numbers, strings or dates. */
-    public float[] encode(List<? extends Map<String, ?>> rows) {
-        return rows.isEmpty() ? new float[0] : NewRows.of(this, rows).features;
-    }
-
-    float[] features(TextTable table, CellFormat format, Report report) {
+    public float[] features(TextTable table, CellFormat format, Report report) {
         MemoryBudget.ofHeap().requireFeatures(table.name(), table.rows(), columns);
         List<double[]> values = columns.stream()
                 .map(column -> values(column, table, format, report))
@@ -132,7 +114,7 @@ public record TableEncoding(
     }
 
     /** The features of some rows, from the values of each column. */
-    float[] features(List<double[]> values, int[] rows) {
+    public float[] features(List<double[]> values, int[] rows) {
         int width = rowWidth();
         float[] features = new float[rows.length * width];
         int[] starts = new int[values.get(0).length];

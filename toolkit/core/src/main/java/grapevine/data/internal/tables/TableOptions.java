@@ -28,14 +28,14 @@ public record TableOptions(
         boolean earlier) {
 
     /** The columns that say where, when and of whom a row is, and those that are corrected. */
-    List<String> otherColumns() {
+    public List<String> otherColumns() {
         return Stream.of(Stream.ofNullable(clients).toList(), rows.columns(), edits.columns())
                 .flatMap(List::stream)
                 .toList();
     }
 
     /** Whether the user declared a column of this table as words. */
-    boolean isWords(TextTable table, String column) {
+    public boolean isWords(TextTable table, String column) {
         return words.stream().anyMatch(word -> table.find(word) == table.find(column));
     }
 

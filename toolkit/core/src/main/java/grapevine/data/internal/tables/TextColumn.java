@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 
 /** The cells of a column before its type is known, packed as UTF-8. */
-final class TextColumn {
+public final class TextColumn {
     /** Ends each cell, and occurs in none. */
     private static final byte END = 0;
 
@@ -24,22 +24,22 @@ final class TextColumn {
     private long characters;
 
     /** The decimal mark that the rest of its table shows; 0 if unknown. */
-    char tableDecimal;
+    public char tableDecimal;
 
     /** Whether its cells were numbers in memory, whose text has a decimal point. */
-    boolean typed;
+    public boolean typed;
 
     /** What its file says about its cells. */
-    Declared declared = Declared.NOTHING;
+    public Declared declared = Declared.NOTHING;
 
     /** Instead of that, for the reader of 0.4.0: whether it has declared categories that look like no words. */
-    boolean nominal;
+    public boolean nominal;
 
     /** The day, counted from 1970, at which its times of 24 hours or more begin; 0 if it has none. */
-    long timeZero;
+    public long timeZero;
 
     /** The separator of its file; empty for a table in memory. */
-    String separator = "";
+    public String separator = "";
 
     /** A column whose messages name a row by {@code place}, such as {@code own.csv line 3}. */
     TextColumn(String name, IntFunction<String> place) {
@@ -48,14 +48,14 @@ final class TextColumn {
     }
 
     /** A column of these cells, about which no message is made. */
-    static TextColumn of(List<String> cells) {
+    public static TextColumn of(List<String> cells) {
         TextColumn column = new TextColumn("", row -> "");
         cells.forEach(column::add);
         return column;
     }
 
     /** A copy of the first cells. */
-    TextColumn head(int rows) {
+    public TextColumn head(int rows) {
         TextColumn head = new TextColumn(name, place);
         head.tableDecimal = tableDecimal;
         for (Cursor cell = cursor(); head.size < rows && cell.advance(); ) head.add(cell.bytes, cell.from, cell.to);
@@ -63,7 +63,7 @@ final class TextColumn {
     }
 
     /** Replaces each cell by what a function makes of it and its row, or drops it for null. */
-    void rewrite(BiFunction<String, Integer, String> change) {
+    public void rewrite(BiFunction<String, Integer, String> change) {
         TextColumn next = new TextColumn(name, place);
         int row = 0;
         for (Cursor cell = cursor(); cell.advance(); ) {
@@ -105,7 +105,7 @@ final class TextColumn {
         filled = 0;
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
@@ -123,37 +123,37 @@ final class TextColumn {
     }
 
     /** One cell, in linear time: for messages. */
-    String cell(int row) {
+    public String cell(int row) {
         Cursor cells = cursor();
         for (int i = 0; i <= row; i++) cells.advance();
         return cells.text();
     }
 
     /** The message about a cell that cannot be used. */
-    String problem(int row, String needs, String remedy) {
+    public String problem(int row, String needs, String remedy) {
         return place.apply(row) + " needs " + needs + " in " + Cells.shown(name) + ", got " + Cells.shown(cell(row))
                 + "; " + remedy;
     }
 
     /** A cursor before the first cell. */
-    Cursor cursor() {
+    public Cursor cursor() {
         closeChunk();
         open = new byte[0];
         return new Cursor(chunks.iterator());
     }
 
     /** Walks over the cells. The current one is in {@code bytes}, between {@code from} and {@code to}. */
-    static final class Cursor {
+    public static final class Cursor {
         private final Iterator<byte[]> chunks;
-        byte[] bytes = new byte[0];
-        int from, to = -1;
+        public byte[] bytes = new byte[0];
+        public int from, to = -1;
 
         private Cursor(Iterator<byte[]> chunks) {
             this.chunks = chunks;
         }
 
         /** A cursor on this one cell. */
-        static Cursor on(String cell) {
+        public static Cursor on(String cell) {
             Cursor cursor = new Cursor(List.of((cell + (char) END).getBytes(StandardCharsets.UTF_8))
                     .iterator());
             cursor.advance();
@@ -161,7 +161,7 @@ final class TextColumn {
         }
 
         /** Moves to the next cell; false if there is none. */
-        boolean advance() {
+        public boolean advance() {
             from = to + 1;
             if (from == bytes.length) {
                 if (!chunks.hasNext()) return false;
@@ -174,7 +174,7 @@ final class TextColumn {
             return true;
         }
 
-        String text() {
+        public String text() {
             return new String(bytes, from, to - from, StandardCharsets.UTF_8);
         }
     }

@@ -8,15 +8,18 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The cells of one file or table as text, by column. */
-final class TextTable {
+public final class TextTable {
     private static final int SAMPLE = 200; // rows that show the decimal mark of the table
 
     /** So many cells are kept of a column that is left out, to see whether it holds sorted times. */
-    static final int SAMPLED_ROWS = 2000;
+    public static final int SAMPLED_ROWS = 2000;
 
     private static final int SAMPLED_LENGTH = 60;
+    private static final Pattern GROUP = Pattern.compile(
+            "(?i:(.*[ _.-])?id|id[ _.-].*|(patient|subject|subj|participant|person|individual|user|customer|student|speaker|animal)[ _.]?(#|id|n[or]\\.?|num(ber)?)?)|.*[a-z](Id|ID)");
 
     private String name, site = "";
     private final String unit;
@@ -29,19 +32,19 @@ final class TextTable {
     private int rows;
 
     /** How its reader let rows depend on each other. */
-    final List<RowDependence> dependences = new ArrayList<>();
+    public final List<RowDependence> dependences = new ArrayList<>();
 
     /** The labels of the rows that are skipped or kept depending on the rows around them. */
-    final List<String> doubtfulLabels = new ArrayList<>();
+    public final List<String> doubtfulLabels = new ArrayList<>();
 
     /** The encoding in which its file was read since it is not UTF-8; otherwise null. */
-    Charset guessedCharset;
+    public Charset guessedCharset;
 
     /** Whether quotes were read as text since some of them enclose no cell. */
-    boolean guessedQuotesAsText;
+    public boolean guessedQuotesAsText;
 
     /** An empty table; {@code unit} is what messages count, "line" or "row". */
-    TextTable(String name, List<String> header, String unit) {
+    public TextTable(String name, List<String> header, String unit) {
         this.name = name;
         this.unit = unit;
         widen(header);
@@ -63,7 +66,7 @@ final class TextTable {
     }
 
     /** Appends a column that has this cell in all rows so far. */
-    void addColumn(String column, String cell, boolean stored) {
+    public void addColumn(String column, String cell, boolean stored) {
         int c = names.size();
         widen(List.of(column));
         if (!stored) skip(c);
@@ -71,23 +74,28 @@ final class TextTable {
             (stored ? columns[c] : samples[c]).add(cell);
     }
 
-    static String defaultName(int position) {
+    public static String defaultName(int position) {
         return "column " + (position + 1);
+    }
+
+    /** Whether a column has a name that ids of people or things usually have. */
+    public static boolean mayNameGroups(String name) {
+        return GROUP.matcher(name).matches();
     }
 
     /** Does not store the cells of this column, except for a {@link #sample}. */
     void skip(int column) {
         skipped[column] = true;
         samples[column] = new TextColumn(names.get(column), row -> name);
-        sampledRows[column] = SplitWarnings.mayNameGroups(names.get(column)) ? Integer.MAX_VALUE : SAMPLED_ROWS;
+        sampledRows[column] = mayNameGroups(names.get(column)) ? Integer.MAX_VALUE : SAMPLED_ROWS;
     }
 
-    boolean stores(int column) {
+    public boolean stores(int column) {
         return !skipped[column];
     }
 
     /** Adds stripped cells; those that lack at the end are empty. */
-    void add(long line, String[] cells) {
+    public void add(long line, String[] cells) {
         addLine(line);
         for (int c = 0; c < columns.length; c++) {
             String cell = c < cells.length ? cells[c] : "";
@@ -98,7 +106,7 @@ final class TextTable {
     }
 
     /** Adds a line of cells that end at these positions, with one byte between them. */
-    void add(long line, byte[] text, int[] ends) {
+    public void add(long line, byte[] text, int[] ends) {
         addLine(line);
         for (int c = 0; c < columns.length; c++)
             if (!skipped[c] || rows <= sampledRows[c])
@@ -111,7 +119,7 @@ final class TextTable {
     }
 
     /** Takes these rows out. The others keep their lines. */
-    void remove(BitSet some) {
+    public void remove(BitSet some) {
         if (some.isEmpty()) return;
         for (int c = 0; c < columns.length; c++)
             (skipped[c] ? samples[c] : columns[c]).rewrite((cell, row) -> some.get(row) ? null : cell);
@@ -121,18 +129,18 @@ final class TextTable {
     }
 
     /** Says in which subfolder its file lies, such as {@code west/}, and whose it is. */
-    void comesFrom(String subfolder, String site) {
+    public void comesFrom(String subfolder, String site) {
         name = subfolder + name;
         this.site = site;
     }
 
     /** The site that its file stands for; empty if none. */
-    String site() {
+    public String site() {
         return site;
     }
 
     /** The site of each row: the cell in this column, if it is given and stored, or else that of the file. */
-    List<String> sites(String column) {
+    public List<String> sites(String column) {
         if (column == null || !stores(column)) return Collections.nCopies(rows, site);
         Map<String, String> shared = new HashMap<>();
         List<String> sites = new ArrayList<>();
@@ -142,22 +150,22 @@ final class TextTable {
     }
 
     /** Whether it has the cells of this column. */
-    boolean stores(String column) {
+    public boolean stores(String column) {
         return find(column) >= 0 && !skipped[find(column)];
     }
 
     /** The cells of a column; of one that is left out, the short ones in the first rows, or all if they may be ids. */
-    TextColumn sample(String column) {
+    public TextColumn sample(String column) {
         return stores(column) ? columns[find(column)] : samples[find(column)];
     }
 
     /** A column from each of these tables. */
-    static List<TextColumn> parts(List<TextTable> tables, String column) {
+    public static List<TextColumn> parts(List<TextTable> tables, String column) {
         return tables.stream().map(table -> table.column(table.find(column))).toList();
     }
 
     /** Tells each column the table's decimal mark, for a column that does not show its own, such as 1.234 alone. */
-    void finish(String separator) {
+    public void finish(String separator) {
         boolean point = false, comma = false;
         for (TextColumn column : columns) {
             if (column.typed) continue;
@@ -180,7 +188,7 @@ final class TextTable {
     }
 
     /** The position of a column, or -1. The empty name means the first column without a name. */
-    int find(String column) {
+    public int find(String column) {
         if (positions.containsKey(column)) return positions.get(column);
         return column.isEmpty() ? header.indexOf("") : Cells.find(names, column);
     }
@@ -190,24 +198,24 @@ final class TextTable {
         return header.get(column).matches("|Unnamed: [\\d.]+|\\.\\.\\.\\d+");
     }
 
-    TextColumn column(int position) {
+    public TextColumn column(int position) {
         return columns[position];
     }
 
     /** The line of a row in its file. */
-    long line(int row) {
+    public long line(int row) {
         return lines[row];
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
-    List<String> names() {
+    public List<String> names() {
         return Collections.unmodifiableList(names);
     }
 
-    int rows() {
+    public int rows() {
         return rows;
     }
 }

@@ -6,11 +6,11 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 
 /** A column whose type is decided, with a number or the position of a word for each row; NaN where one is missing. */
-final class TypedColumn {
-    final ColumnEncoding encoding;
-    final double[] values;
+public final class TypedColumn {
+    public final ColumnEncoding encoding;
+    public final double[] values;
 
-    TypedColumn(ColumnEncoding encoding, double[] values) {
+    public TypedColumn(ColumnEncoding encoding, double[] values) {
         this.encoding = encoding;
         this.values = values;
     }
@@ -19,7 +19,7 @@ final class TypedColumn {
         this(words.encoding(), words.values);
     }
 
-    boolean isWords() {
+    public boolean isWords() {
         return encoding.type() == ColumnEncoding.Type.WORDS;
     }
 
@@ -50,13 +50,13 @@ final class TypedColumn {
                         .toArray());
     }
 
-    double[] at(int[] rows) {
+    public double[] at(int[] rows) {
         double[] some = new double[rows.length];
         for (int i = 0; i < rows.length; i++) some[i] = values[rows[i]];
         return some;
     }
 
-    int missing() {
+    public int missing() {
         int count = 0;
         for (double value : values) if (Double.isNaN(value)) count++;
         return count;

@@ -4,12 +4,12 @@ import java.util.BitSet;
 import java.util.List;
 
 /** Finds the rows whose label is missing, so that they can be counted or left out before anything else is read. */
-final class UnlabelledRows {
+public final class UnlabelledRows {
 
     private UnlabelledRows() {}
 
     /** Among numbers, marks such as a dash count too. */
-    static BitSet of(TextColumn labels, CellFormat format, boolean literal) {
+    public static BitSet of(TextColumn labels, CellFormat format, boolean literal) {
         ParsedColumn numbers = literal ? null : ParsedColumn.numbers(labels, format, null);
         boolean numeric = numbers != null && numbers.valid > 0 && numbers.invalid == 0;
         BitSet missing = new BitSet();
@@ -21,7 +21,7 @@ final class UnlabelledRows {
     }
 
     /** Takes these rows out of the tables, with a note of their number. Among {@code declared} classes, NA is one. */
-    static void drop(List<TextTable> tables, TableOptions options, boolean declared, Report report) {
+    public static void drop(List<TextTable> tables, TableOptions options, boolean declared, Report report) {
         int count = 0;
         for (TextTable table : tables) {
             BitSet missing = of(
@@ -38,12 +38,12 @@ final class UnlabelledRows {
         note(count, report);
     }
 
-    static void note(long count, Report report) {
+    public static void note(long count, Report report) {
         if (count > 0) report.note("left out " + Cells.count(count, "row") + " without a label");
     }
 
     /** The remedy for so many rows without a label. */
-    static String remedy(long count) {
+    public static String remedy(long count) {
         return "call dropUnlabelled(true) to leave out " + (count == 1 ? "this row" : "the " + count + " such rows");
     }
 }

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** A column read as categories, which are numbered by first appearance. */
-final class WordColumn {
+public final class WordColumn {
     /** Counting stops here, far beyond any number of categories that can be used. */
-    static final int MAX_COUNTED = 100_000;
+    public static final int MAX_COUNTED = 100_000;
 
     /** 2 before 10, and words after numbers. */
     static final Comparator<String> ORDER = Comparator.<String>comparingDouble(word -> word.matches("-?\\d+([.,]\\d*)?")
@@ -63,7 +63,7 @@ final class WordColumn {
     }
 
     /** What the spellings of a category share; 1 and 1.0 are one. */
-    static String key(String word) {
+    public static String key(String word) {
         String key = Cells.key(word);
         return NUMBER.matcher(key).matches()
                 ? new BigDecimal(key.replace(',', '.')).stripTrailingZeros().toPlainString()

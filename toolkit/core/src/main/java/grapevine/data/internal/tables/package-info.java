@@ -1,2 +1,2 @@
-/** Reads tables as people save them, infers the types of their columns, and encodes their rows as features. */
+/** Holds the cells of tables, infers the types of their columns, and encodes their rows as features. */
 package grapevine.data.internal.tables;

@@ -2,7 +2,7 @@ package grapevine.studies.internal.metainf;
 
 import static grapevine.core.Records.require;
 
-import grapevine.data.internal.tables.NamedColumns;
+import grapevine.data.internal.tables.loading.NamedColumns;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

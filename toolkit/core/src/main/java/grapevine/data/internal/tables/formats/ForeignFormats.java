@@ -1,0 +1,137 @@
+package grapevine.data.internal.tables.formats;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/** Refuses files that hold no table that can be read, by the name of their format and with a way out. */
+final class ForeignFormats {
+    private static final String AS_XLSX = "; save it as xlsx or CSV", UNPACK = "; unpack it";
+    private static final String ARRAYS = "; read arrays with new Npz(file), or save them with numpy.savetxt";
+
+    /** By their first bytes. No signature is so short or so plain that a header could begin with it. */
+    private static final List<Signature> FILES = List.of(
+            new Signature(
+                    "\\xD0\\xCF\\x11\\xE0",
+                    "an Excel 97-2003 workbook (xls), or an Office file with a password" + AS_XLSX + ", without one"),
+            new Signature(
+                    "ARROW1\\x00|FEA1\\x00|FEA1.{0,60}\\x00{3}", "a Feather or Arrow file" + pandas("read_feather")),
+            new Signature(
+                    "\\xFF{4}..\\x00\\x00",
+                    "an Arrow stream; in Python, run pyarrow.ipc.open_stream(file).read_pandas().to_csv(\"table.csv\")"),
+            new Signature("PARE.{0,60}[\\x00-\\x08]", "an encrypted Parquet file; save it without encryption"),
+            new Signature("ORC[\\x00-\\x08\\x0A\\x11].{0,60}[\\x00-\\x08]", "an ORC file" + pandas("read_orc")),
+            new Signature("Obj\\x01", "an Avro file; in Python, run polars.read_avro(file).write_csv(\"table.csv\")"),
+            new Signature(
+                    "MATLAB \\d\\.\\d MAT-file.{100,110}(IM|MI)",
+                    "a MATLAB file; in MATLAB, run writetable(T, \"table.csv\"), or writematrix for a matrix"),
+            new Signature(
+                    "\\x89HDF\\r\\n",
+                    "an HDF5 file" + pandas("read_hdf") + " if pandas wrote it, or else export its arrays with h5py"),
+            new Signature(
+                    "CDF[\\x01\\x02\\x05]",
+                    "a NetCDF file; in Python, run xarray.open_dataset(file).to_dataframe().to_csv(\"table.csv\")"),
+            new Signature(
+                    "SQLite format 3\\x00",
+                    "an SQLite database; run sqlite3 -header -csv FILE \"select * from NAME\" > table.csv"),
+            new Signature(".{8}DUCK.\\x00", "a DuckDB database; in DuckDB, run COPY name TO 'table.csv'"),
+            new Signature(
+                    "\\x00\\x01\\x00\\x00Standard (Jet|ACE)", "an Access database; export the table as xlsx or CSV"),
+            new Signature(
+                    "\\x80[\\x02-\\x05]",
+                    "a Python pickle, which can run code; if you trust it"
+                            + pandas("read_pickle").replace("; in", ", in")),
+            new Signature(
+                    "RD[XAB][23]\\n[XAB]\\n", "an RData file; in R, run write.csv(get(load(file)[1]), \"table.csv\")"),
+            new Signature("X\\n\\x00{3}[\\x02\\x03]", "an RDS file; in R, run write.csv(readRDS(file), \"table.csv\")"),
+            new Signature(
+                    "<stata_dta>|[\\x66-\\x73][\\x01\\x02]\\x01[\\x00\\x01]", "a Stata file" + pandas("read_stata")),
+            new Signature("\\$FL[23]@\\(#\\)", "an SPSS file" + pandas("read_spss")),
+            new Signature(
+                    "\\x00{12}\\xC2\\xEA\\x81\\x60|HEADER RECORD\\*{7}LIB",
+                    "a SAS file; in Python, run pandas.read_sas(file, encoding=\"latin-1\").to_csv(\"table.csv\")"),
+            new Signature(
+                    "\\x93NUMPY",
+                    "a NumPy array (npy); in Python, run pandas.DataFrame(numpy.load(file)).to_csv(\"table.csv\")"),
+            new Signature(
+                    "%PDF-\\d", "a PDF document; ask for the table as xlsx or CSV, or copy it into a spreadsheet"),
+            new Signature(
+                    "\\x89PNG|\\xFF\\xD8\\xFF|GIF8[79]a.{0,8}[\\x00-\\x08]|II\\*\\x00|MM\\x00\\*|RIFF.{4}WEBP|BM.{4}\\x00{4}",
+                    "an image; read a folder of images with new ImageFolder(folder)"),
+            new Signature("BZh\\d1AY&SY", "a bzip2 file" + UNPACK),
+            new Signature("\\xFD7zXZ\\x00", "an xz file" + UNPACK),
+            new Signature("\\x28\\xB5\\x2F\\xFD", "a Zstandard file" + UNPACK),
+            new Signature("7z\\xBC\\xAF", "a 7z archive" + UNPACK),
+            new Signature("Rar!\\x1A", "a RAR archive" + UNPACK),
+            new Signature(".{257}ustar(\\x00|  \\x00)", "a tar archive" + UNPACK),
+            new Signature(
+                    "version https://git-lfs\\S+\\r?\\noid ",
+                    "a pointer of Git LFS instead of the file; run git lfs pull"),
+            new Signature(
+                    "(?i)(\\xEF\\xBB\\xBF)?\\s*(<\\?xml [^>]*>\\s*)?(<!doctype html|<html( |>\\s*<)|<table( [^>]*)?>\\s*<)",
+                    "a web page (HTML); download the raw file, or in Python, run"
+                            + " pandas.read_html(file)[0].to_csv(\"table.csv\")"),
+            new Signature(
+                    "(\\xEF\\xBB\\xBF)?\\s*<\\?xml .*(mso-application|office:spreadsheet|office:document)",
+                    "a spreadsheet in XML" + AS_XLSX),
+            new Signature(
+                    "(\\xEF\\xBB\\xBF)?\\s*(<\\?xml |<\\w+( [^<>]*)?>\\s*<(\\w+)[ >].*(</\\w+>|/>))",
+                    "an XML file" + pandas("read_xml")));
+
+    /** By the name of an entry. */
+    private static final List<Signature> ZIPS = List.of(
+            new Signature("xl/workbook\\.bin$", "a binary Excel workbook (xlsb)" + AS_XLSX),
+            new Signature("content\\.xml$", "an OpenDocument file (ods)" + AS_XLSX),
+            new Signature("Index/.*\\.iwa$", "an Apple Numbers file; export it as xlsx or CSV"),
+            new Signature("(word|ppt)/", "a Word or PowerPoint document; copy the table into a spreadsheet"),
+            new Signature(".*\\.npy$", "NumPy arrays (npz)" + ARRAYS),
+            new Signature(".*/data\\.pkl$", "a PyTorch file; save its tensors with numpy.savez, for new Npz(file)"));
+
+    private record Signature(Pattern start, String got) {
+        Signature(String start, String got) {
+            this(Pattern.compile(start, Pattern.DOTALL), got);
+        }
+
+        boolean begins(String text) {
+            return start.matcher(text).lookingAt();
+        }
+    }
+
+    private ForeignFormats() {}
+
+    private static String pandas(String reader) {
+        return "; in Python, run pandas." + reader + "(file).to_csv(\"table.csv\")";
+    }
+
+    /** Throws if a file with these first bytes, one in each character, has a known format. */
+    static void refuse(String name, String bytes) {
+        for (Signature format : FILES) if (format.begins(bytes)) throw refusal(name, format.got());
+    }
+
+    /** Throws unless a zip file is an Excel workbook. */
+    static void requireWorkbook(Path file) {
+        String name = String.valueOf(file.getFileName());
+        List<String> entries;
+        try (ZipFile zip = WorkbookParts.open(file)) {
+            entries = Collections.list(zip.getEntries()).stream()
+                    .map(ZipArchiveEntry::getName)
+                    .toList();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    name
+                            + " needs to be complete, got a cut or damaged workbook or zip file; copy it again, or save the table as CSV",
+                    e);
+        }
+        if (entries.stream().anyMatch(WorkbookParts::isMain)) return;
+        for (Signature format : ZIPS) if (entries.stream().anyMatch(format::begins)) throw refusal(name, format.got());
+        throw refusal(name, "a zip archive" + UNPACK);
+    }
+
+    static IllegalArgumentException refusal(String name, String got) {
+        return new IllegalArgumentException(name + " needs to be CSV, xlsx, Parquet, JSON or ARFF, got " + got);
+    }
+}

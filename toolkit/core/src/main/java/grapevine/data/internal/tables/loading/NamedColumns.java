@@ -1,0 +1,101 @@
+package grapevine.data.internal.tables.loading;
+
+import grapevine.data.internal.tables.CellFormat;
+import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.Dialect;
+import grapevine.data.internal.tables.MemoryBudget;
+import grapevine.data.internal.tables.MemoryTable;
+import grapevine.data.internal.tables.ParsedColumn;
+import grapevine.data.internal.tables.Report;
+import grapevine.data.internal.tables.Selection;
+import grapevine.data.internal.tables.TextColumn;
+import grapevine.data.internal.tables.TextTable;
+import grapevine.data.internal.tables.formats.TableFiles;
+import grapevine.internal.notes.UserNotes;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tech.tablesaw.api.Table;
+
+/**
+ * Some columns of a delimited file or a table, by name, for readers that have no options for the format. The format is
+ * inferred as for {@code Csv}, and guesses are printed.
+ */
+public final class NamedColumns {
+    private static final CellFormat FORMAT = new CellFormat(null, null, List.of());
+    private static final String REMEDY = "correct or remove the row";
+
+    private final TextTable table;
+
+    private NamedColumns(TextTable table) {
+        this.table = table;
+        if (table.rows() == 0) throw new IllegalArgumentException(table.name() + " needs at least 1 row, got none");
+    }
+
+    /** Reads these columns of a file; the first identifies the header. */
+    public static NamedColumns of(Path file, List<String> names) {
+        return Report.withoutOptions(() -> new NamedColumns(
+                TableFiles.read(file, Dialect.AUTO, selection(names), MemoryBudget.ofHeap(), NamedColumns::print)));
+    }
+
+    /** Copies these columns of a table. */
+    public static NamedColumns of(Table table, List<String> names) {
+        return new NamedColumns(MemoryTable.read(table, selection(names)));
+    }
+
+    private static Selection selection(List<String> names) {
+        return new Selection(names.get(0), names, List.of(), Selection.Totals.NONE); // "All" may be a name
+    }
+
+    /** The cells of a column, none of which may be empty. Those that differ in case or spacing get the first spelling. */
+    public List<String> texts(String name) {
+        TextColumn column = table.column(table.find(name));
+        List<String> texts = new ArrayList<>();
+        Map<String, String> spellings = new HashMap<>();
+        for (TextColumn.Cursor cell = column.cursor(); cell.advance(); ) {
+            if (cell.text().isEmpty())
+                throw new IllegalArgumentException(column.problem(texts.size(), "a text", REMEDY));
+            texts.add(spellings.computeIfAbsent(Cells.key(cell.text()), first -> Cells.composed(cell.text())));
+        }
+        return texts;
+    }
+
+    /** The cells of a column as they are spelled, none of which may be empty. */
+    public List<String> identifiers(String name) {
+        List<String> cells = cells(name);
+        int empty = cells.indexOf("");
+        if (empty >= 0)
+            throw new IllegalArgumentException(table.column(table.find(name)).problem(empty, "a text", REMEDY));
+        return cells;
+    }
+
+    /** The cells of a column as they are spelled, empty ones included. */
+    public List<String> cells(String name) {
+        List<String> cells = new ArrayList<>();
+        for (TextColumn.Cursor cell = table.column(table.find(name)).cursor(); cell.advance(); )
+            cells.add(Cells.composed(cell.text()));
+        return cells;
+    }
+
+    /** The numbers of a column, which must be > 0 and have this unit or none. */
+    public double[] positive(String name, String unit) {
+        TextColumn column = table.column(table.find(name));
+        ParsedColumn parsed = ParsedColumn.numbers(column, FORMAT, null);
+        Report report = new Report();
+        parsed.report(report, "a number > 0", parsed.unit == null || parsed.unit.isEmpty() ? "" : unit, REMEDY);
+        return Report.withoutOptions(() -> {
+            report.requireNoProblems();
+            for (int row = 0; row < parsed.values.length; row++)
+                if (!(parsed.values[row] > 0))
+                    throw new IllegalArgumentException(column.problem(row, "a number > 0", REMEDY));
+            report.notes().forEach(NamedColumns::print);
+            return parsed.values;
+        });
+    }
+
+    private static void print(String note) {
+        UserNotes.print("Table: " + Report.withoutOption(note));
+    }
+}

@@ -1,0 +1,169 @@
+package grapevine.data.internal.tables.loading;
+
+import grapevine.core.Records;
+import grapevine.data.internal.tables.CellEdits;
+import grapevine.data.internal.tables.CellFormat;
+import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.ColumnEncoding;
+import grapevine.data.internal.tables.DateParser;
+import grapevine.data.internal.tables.MemoryBudget;
+import grapevine.data.internal.tables.MemoryTable;
+import grapevine.data.internal.tables.NumberParser;
+import grapevine.data.internal.tables.Report;
+import grapevine.data.internal.tables.RowChoices;
+import grapevine.data.internal.tables.RowDependence;
+import grapevine.data.internal.tables.Selection;
+import grapevine.data.internal.tables.TableEncoding;
+import grapevine.data.internal.tables.TextTable;
+import grapevine.internal.notes.UserNotes;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import tech.tablesaw.api.Table;
+
+/** Rows to predict, encoded like the training rows. Guesses about them are printed. */
+public final class NewRows {
+
+    /** Example by example. */
+    public final float[] features;
+
+    /** The row, from 0, at which each window ends; empty if each row is an example. */
+    public final int[] ends;
+
+    /** The position of each row's class, or its number; empty unless the rows were read {@link #labelled}. */
+    public double[] labels = {};
+
+    /** How one row could change the reading of others; empty unless {@link #labelled} was asked for them. */
+    public List<RowDependence> dependences = List.of();
+
+    private final String name;
+    private final TextTable table;
+    private final Report report = new Report();
+
+    private NewRows(TableEncoding encoding, Function<Report, TextTable> source, boolean file) {
+        this(encoding, source, file, null);
+    }
+
+    /** With {@code classes}, which may be null, it also looks for {@link #dependences}. */
+    private NewRows(TableEncoding encoding, Function<Report, TextTable> source, boolean file, List<String> classes) {
+        table = source.apply(report);
+        name = table.name();
+        CellFormat format = new CellFormat(null, null, encoding.missing());
+        if (file) skipUnits(table, encoding, format);
+        RowDependences search = classes == null ? null : new RowDependences(table, encoding, classes, format);
+        if (encoding.edits() != null)
+            new CellEditor(encoding.edits(), encoding.clients(), format, report).correctLike(table, encoding.columns());
+        float[] rows = encoding.features(table, format, report);
+        if (search != null) dependences = search.afterCorrections();
+        RowChoices windows = encoding.windows();
+        if (windows == null) {
+            features = rows;
+            ends = new int[0];
+            return;
+        }
+        Series series = Series.of(table, windows, encoding.clients(), format, report);
+        ends = series.ends();
+        Records.require(
+                ends.length > 0, name + " needs a series of " + windows.length() + " rows for a window, got fewer");
+        MemoryBudget.ofHeap().requireFeatures(name, (long) ends.length * windows.length(), encoding.columns());
+        features = series.windows(rows, encoding.rowWidth(), ends);
+    }
+
+    /** The rows of a file in any dialect. One that has the labels too may need the rules of the training file. */
+    public static NewRows of(TableEncoding encoding, Path file) {
+        return told(() -> {
+            try {
+                return read(encoding, file, selection(encoding, List.of()));
+            } catch (IllegalArgumentException refused) {
+                return Report.orThrow(
+                        refused, () -> read(encoding, file, selection(encoding, List.of(encoding.label()))));
+            }
+        });
+    }
+
+    /**
+     * The rows of a file, with their labels.
+     *
+     * @param classes their names; empty if the labels are numbers to predict
+     * @param dependences whether to look for {@link #dependences}
+     */
+    public static NewRows labelled(TableEncoding encoding, Path file, List<String> classes, boolean dependences) {
+        return told(() -> {
+            Selection selection = selection(encoding, List.of(encoding.label()));
+            NewRows rows = new NewRows(encoding, cells(encoding, file, selection), true, dependences ? classes : null);
+            CellFormat format = new CellFormat(null, null, encoding.missing());
+            rows.labels = LabelColumn.read(rows.table, encoding.label(), classes, format, rows.report);
+            return rows;
+        });
+    }
+
+    private static NewRows read(TableEncoding encoding, Path file, Selection selection) {
+        return new NewRows(encoding, cells(encoding, file, selection), true);
+    }
+
+    private static Function<Report, TextTable> cells(TableEncoding encoding, Path file, Selection selection) {
+        return report -> SiteFile.alone(file).read(encoding.dialect(), selection, MemoryBudget.ofHeap(), report::note);
+    }
+
+    /** The rows of a table. */
+    public static NewRows of(TableEncoding encoding, Table table) {
+        return told(
+                () -> new NewRows(encoding, report -> MemoryTable.read(table, selection(encoding, List.of())), false));
+    }
+
+    /** Rows that map names of columns to numbers, strings or dates. */
+    public static NewRows of(TableEncoding encoding, List<? extends Map<String, ?>> rows) {
+        return told(
+                () -> new NewRows(encoding, report -> MemoryTable.read(rows, selection(encoding, List.of())), false));
+    }
+
+    private static Selection selection(TableEncoding encoding, List<String> more) {
+        return new Selection(
+                encoding.label(),
+                Stream.concat(more.stream(), encoding.columnNames().stream()).toList(),
+                Stream.concat(
+                                Stream.ofNullable(encoding.clients()),
+                                Objects.requireNonNullElse(encoding.windows(), RowChoices.NONE).columns().stream())
+                        .toList(),
+                Selection.Totals.LAST);
+    }
+
+    /** The options of a source do not apply to new rows, so neither notes nor errors name them. */
+    private static NewRows told(Supplier<NewRows> read) {
+        NewRows rows = Report.withoutOptions(read);
+        for (String note : rows.report.notes()) UserNotes.print(rows.name + ": " + Report.withoutOption(note));
+        return rows;
+    }
+
+    /** Skips a first row of units. Further down, such a row is refused, unless corrections make an example of it. */
+    private void skipUnits(TextTable table, TableEncoding encoding, CellFormat format) {
+        if (table.rows() < 2) return;
+        CellEdits edits = Objects.requireNonNullElse(encoding.edits(), CellEdits.NONE);
+        List<String> first = units(table, 0, encoding, format);
+        if (Stream.concat(first.stream(), units(table, 1, encoding, format).stream())
+                .anyMatch(cell -> edits.columns().stream().anyMatch(column -> edits.mentions(column, cell))))
+            table.dependences.add(RowDependence.SKIPPED_ROWS);
+        if (first.isEmpty()) return;
+        table.remove(BitSet.valueOf(new long[] {1}));
+        report.note("skipped the units in the first row: " + Cells.listed(first));
+    }
+
+    /** A row of units has no digit where numbers belong, and two texts there or one in brackets; others give none. */
+    private static List<String> units(TextTable table, int row, TableEncoding encoding, CellFormat format) {
+        List<String> cells = encoding.columns().stream()
+                .filter(column -> column.type() != ColumnEncoding.Type.WORDS)
+                .map(column -> table.column(table.find(column.name())).cell(row))
+                .filter(cell -> !format.isMissingNumber(cell))
+                .toList();
+        if (cells.stream().anyMatch(cell -> cell.matches("[^\\p{L}(\\[]*\\d.*"))) return List.of();
+        if (cells.size() < 2 && cells.stream().noneMatch(cell -> cell.matches("\\[.*]|\\(\\D.*\\)"))) return List.of();
+        if (cells.stream().anyMatch(cell -> NumberParser.isNumber(cell) || !Double.isNaN(DateParser.parse(cell, true))))
+            return List.of();
+        return cells;
+    }
+}

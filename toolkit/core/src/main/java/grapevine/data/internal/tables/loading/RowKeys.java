@@ -1,0 +1,70 @@
+package grapevine.data.internal.tables.loading;
+
+import grapevine.data.internal.tables.CellFormat;
+import grapevine.data.internal.tables.NumericColumn;
+import grapevine.data.internal.tables.Report;
+import grapevine.data.internal.tables.TextColumn;
+import grapevine.data.internal.tables.TextTable;
+import grapevine.data.internal.tables.WordColumn;
+import it.unimi.dsi.fastutil.ints.IntArrays;
+import it.unimi.dsi.fastutil.ints.IntComparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Reads the columns that say when a row was taken, and whose it is. */
+final class RowKeys {
+
+    private RowKeys() {}
+
+    /** A column of dates or numbers without gaps. */
+    static double[] times(List<TextTable> tables, String column, CellFormat format, Report report) {
+        List<TextColumn> parts = TextTable.parts(tables, column);
+        NumericColumn times = NumericColumn.numbers(parts, format);
+        if (!times.isValid()) {
+            NumericColumn dates = NumericColumn.dates(parts, format);
+            if (dates.valid() >= times.valid()) times = dates;
+        }
+        times.report(
+                report,
+                "write it as 2024-12-31 18:30, or call holdOutLastRows(true) instead if the rows are in order of time");
+        times.reportMissing(
+                report,
+                "a time",
+                cell -> "give one, or call holdOutLastRows(true) instead if the rows are in order of time");
+        return times.values();
+    }
+
+    /** The rank of each row by these columns, of which the first counts most; without any, its position. */
+    static int[] ranks(List<double[]> times, int rows) {
+        int[] order = IntStream.range(0, rows).toArray();
+        if (times.isEmpty()) return order;
+        IntComparator earlier = (a, b) -> {
+            for (double[] time : times) if (time[a] != time[b]) return Double.compare(time[a], time[b]);
+            return 0;
+        };
+        IntArrays.mergeSort(order, earlier);
+        int[] ranks = new int[rows];
+        for (int i = 1; i < rows; i++)
+            ranks[order[i]] = ranks[order[i - 1]] + (earlier.compare(order[i - 1], order[i]) == 0 ? 0 : 1);
+        return ranks;
+    }
+
+    /** A number from 0 for each row, the same for all spellings of an id. */
+    static int[] ids(List<TextTable> tables, String column, Report report) {
+        int[] ids = new int[tables.stream().mapToInt(TextTable::rows).sum()];
+        Map<String, Integer> byCell = new HashMap<>(), byKey = new HashMap<>();
+        int at = 0;
+        for (TextColumn part : TextTable.parts(tables, column)) {
+            int row = 0, problems = report.problems();
+            for (TextColumn.Cursor cell = part.cursor(); cell.advance(); row++) {
+                if (cell.from == cell.to && report.problems() == problems)
+                    report.problem(part.problem(row, "an id", "give one, or remove the row"));
+                ids[at++] = byCell.computeIfAbsent(
+                        cell.text(), text -> byKey.computeIfAbsent(WordColumn.key(text), key -> byKey.size()));
+            }
+        }
+        return ids;
+    }
+}

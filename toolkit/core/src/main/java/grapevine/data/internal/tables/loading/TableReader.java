@@ -1,0 +1,208 @@
+package grapevine.data.internal.tables.loading;
+
+import grapevine.core.Quoted;
+import grapevine.core.Records;
+import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.ColumnEncoding;
+import grapevine.data.internal.tables.ColumnTypes;
+import grapevine.data.internal.tables.Dialect;
+import grapevine.data.internal.tables.MemoryBudget;
+import grapevine.data.internal.tables.MemoryTable;
+import grapevine.data.internal.tables.Metadata;
+import grapevine.data.internal.tables.Report;
+import grapevine.data.internal.tables.RowChoices;
+import grapevine.data.internal.tables.Schema;
+import grapevine.data.internal.tables.Selection;
+import grapevine.data.internal.tables.TableEncoding;
+import grapevine.data.internal.tables.TableOptions;
+import grapevine.data.internal.tables.TextTable;
+import grapevine.data.internal.tables.TypedColumn;
+import grapevine.data.internal.tables.UnlabelledRows;
+import grapevine.data.internal.tables.formats.TableFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads a table from start to end: cells, corrections, column types, the split, and the encoding fitted on the training rows. */
+public final class TableReader {
+
+    private final TableOptions options;
+    private final Dialect dialect;
+    private final MemoryBudget budget;
+    private final Report report = new Report();
+
+    /** A reader for one table, which may use a heap of so many bytes. */
+    public TableReader(TableOptions options, Dialect dialect, long heap) {
+        this.options = options;
+        this.dialect = dialect;
+        budget = new MemoryBudget(heap);
+    }
+
+    /** Reads a file, or a folder with files for each client. */
+    public EncodedTable read(SiteFiles files) {
+        List<TextTable> tables = tables(files, Selection.of(options, files.folder));
+        for (String column : options.leaveOut())
+            Records.require(
+                    tables.stream().anyMatch(table -> table.find(column) >= 0),
+                    files.name() + " needs the column " + Quoted.of(column) + " in a file, got it in none");
+        return encode(files.name(), tables, testRows(files, tables));
+    }
+
+    /** Reads a table in memory; {@code test} may be null. */
+    public EncodedTable read(MemoryTable table, MemoryTable test) {
+        List<TestRows.Input> tests = test == null ? List.of() : List.of((selection, notes) -> test.read(selection));
+        return encode(
+                table.toString(),
+                List.of(table.read(Selection.of(options, false))),
+                new TestRows(tests, options, report));
+    }
+
+    private List<TextTable> tables(SiteFiles files, Selection selection) {
+        files.requireTables();
+        files.notes.forEach(report.findings()::note);
+        List<TextTable> tables = new ArrayList<>();
+        MemoryBudget left = budget;
+        boolean sites = files.namesSites();
+        Map<Path, Dialect> dialects =
+                TableFiles.dialects(files.train.stream().map(SiteFile::file).toList(), dialect);
+        for (SiteFile file : files.train) {
+            TextTable table = file.read(
+                    dialects.get(file.file()),
+                    selection,
+                    left,
+                    files.folder ? note -> report.note("{}: " + note, file.name()) : report::note);
+            if (file.shard() && table.rows() == 0) continue; // Spark writes such parts
+            Records.require(!files.folder || table.rows() > 0, table.name() + " needs at least 1 row, got none");
+            if (!sites) table.comesFrom("", "");
+            tables.add(table);
+            left = left.minus(table);
+        }
+        Records.require(!tables.isEmpty(), files.name() + " needs at least 1 row, got none");
+        return tables;
+    }
+
+    /** Test files are read later, in the format of the training tables unless they show another. */
+    private TestRows testRows(SiteFiles files, List<TextTable> tables) {
+        Dialect hint = dialect.asHint(tables.get(0).names());
+        MemoryBudget left = budget;
+        for (TextTable table : tables) left = left.minus(table);
+        MemoryBudget rest = left;
+        return new TestRows(
+                files.test.stream()
+                        .<TestRows.Input>map(file -> (selection, notes) -> file.read(hint, selection, rest, notes))
+                        .toList(),
+                options,
+                report);
+    }
+
+    /** Makes the user's corrections. Rows without a label stay if windows need their features. */
+    private void correct(List<TextTable> tables) {
+        new CellEditor(options.edits(), options.clients(), options.format(), report)
+                .correctTraining(tables, options.words());
+        if (!options.dropUnlabelled() || options.rows().hasWindows()) return;
+        ColumnTypes types = new ColumnTypes(tables.get(0).name(), options, report);
+        UnlabelledRows.drop(
+                tables, options, types.hasDeclaredClasses(TextTable.parts(tables, options.label())), report);
+    }
+
+    /** Reads one column as texts, with the classes and clients that {@link #read(SiteFiles)} gives their rows. */
+    public TextRows readTexts(SiteFiles files, String column) {
+        String name = files.name();
+        List<String> all = Stream.of(List.of(options.label(), column), options.otherColumns())
+                .flatMap(List::stream)
+                .toList();
+        List<TextTable> tables = tables(files, Selection.of(options, all, List.of()));
+        TestRows tests = testRows(files, tables);
+        correct(tables);
+        ExampleRows examples = new ExampleRows(name, tables, options, tests.areGiven(), report);
+        TextSchema schema = new TextSchema(name, tables, column, options, report);
+        List<TextRows.Row> rows = TextSchema.rows(
+                schema.texts, schema.label.values, schema.clients == null ? new double[0] : schema.clients.values);
+        examples.split(List.of(schema.numbered()), schema.label, schema.clients);
+        return new TextRows(
+                name,
+                schema.label.encoding.words(),
+                schema.clients == null ? List.of() : schema.clients.encoding.words(),
+                Arrays.stream(examples.train).mapToObj(rows::get).toList(),
+                tests.areGiven()
+                        ? tests.texts(schema, column)
+                        : Arrays.stream(examples.test).mapToObj(rows::get).toList(),
+                Stream.concat(report.notes().stream(), report.findings().notes().stream())
+                        .toList());
+    }
+
+    private EncodedTable encode(String name, List<TextTable> tables, TestRows tests) {
+        correct(tables);
+        ExampleRows examples = new ExampleRows(name, tables, options, tests.areGiven(), report);
+        Schema schema = new Schema(name, tables, options, report);
+        int rows = schema.label.values.length;
+        long copies = options.rows().length() + 1L; // the rows themselves, and each place in a window
+        budget.requireFeatures(
+                name,
+                rows * copies,
+                schema.features.stream().map(column -> column.encoding).toList());
+        examples.split(schema.features, schema.label, schema.clients);
+        TableEncoding encoding = TableEncoding.of(
+                schema.label.encoding.name(),
+                fit(name, schema.features, examples.trainingRows),
+                options,
+                dialect.asHint(tables.get(0).names()));
+        List<double[]> values =
+                schema.features.stream().map(column -> column.values).toList();
+        Function<int[], float[]> features =
+                examples.features(some -> encoding.features(values, some), encoding.rowWidth());
+        Function<int[], EncodedTable.Rows> encode = some -> new EncodedTable.Rows(
+                features.apply(some),
+                schema.label.at(some),
+                schema.clients == null ? new double[0] : schema.clients.at(some));
+        EncodedTable.Rows train = encode.apply(examples.train),
+                test =
+                        tests.areGiven()
+                                ? tests.encoded(
+                                        encoding,
+                                        schema,
+                                        train,
+                                        more -> budget.requireFeatures(
+                                                name, (rows + more) * copies, encoding.columns()))
+                                : encode.apply(examples.test);
+        if (schema.clients != null) noteUntested(schema.clients.encoding.words(), test.clients, tests.areGiven());
+        Metadata metadata = Metadata.NONE
+                .with("encoding", encoding)
+                .with("columns", schema.summary)
+                .with("notes", report.notes())
+                .with("findings", report.findings().notes())
+                .with("cuts", examples.cuts)
+                .with("clients", schema.clients == null ? List.of() : schema.clients.encoding.words());
+        return new EncodedTable(name, schema.label.encoding.words(), train, test, metadata);
+    }
+
+    private void noteUntested(List<String> clients, int[] tested, boolean given) {
+        if (tested.length == 0 || (!given && options.rows().equals(RowChoices.NONE))) return;
+        boolean[] has = new boolean[clients.size()];
+        for (int client : tested) has[client] = true;
+        List<String> none = IntStream.range(0, has.length)
+                .filter(client -> !has[client])
+                .mapToObj(clients::get)
+                .toList();
+        if (!none.isEmpty()) report.findings().note("there are no test rows of " + Cells.listed(none));
+    }
+
+    private List<ColumnEncoding> fit(String name, List<TypedColumn> columns, int[] training) {
+        List<ColumnEncoding> fitted = new ArrayList<>();
+        for (TypedColumn column : columns) {
+            double[] values = column.at(training);
+            if (Arrays.stream(values).anyMatch(Double::isFinite)) fitted.add(column.encoding.fitted(values));
+            else
+                report.problem(name + " needs a value in " + column.encoding.name()
+                        + " in at least one training row, got none; call "
+                        + Cells.call("leaveOut", column.encoding.name()));
+        }
+        report.requireNoProblems();
+        return fitted;
+    }
+}

@@ -1,0 +1,185 @@
+package grapevine.data.internal.tables.loading;
+
+import grapevine.core.Records;
+import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.ColumnEncoding;
+import grapevine.data.internal.tables.FeatureRanges;
+import grapevine.data.internal.tables.Report;
+import grapevine.data.internal.tables.Schema;
+import grapevine.data.internal.tables.Selection;
+import grapevine.data.internal.tables.TableEncoding;
+import grapevine.data.internal.tables.TableOptions;
+import grapevine.data.internal.tables.TextColumn;
+import grapevine.data.internal.tables.TextTable;
+import grapevine.data.internal.tables.TypedColumn;
+import grapevine.data.internal.tables.UnlabelledRows;
+import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads the test rows that the user gives, corrected and encoded like the training rows. */
+final class TestRows {
+
+    /** A file or a table in memory. */
+    interface Input {
+        TextTable read(Selection selection, Consumer<String> notes);
+    }
+
+    private final List<Input> inputs;
+    private final TableOptions options;
+    private final Report report;
+
+    /** Whether every row so far belongs to a client of the training rows. */
+    private boolean placed = true;
+
+    TestRows(List<Input> inputs, TableOptions options, Report report) {
+        this.inputs = inputs;
+        this.options = options;
+        this.report = report;
+    }
+
+    boolean areGiven() {
+        return !inputs.isEmpty();
+    }
+
+    /** The rows as texts. */
+    List<TextRows.Row> texts(TextSchema schema, String column) {
+        List<TextRows.Row> rows = each(List.of(column), List.of(schema.label.encoding), (table, notes) -> {
+                    double[] labels = labels(table, schema.label, notes);
+                    return TextSchema.rows(
+                            schema.texts(List.of(table), notes), labels, clients(table, schema.clients, notes));
+                })
+                .stream()
+                .flatMap(List::stream)
+                .toList();
+        return placed
+                ? rows
+                : rows.stream()
+                        .map(row -> new TextRows.Row(row.text(), row.label(), -1))
+                        .toList();
+    }
+
+    /** The rows as numbers; {@code room} refuses a number of them that cannot fit. */
+    EncodedTable.Rows encoded(TableEncoding encoding, Schema schema, EncodedTable.Rows train, LongConsumer room) {
+        List<ColumnEncoding> trained = Stream.concat(Stream.of(schema.label.encoding), encoding.columns().stream())
+                .toList();
+        FeatureRanges ranges = FeatureRanges.of(train.features, encoding.rowWidth());
+        long[] rows = {0};
+        List<EncodedTable.Rows> parts = each(encoding.columnNames(), trained, (table, notes) -> {
+            rows[0] += table.rows();
+            room.accept(rows[0]);
+            EncodedTable.Rows part = encoded(table, encoding, schema, notes);
+            ranges.warnings(part.features, encoding, List.of())
+                    .forEach(warning -> report.findings().note("{}: " + warning, table.name()));
+            return part;
+        });
+        FloatBuffer features = FloatBuffer.allocate(
+                parts.stream().mapToInt(part -> part.features.length).sum());
+        parts.forEach(part -> features.put(part.features));
+        Records.require(
+                features.capacity() > 0,
+                "the test rows need a whole window with a label, got none; choose a shorter Window");
+        return new EncodedTable.Rows(
+                features.array(),
+                parts.stream()
+                        .flatMapToDouble(part -> Arrays.stream(part.labels))
+                        .toArray(),
+                parts.stream()
+                        .filter(part -> placed)
+                        .flatMapToDouble(part -> Arrays.stream(part.clients).asDoubleStream())
+                        .toArray());
+    }
+
+    private EncodedTable.Rows encoded(TextTable table, TableEncoding encoding, Schema schema, Report notes) {
+        double[] labels = labels(table, schema.label, notes);
+        float[] features = encoding.features(table, options.format(), notes);
+        double[] clients = clients(table, schema.clients, notes);
+        if (!options.rows().hasWindows()) return new EncodedTable.Rows(features, labels, clients);
+        Series series = Series.of(table, options.rows(), options.clients(), options.format(), notes);
+        int[] targets = ExampleRows.labelled(
+                series.targets(IntStream.range(0, table.rows()).toArray()), labels);
+        return new EncodedTable.Rows(
+                series.windows(features, encoding.rowWidth(), series.ends(targets)),
+                Arrays.stream(targets).mapToDouble(row -> labels[row]).toArray(),
+                Arrays.stream(targets)
+                        .filter(row -> clients.length > 0)
+                        .mapToDouble(row -> clients[row])
+                        .toArray());
+    }
+
+    /** Reads and corrects each table, makes something of it, and passes on the notes about it. */
+    private <T> List<T> each(List<String> columns, List<ColumnEncoding> trained, BiFunction<TextTable, Report, T> use) {
+        List<String> needed =
+                Stream.concat(Stream.of(options.label()), columns.stream()).toList();
+        Selection selection = Selection.of(options, needed, options.otherColumns());
+        List<T> results = new ArrayList<>();
+        for (Input input : inputs) {
+            Report notes = new Report();
+            TextTable table = input.read(selection, notes::note);
+            Records.require(table.rows() > 0, table.name() + " needs at least 1 row, got none");
+            new CellEditor(options.edits(), options.clients(), options.format(), notes).correctLike(table, trained);
+            results.add(use.apply(table, notes));
+            notes.requireNoProblems();
+            for (String note : notes.notes()) report.note("{}: " + Report.withoutOption(note), table.name());
+        }
+        return results;
+    }
+
+    /** Rows without a known label are refused or leave the table. For windows they stay, with the label NaN. */
+    private double[] labels(TextTable table, TypedColumn label, Report notes) {
+        TextColumn text = table.column(table.find(label.encoding.name()));
+        double[] labels = label.encoding.read(text, options.format(), notes);
+        if (notes.problems() > 0) return labels;
+        BitSet missing = UnlabelledRows.of(text, options.format(), label.encoding.literal()), unusable = new BitSet();
+        for (int row = 0; row < labels.length; row++)
+            unusable.set(
+                    row,
+                    missing.get(row)
+                            || Double.isNaN(labels[row])
+                            || (label.isWords() && labels[row] == ColumnEncoding.UNKNOWN));
+        if (unusable.isEmpty()) return labels;
+        if (!options.dropUnlabelled()) {
+            notes.problem(text.problem(
+                    unusable.nextSetBit(0),
+                    label.isWords() ? "a label of the training rows" : "a number to predict",
+                    "correct it, or " + UnlabelledRows.remedy(unusable.cardinality())));
+            return labels;
+        }
+        UnlabelledRows.note(missing.cardinality(), notes);
+        unusable.stream()
+                .filter(row -> !missing.get(row))
+                .findFirst()
+                .ifPresent(row -> notes.note(
+                        "warning: left out " + Cells.count((long) unusable.cardinality() - missing.cardinality(), "row")
+                                + " with a label that the training rows lack, such as " + Cells.shown(text.cell(row))
+                                + "; the scores do not count these as errors"));
+        Records.require(
+                unusable.cardinality() < labels.length,
+                table.name() + " needs a label of the training rows in at least 1 row, got none");
+        unusable.stream().forEach(row -> labels[row] = Double.NaN);
+        if (options.rows().hasWindows()) return labels;
+        table.remove(unusable);
+        return Arrays.stream(labels).filter(value -> !Double.isNaN(value)).toArray();
+    }
+
+    /** By the column of clients, or else by the name of the file; empty unless all are clients of the training rows. */
+    private double[] clients(TextTable table, TypedColumn clients, Report notes) {
+        if (clients == null) return new double[0];
+        boolean named = options.clients() != null && table.stores(options.clients());
+        TextColumn sites = named ? table.column(table.find(options.clients())) : TextColumn.of(table.sites(null));
+        double[] found = clients.encoding.read(sites, options.format(), notes);
+        if (Arrays.stream(found).allMatch(client -> client >= 0)) return found;
+        placed = false;
+        if (named) notes.note("some rows name no client of the training rows, so the test rows belong to none");
+        else if (inputs.size() > 1)
+            notes.note("warning: no training file has this site, so the test rows belong to no client");
+        return new double[0];
+    }
+}

@@ -1,0 +1,20 @@
+package grapevine.data.internal.tables.loading;
+
+import java.util.List;
+
+/**
+ * One column of a table as it was written, with the class and client of each row.
+ *
+ * @param name of its file or folder
+ * @param classes their names
+ * @param clients their names; empty if the table names none
+ * @param train the rows for training
+ * @param test the rows for testing
+ * @param notes the reader's guesses and warnings
+ */
+public record TextRows(
+        String name, List<String> classes, List<String> clients, List<Row> train, List<Row> test, List<String> notes) {
+
+    /** A text with the positions of its class and its client, which is -1 if unknown. */
+    public record Row(String text, int label, int client) {}
+}

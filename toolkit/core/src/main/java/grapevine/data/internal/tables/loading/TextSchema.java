@@ -1,0 +1,84 @@
+package grapevine.data.internal.tables.loading;
+
+import grapevine.core.Records;
+import grapevine.data.internal.tables.CategoryMismatch;
+import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.ColumnEncoding;
+import grapevine.data.internal.tables.ColumnTypes;
+import grapevine.data.internal.tables.Report;
+import grapevine.data.internal.tables.SiteWarnings;
+import grapevine.data.internal.tables.Sites;
+import grapevine.data.internal.tables.TableOptions;
+import grapevine.data.internal.tables.TextColumn;
+import grapevine.data.internal.tables.TextTable;
+import grapevine.data.internal.tables.TypedColumn;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** The columns of tables of which one column is read as texts: these, their classes and their clients. */
+final class TextSchema {
+    final List<String> texts;
+    final TypedColumn label;
+
+    /** Null if neither a column nor the files name the clients. */
+    final TypedColumn clients;
+
+    private final String column;
+    private final TableOptions options;
+
+    /** Converts the tables; throws with all problems that the three columns have. */
+    TextSchema(String name, List<TextTable> tables, String column, TableOptions options, Report report) {
+        this.column = column;
+        this.options = options;
+        TextTable first = tables.get(0);
+        Records.require(
+                first.find(column) != first.find(options.label()),
+                "texts(column) needs another column than the label, got " + Cells.shown(column));
+        ColumnTypes types = new ColumnTypes(name, options, report);
+        label = types.label(TextTable.parts(tables, options.label()), options.isWords(first, options.label()));
+        clients = types.clients(tables);
+        texts = texts(tables, report);
+        Records.require(
+                label.isWords(),
+                name + " needs classes in " + options.label() + " for its texts, got numbers that look like"
+                        + " measurements; call target(Target.CLASSES) if they are classes");
+        report.requireNoProblems();
+        Records.require(
+                label.encoding.width() >= 2,
+                name + " needs at least 2 different labels in " + options.label() + ", got " + label.encoding.words());
+        SiteWarnings.warn(CategoryMismatch.find(label, new Sites(clients), List.of()), report.findings());
+    }
+
+    /** The texts in some tables. Only an empty cell is missing, since NA or null may be what somebody wrote. */
+    List<String> texts(List<TextTable> tables, Report report) {
+        List<String> all = new ArrayList<>();
+        for (TextColumn part : TextTable.parts(tables, column)) {
+            int before = all.size();
+            for (TextColumn.Cursor cells = part.cursor(); cells.advance(); ) all.add(cells.text());
+            int empty = all.subList(before, all.size()).indexOf("");
+            if (empty >= 0 && !options.fillMissing())
+                report.problem(part.problem(empty, "a text", "remove the row, or call fillMissing(true) to keep it"));
+        }
+        return all;
+    }
+
+    /** A number for each text, the same for its copies. */
+    TypedColumn numbered() {
+        Map<String, Integer> numbers = new HashMap<>();
+        for (String text : texts) numbers.putIfAbsent(text, numbers.size());
+        return new TypedColumn(
+                ColumnEncoding.ofFloats(column),
+                texts.stream().mapToDouble(numbers::get).toArray());
+    }
+
+    /** Joins three columns; that of the clients is empty if they are unknown. */
+    static List<TextRows.Row> rows(List<String> texts, double[] labels, double[] clients) {
+        return IntStream.range(0, texts.size())
+                .mapToObj(k ->
+                        new TextRows.Row(texts.get(k), (int) labels[k], clients.length == 0 ? -1 : (int) clients[k]))
+                .toList();
+    }
+}
