@@ -15,7 +15,7 @@ import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import grapevine.charts.PictureText;
 import grapevine.data.Csv;
-import grapevine.data.internal.tables.SiteFiles;
+import grapevine.data.internal.tables.loading.SiteFiles;
 import grapevine.fixtures.NotebookCells;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.names.StoredPaths;
@@ -193,7 +193,7 @@ class StoredOnWindowsTest {
                 Files.writeString(sites.resolve(name), "a,label\n");
             assertEquals(
                     List.of("North.csv", "West.csv", "east.csv"),
-                    new SiteFiles(sites, null, List.of(), true)
+                    new SiteFiles(sites, null, List.of(), true, false)
                             .all().stream()
                                     .map(file -> file.getFileName().toString())
                                     .toList());

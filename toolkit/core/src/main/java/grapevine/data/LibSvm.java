@@ -1,6 +1,5 @@
 package grapevine.data;
 
-import grapevine.data.internal.io.MissingDownload;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.CouplesRows;
 import grapevine.data.internal.coupling.Coupling;
@@ -8,6 +7,7 @@ import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.formats.LibSvmFile;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.io.MissingDownload;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.stored.Added;
 import java.nio.file.Files;
@@ -116,9 +116,10 @@ public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\
         return Files.isRegularFile(file)
                 ? file
                 : DataFolder.find(file.toString())
-                        .orElseThrow(() ->
-                                new IllegalArgumentException("LibSvm needs the file " + file + ", got none here or in "
-                                        + DataFolder.path() + "; fetch it from " + PAGE + " and put it there", new MissingDownload(file.toString())));
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "LibSvm needs the file " + file + ", got none here or in " + DataFolder.path()
+                                        + "; fetch it from " + PAGE + " and put it there",
+                                new MissingDownload(file.toString())));
     }
 
     @CouplesRows

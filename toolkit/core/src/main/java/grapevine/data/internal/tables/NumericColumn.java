@@ -3,13 +3,15 @@ package grapevine.data.internal.tables;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** A column read as numbers or dates, with a part from each file. Each file may write them in its own way. */
-record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
+public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
 
-    static NumericColumn numbers(List<TextColumn> texts, CellFormat format) {
+    public static NumericColumn numbers(List<TextColumn> texts, CellFormat format) {
         return new NumericColumn(
                 ColumnEncoding.Type.NUMBER,
                 texts.stream()
@@ -17,7 +19,7 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
                         .toList());
     }
 
-    static NumericColumn dates(List<TextColumn> texts, CellFormat format) {
+    public static NumericColumn dates(List<TextColumn> texts, CellFormat format) {
         return new NumericColumn(
                 ColumnEncoding.Type.DATE,
                 texts.stream()
@@ -25,7 +27,7 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
                         .toList());
     }
 
-    int valid() {
+    public int valid() {
         return parts.stream().mapToInt(part -> part.valid).sum();
     }
 
@@ -43,7 +45,7 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
     }
 
     /** Whether each file has only values of one unit, and missing ones. */
-    boolean isValid() {
+    public boolean isValid() {
         return valid() > 0 && invalid() == 0 && parts.stream().allMatch(part -> part.firstOtherUnit < 0);
     }
 
@@ -55,7 +57,7 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
                 .orElse("");
     }
 
-    double[] values() {
+    public double[] values() {
         return parts.size() == 1
                 ? parts.get(0).values
                 : parts.stream()
@@ -68,11 +70,28 @@ record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
         return parts.stream().anyMatch(part -> part.valid > 0 && DateParser.isMonth(part.text.cell(part.firstBare)));
     }
 
-    void report(Report report, String remedy) {
+    /** The message about the first of the rarer kind, if there are both dates and times without a date. */
+    Optional<String> mixedScales() {
+        int times = parts.stream().mapToInt(part -> part.times.cardinality()).sum();
+        if (times == 0 || times == valid()) return Optional.empty();
+        boolean dates = 2 * times <= valid();
+        return parts.stream()
+                .flatMap(part -> IntStream.range(0, part.values.length)
+                        .filter(row -> !Double.isNaN(part.values[row]) && part.times.get(row) == dates)
+                        .limit(1)
+                        .mapToObj(row -> part.text.problem(
+                                row,
+                                (dates ? "a date" : "a time without a date") + " like the other rows",
+                                "correct it, or call " + Cells.call("missingIn", part.text.name(), part.text.cell(row))
+                                        + " if it marks a gap")))
+                .findFirst();
+    }
+
+    public void report(Report report, String remedy) {
         for (ParsedColumn part : parts) part.report(report, type.needed, unit(), remedy);
     }
 
-    void reportMissing(Report report, String needed, UnaryOperator<String> remedy) {
+    public void reportMissing(Report report, String needed, UnaryOperator<String> remedy) {
         for (ParsedColumn part : parts)
             if (part.firstMissing >= 0)
                 report.problem(
