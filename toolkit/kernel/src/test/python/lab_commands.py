@@ -270,7 +270,7 @@ class Commands(LabCase):
         said = self.lab("verify", "mine.jsh", self.notebook("empty.ipynb", "1"), status=1)
         self.assertRegex(said, r"DIFFERS .* gossip, seed 0, whole, in 1 of \d+ numbers:\n +messages in round 5: 41 saved, 40 now")
         self.assertRegex(said, r"agrees .* gossip, seed 1, whole")
-        self.assertIn("In all: 2 of 2 saved results checked, 1 different\nFailed", said)
+        self.assertIn("In all: 2 of 2 saved results checked, 1 different\nFailed: the saved numbers in table-1.runs.csv are", said)
 
     def test_run_with_an_item_keeps_only_the_cells_that_it_needs(self):
         with mock.patch.object(sys, "path", [str(ROOT / "toolkit/kernel/src/wheel"), *sys.path]):

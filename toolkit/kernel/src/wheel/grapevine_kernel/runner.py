@@ -56,7 +56,7 @@ def find_notebooks(names: Sequence[str], home: Path, output: Path) -> list[Path]
         else:
             files = [path.parent.resolve() / path.name] if path.suffix == ".ipynb" and path.is_file() else []
         if not files and path.is_file():
-            raise FileNotFoundError(f"{name} is no notebook, whose name would end in .ipynb")
+            raise FileNotFoundError(f"{name} is no notebook (.ipynb)")
         if not files:
             raise FileNotFoundError(f"no notebooks in {name}" if path.is_dir() else f"no such notebook: {name}")
         found += sorted(files, key=lambda file: (file.parent.parts, file.name))

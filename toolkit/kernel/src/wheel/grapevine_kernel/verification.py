@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import tempfile
 import textwrap
 import time
@@ -29,12 +30,14 @@ class Tally:
     different: int = 0
     failed: int = 0  # notebooks
     skipped: Counter[str] = field(default_factory=Counter)  # by reason
+    lines: list[str] = field(default_factory=list)  # one for each result that was checked
 
     def add(self, other: Tally) -> None:
         self.agreeing += other.agreeing
         self.different += other.different
         self.failed += other.failed
         self.skipped += other.skipped
+        self.lines += other.lines
 
     def checked(self) -> int:
         return self.agreeing + self.different
@@ -42,7 +45,10 @@ class Tally:
     def __str__(self) -> str:
         skipped = sum(self.skipped.values())
         counts = f"{self.checked():,} of {self.checked() + skipped:,} saved results checked, {self.different:,} different"
-        return "\n".join([counts, *(f"  {count:,} skipped: {reason}" for reason, count in self.skipped.most_common())])
+        partly = sum(", to round " in line for line in self.lines)
+        details = [f"{partly:,} of them only up to their first trained measurement"] if partly else []
+        details += [f"{count:,} skipped: {reason}" for reason, count in self.skipped.most_common()]
+        return "\n  ".join([counts, *details])
 
 
 def find(names: Sequence[str], home: Path, output: Path) -> list[Path]:
@@ -80,7 +86,8 @@ def verify(subjects: Sequence[Path], seconds: float, seed: int) -> bool:
     if len(subjects) > 1:
         print(f"In all: {total}")
     if total.different:
-        print("Failed: the saved numbers are not what the code computes here.")
+        files = dict.fromkeys(re.findall(r"(?m)^DIFFERS +([^,:]+)", "\n".join(total.lines)))
+        print(f"Failed: the saved numbers in {', '.join(files)} are not what the code computes here.")
     elif total.failed:
         print("Failed: not everything could be run.")
     elif not total.checked():
@@ -107,7 +114,7 @@ def _verify(subject: Path, seconds: float, seed: int) -> Tally:
             print(textwrap.indent(errors[0] if errors else failure, "  "))
             return Tally(failed=1)
         report = json.loads(file.read_text("utf-8"))
-    tally = Tally(report["agreeing"], report["different"], 0, Counter(report["skipped"]))
+    tally = Tally(report["agreeing"], report["different"], 0, Counter(report["skipped"]), report["lines"])
     print(textwrap.indent("\n".join([*report["lines"], str(tally)]), "  "))
     return tally
 

@@ -82,7 +82,8 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry) imple
         }
         List<Pair> numbers = new ArrayList<>();
         for (Measurement saved : entry.rows()) if (saved.round() <= rounds) numbers.addAll(compare(saved, now));
-        return new Recomputation(extent, numbers);
+        double seconds = now.get(now.size() - 1).seconds() * job.rounds() / rounds;
+        return new Recomputation(extent, numbers, rounds == job.rounds() ? Double.NaN : seconds);
     }
 
     private Experiment nudged(int steps) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Judgement.Role;
+import grapevine.core.Schedule;
 import grapevine.core.UserCache;
 import grapevine.core.Verdict;
 import grapevine.data.Csv;
@@ -21,8 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the command verify finds in a paper's saved results. */
 class VerificationTest {
@@ -159,16 +163,41 @@ class VerificationTest {
         assertTrue(report.lines().get(0).endsWith("; rounding grows in this run"), report.toString());
     }
 
+    /** Its first two rounds are so slow that sixty of them would take over two seconds. */
+    record SlowStart() implements Schedule {
+        @Override
+        public double factor(int round) {
+            for (long end = System.nanoTime() + 40_000_000; round < 2 && System.nanoTime() < end; )
+                LockSupport.parkNanos(1_000_000);
+            return 1;
+        }
+    }
+
     @Test
     void aLongRunIsRecomputedToItsFirstTrainedMeasurement() throws IOException {
-        paper().run("table-1", SWEEP, 6);
-        edit(6, "seconds", seconds -> 300);
-        Report report = verify(paper -> paper.run("table-1", SWEEP, 6));
+        Sweep slow = Sweep.of(RING.schedule(new SlowStart()))
+                .algorithm("SGD", e -> e.gossipSgd())
+                .seeds(0);
+        Supplier<Report> briefly = () -> {
+            Verification.start(0);
+            paper().run("table-1", slow, 60);
+            return Verification.finish(0);
+        };
+        paper().run("table-1", slow, 60);
+        edit(60, "seconds", seconds -> 30);
+        Report report = briefly.get();
         assertEquals(List.of(1, 0, 0), counts(report));
-        assertTrue(report.lines().get(0).contains("to round 2 of 6, accuracy in round 2: "), report.toString());
+        assertTrue(report.lines().get(0).contains("to round 2 of 60, accuracy in round 2: "), report.toString());
         edit(2, "loss", loss -> loss + 0.01);
-        assertEquals(List.of(0, 1, 0), counts(verify(paper -> paper.run("table-1", SWEEP, 6))));
-        edit(6, "seconds", seconds -> 30_000); // it is tried all the same, since time is left
+        assertEquals(List.of(0, 1, 0), counts(briefly.get()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {300, 30_000})
+    void tooManySavedSecondsDoNotHideALaterNumber(double seconds) throws IOException {
+        paper().run("table-1", SWEEP, 6);
+        edit(6, "seconds", saved -> seconds);
+        edit(6, "loss", loss -> loss + 0.01);
         assertEquals(List.of(0, 1, 0), counts(verify(paper -> paper.run("table-1", SWEEP, 6))));
     }
 

@@ -13,12 +13,18 @@ import java.util.stream.Collectors;
  *
  * @param extent how much was recomputed, such as {@code to round 200 of 4000}
  * @param numbers at least one, in the order in which they were measured, and the main metric first in each round
+ * @param wholeSeconds what the whole run would take at the speed of this part; NaN if it is the whole
  */
-public record Recomputation(String extent, List<Pair> numbers) {
+public record Recomputation(String extent, List<Pair> numbers, double wholeSeconds) {
     private static final int SHOWN = 3;
     private static final MathContext DIGITS = new MathContext(7);
     private static final double MARGIN = 10; // by which rounding may exceed what a nudge has shown
     private static final double NEAR = 0.01;
+
+    /** For a whole run. */
+    public Recomputation(String extent, List<Pair> numbers) {
+        this(extent, numbers, Double.NaN);
+    }
 
     /**
      * A saved number and its recomputation.
@@ -80,7 +86,7 @@ public record Recomputation(String extent, List<Pair> numbers) {
             boolean agree = pair.agree || pair.relative() <= MARGIN * moved;
             allowed.add(new Pair(pair.metric, pair.round, pair.saved, pair.now, agree));
         }
-        return new Recomputation(extent, allowed);
+        return new Recomputation(extent, allowed, wholeSeconds);
     }
 
     private static List<String> names(List<Pair> numbers) {

@@ -98,6 +98,8 @@ public final class Verifier {
         String name = result.group() + ", " + result.name();
         try {
             Recomputation first = limited(() -> recompute(result, whole), seconds), judged = first;
+            if (first.agrees() && first.wholeSeconds() <= whole) // its saved seconds were too many
+            return check(result, Double.POSITIVE_INFINITY, seconds);
             for (int k = 0; k < NUDGES.length && !judged.agrees(); k++) {
                 int nudge = NUDGES[k];
                 judged = judged.allowing(limited(() -> result.recompute(whole, nudge), Double.POSITIVE_INFINITY));
