@@ -112,9 +112,11 @@ final class NetworksReport implements Report {
 
     @Override
     public String caption() {
-        return "Noise in the shape of CIFAR-10, batches of 32, no measurements.\n"
-                + "relu, tanh, gelu: two 5x5 convolutions with max-pooling, and two dense layers, with this activation.\n"
-                + "Exported: written in PyTorch. Private: with DpSgd; Opacus takes the steps and mixes nothing.\n";
+        return """
+                Noise in the shape of CIFAR-10, batches of 32, no measurements.
+                relu, tanh, gelu: two 5x5 convolutions with max-pooling, and two dense layers, with this activation.
+                Exported: written in PyTorch. Private: with DpSgd; Opacus takes the steps and mixes nothing.
+                """;
     }
 
     @Override

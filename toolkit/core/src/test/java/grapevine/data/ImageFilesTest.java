@@ -99,12 +99,12 @@ class ImageFilesTest {
         files.write("mnist/train-images-idx3-ubyte.gz", much);
         assertMessage(start + folder.resolve("mnist/train-images-idx3-ubyte.gz") + most, () -> new Mnist().load());
         Path csv = files.write("own.csv.gz", much), svm = files.write("own.svm.gz", much);
-        assertMessage(start + csv + most, () -> new Csv(csv, "kind").load());
+        assertMessage(start + csv + most.replace("20 times", "250 times"), () -> new Csv(csv, "kind").load());
         assertMessage(start + svm + most, () -> new LibSvm(svm).load());
         java.util.Arrays.fill(much, (byte) '\n');
         Path lines = files.write("lines.svm.gz", much), head = files.write("lines.csv.gz", much);
         assertMessage(start + lines + most, () -> new LibSvm(lines).load());
-        assertMessage(start + head + most, () -> new Csv(head, "kind").load());
+        assertMessage(start + head + most.replace("20 times", "250 times"), () -> new Csv(head, "kind").load());
     }
 
     @Test

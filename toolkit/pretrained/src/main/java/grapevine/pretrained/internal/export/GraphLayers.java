@@ -25,7 +25,6 @@ import java.util.Set;
 final class GraphLayers {
     private static final int MOST_NODES = 1000; // sums may be nested as deeply
 
-    private final ExportedModel model;
     private final Map<Value, Parameter> parameters;
     private final LayerBuilder builder;
     private final Map<Value, Node> makers = new HashMap<>();
@@ -36,8 +35,7 @@ final class GraphLayers {
 
     private final Set<Value> made = new HashSet<>();
 
-    private GraphLayers(ExportedModel model, Map<Value, Parameter> parameters, LayerBuilder builder) {
-        this.model = model;
+    private GraphLayers(Map<Value, Parameter> parameters, LayerBuilder builder) {
         this.parameters = parameters;
         this.builder = builder;
     }
@@ -51,7 +49,7 @@ final class GraphLayers {
     static Layer of(ExportedModel model, Map<Value, Parameter> parameters, LayerBuilder builder) {
         unless(model.input().type() == ElementType.FLOAT32, "takes integers");
         unless(model.nodes().size() <= MOST_NODES, "has more than " + MOST_NODES + " operators");
-        GraphLayers graph = new GraphLayers(model, parameters, builder);
+        GraphLayers graph = new GraphLayers(parameters, builder);
         graph.readers.put(model.output(), 1);
         model.nodes().forEach(graph::link);
         Layer layers = graph.between(model.input(), model.output());
