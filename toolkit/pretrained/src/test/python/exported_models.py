@@ -383,6 +383,8 @@ def main(folder: Path, large: list[str]) -> None:
         torch.manual_seed(0)
         net, x = (LARGE if large else TINY)[name]()
         export(folder / f"{name}.pt2", net, x)
+        if name in ("resnet18", "mobilenet"):  # as in Grapevine; one ReLU that rounds to its other side moves a gradient by 1 %
+            x = x.contiguous(memory_format=torch.channels_last)
         target = answer(folder / f"{name}.safetensors", net, x)
         if large:
             print(name, f"{milliseconds(net, x, target):.1f} ms")
