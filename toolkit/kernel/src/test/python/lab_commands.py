@@ -513,12 +513,12 @@ class CostlyCommands(LabCase):
 
     def test_verify_passes_for_the_claims_and_fails_at_an_edited_score(self):
         self.assertRegex(self.lab("verify", "systems/results/claims", "--minutes", "1"), r"agrees .*\.json(?s:.*)Passed")
-        edited = self.folder / "systems/results/claims/cbo.json"
+        edited = self.folder / "systems/results/claims/dadao.json"  # its runs do not amplify rounding
         edited.parent.mkdir(parents=True)
-        judgement = json.loads((ROOT / "notebooks/systems/results/claims/cbo.json").read_text("utf-8"))
+        judgement = json.loads((ROOT / "notebooks/systems/results/claims/dadao.json").read_text("utf-8"))
         judgement["sides"][0]["values"] = [1.01 * value for value in judgement["sides"][0]["values"]]
         edited.write_text(json.dumps(judgement), "utf-8")
-        self.assertRegex(self.lab("verify", edited, "--minutes", "1", status=1), r"DIFFERS +cbo.json, system")
+        self.assertRegex(self.lab("verify", edited, "--minutes", "1", status=1), r"DIFFERS +dadao.json, system")
 
     def test_run_at_the_scale_paper_counts_its_runs_first_and_can_do_one_item_with_one_seed(self):
         self.notebook(
