@@ -68,7 +68,8 @@ class DirectNetworkTest {
                             Activation.sigmoidBlock()),
             "averages of windows that leave pixels over, and of whole images",
                     () -> classifier(
-                            Models.conv(3, 2, 2, 0, true), // with more pixels, the sum for a bias rounds too much
+                            Models.conv(
+                                    3, 2, 2, 0, true), // with more pixels, the engine's bias gradient is off by 2e-6
                             Pool.avgPool2dBlock(new Shape(3, 3)),
                             Models.conv(3, 2, 1, 1, true),
                             Activation.tanhBlock(),
