@@ -169,7 +169,7 @@ public final class Comparison implements AutoCloseable, Drawable {
 
     /** Runs each experiment until this virtual time, >= 0, however many rounds that takes. */
     public Comparison until(double time) {
-        Run.requireTime(time);
+        Arguments.requireTime(time);
         return shown((run, progress) -> run.until(time, progress));
     }
 
@@ -189,7 +189,7 @@ public final class Comparison implements AutoCloseable, Drawable {
 
     /** Runs each experiment as long as its clients have sent at most this many bytes: a comparison at equal cost. */
     public Comparison untilBytes(double bytes) {
-        Run.requireBytes(bytes);
+        Arguments.requireBytes(bytes);
         return shown((run, progress) -> run.untilBytes(bytes, progress));
     }
 

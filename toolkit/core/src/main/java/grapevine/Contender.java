@@ -147,7 +147,7 @@ public final class Contender {
 
     /** Ends the runs after their rounds, or earlier if all clients together would send more than these bytes, >= 0. */
     public Contender untilBytes(double bytes) {
-        Run.requireBytes(bytes);
+        Arguments.requireBytes(bytes);
         return experimentWith("untilBytes(bytes)", "bytes", (long) bytes).with("time", 0.0);
     }
 

@@ -86,13 +86,12 @@ record ImageLeakage(String call, Replay replay, int client, int sender) {
         requirePlainMessages(setup);
         boolean fixed = setup.graphs() == null && setup.topology().participants() == 0;
         if (fixed && !setup.topology().neighbors(client).contains(sender)) return Optional.empty();
-        return replay.from(call, first - 1, last, copy -> {
-            Simulation<?> loop = copy.loop();
+        return replay.from(call, first - 1, last, (loop, step) -> {
             Classification task = images(loop);
             FirstLayer layer = firstLayer(task);
             while (loop.round() < last) {
                 double[] own = model(loop, client), theirs = model(loop, sender);
-                copy.advance();
+                step.run();
                 Optional<ReceivedMessage> message = loop.received(client).orElseThrow().stream()
                         .filter(one -> one.sender() == sender && one.round() == loop.round())
                         .findFirst();

@@ -4,9 +4,12 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import grapevine.core.Records;
 import grapevine.core.Subject;
 import grapevine.internal.stored.Persistent;
 import grapevine.simulation.NetworkSettings;
+import grapevine.simulation.Plan;
+import grapevine.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -42,6 +45,27 @@ record Lineage(List<Fork> forks) {
     /** These forks and one more. */
     Lineage then(Fork fork) {
         return new Lineage(Stream.concat(forks.stream(), Stream.of(fork)).toList());
+    }
+
+    /**
+     * A simulation with the settings after these forks, before its first round, or before it goes on from a file or from
+     * another one.
+     *
+     * @param initialModel null: the task's own start
+     * @param rounds whether it is about to do rounds, for which it then needs the memory
+     */
+    Simulation<?> start(Setup setup, float[] initialModel, boolean rounds) {
+        Plan plan = setup.plan();
+        if (!isEmpty()) plan = Records.with(plan, "subject", Records.with(plan.subject(), "changes", changes()));
+        Simulation<?> loop = rounds ? Simulation.forRounds(plan, initialModel) : Simulation.of(plan, initialModel);
+        loop.forked(this::network, 0);
+        try {
+            setup.checkMessages(plan.mixing(), loop::usage);
+        } catch (IllegalArgumentException refused) {
+            loop.close();
+            throw refused;
+        }
+        return loop;
     }
 
     /** The network of a round before the last fork; null for later rounds. */

@@ -33,7 +33,7 @@ final class OptionWarnings {
         Simulation<?>[] loop = {null};
         try {
             return of(setup, () -> {
-                if (loop[0] == null) loop[0] = Simulations.start(setup, Lineage.NONE, null, false);
+                if (loop[0] == null) loop[0] = Lineage.NONE.start(setup, null, false);
                 return loop[0];
             });
         } catch (RuntimeException refused) {

@@ -114,6 +114,7 @@ record Origin(
         return () -> {
             String repeat = repeat(type), call = call(runs, sweep), text = null, refused = null;
             Gson gson = gson(
+                    repeat,
                     file -> file,
                     OwnCode.of(runs.stream().flatMap(Origin::setups).toArray(Setup[]::new)),
                     name -> {});
@@ -125,7 +126,7 @@ record Origin(
                 if (text.length() > LONGEST)
                     refused = "the experiment takes " + text.length() + " characters, and pictures hold " + LONGEST;
             } catch (RuntimeException reason) { // own parts that no cell has defined, or missing data
-                refused = inWords(repeat, reason);
+                refused = Objects.requireNonNullElse(reason.getMessage(), reason.toString());
             }
             if (refused != null) {
                 boolean fits = text != null && text.length() <= LONGEST;
@@ -152,11 +153,14 @@ record Origin(
     }
 
     /**
+     * @param call begins the errors of reading
      * @param data maps each data file that the text names to the file to read
      * @param edited gets the name of each own record whose code is not the picture's
      */
-    private static Gson gson(UnaryOperator<Path> data, OwnCode own, Consumer<String> edited) {
-        JsonSerializer<Experiment> write = (experiment, type, context) -> Saved.write(experiment.setup(), Path.of(""));
+    private static Gson gson(String call, UnaryOperator<Path> data, OwnCode own, Consumer<String> edited) {
+        SettingsJson reader = new SettingsJson(call, "run it", own);
+        JsonSerializer<Experiment> write =
+                (experiment, type, context) -> Saved.write(experiment.setup(), experiment.toString());
         JsonDeserializer<Part> read = (json, type, context) -> {
             JsonObject part = json.getAsJsonObject();
             String checksum = part.get("data").getAsString();
@@ -169,7 +173,7 @@ record Origin(
                     part.getAsJsonObject("experiment"),
                     null,
                     stored -> EarlierReaders.matching((Setup) DataFiles.moved(stored, data), checksum),
-                    own);
+                    reader);
             OwnCode.edited(part.getAsJsonObject("experiment").get("chosen"), setup)
                     .forEach(edited);
             Map<String, Double> last = context.deserialize(
@@ -177,7 +181,7 @@ record Origin(
                     TypeToken.getParameterized(Map.class, String.class, Double.class)
                             .getType());
             int rounds = part.get("rounds").getAsInt();
-            Lineage forks = Saved.readForks(part.get("forks"), setup, rounds, own);
+            Lineage forks = Saved.readForks(part.get("forks"), setup, rounds, reader);
             for (Lineage.Fork fork : forks.forks())
                 OwnCode.edited(fork.saved().get().get("chosen"), fork.before().get())
                         .forEach(edited);
@@ -195,13 +199,6 @@ record Origin(
 
     private static String repeat(Class<?> type) {
         return type.getSimpleName() + ".from(path)";
-    }
-
-    /** Turns an error about saved runs into one about pictures. */
-    private static String inWords(String repeat, RuntimeException refused) {
-        return Objects.requireNonNullElse(refused.getMessage(), refused.toString())
-                .replace("Run.resume(path)", repeat)
-                .replace("call experiment.resume(path)", "run it");
     }
 
     static List<Experiment> experiments(List<Part> runs) {
@@ -246,7 +243,7 @@ record Origin(
                 Set<String> edited = new LinkedHashSet<>();
                 JsonObject stored = JsonParser.parseString(text).getAsJsonObject();
                 EarlierChannels.mark(stored);
-                Origin origin = gson(file -> beside(call, picture, file), OwnCode.NOTEBOOK, edited::add)
+                Origin origin = gson(call, file -> beside(call, picture, file), OwnCode.NOTEBOOK, edited::add)
                         .fromJson(stored, Origin.class);
                 origin.requireSame(call, picture);
                 origin.requireSameCode(call, edited);
@@ -257,8 +254,7 @@ record Origin(
             throw new IllegalArgumentException(
                     call + " needs the files of the data beside the picture: " + missing.getMessage(), missing);
         } catch (RuntimeException refused) {
-            if (refused.getClass() == IllegalArgumentException.class)
-                throw new IllegalArgumentException(inWords(call, refused), refused);
+            if (refused.getClass() == IllegalArgumentException.class) throw refused;
             throw new IllegalArgumentException(
                     call + " needs a picture as chart.save(path) wrote it, got " + picture
                             + ", whose metadata are damaged or something else",

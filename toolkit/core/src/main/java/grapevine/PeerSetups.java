@@ -70,7 +70,7 @@ final class PeerSetups implements PeerSetup.Factory {
                         JsonParser.parseString(settings).getAsJsonObject(),
                         null,
                         PeerSetups::withoutFiles,
-                        new OwnCode(name -> List.of(), false));
+                        new SettingsJson("a plan", "make a new plan", new OwnCode(name -> List.of(), false)));
         withoutFiles(setup);
         require(
                 setup.topology().clients() == sites,
@@ -267,7 +267,7 @@ final class PeerSetups implements PeerSetup.Factory {
                 sent = sent.with("learning", learning);
             }
             withoutFiles(sent);
-            JsonElement json = Saved.write(sent, Path.of(""));
+            JsonElement json = Saved.write(sent, Experiment.of(sent).toString());
             List<String> own = OwnCode.records(sent)
                     .map(made -> Text.name(made.getClass()))
                     .distinct()

@@ -2,55 +2,30 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
-import ai.djl.engine.Engine;
-import ai.djl.ndarray.NDArray;
-import com.google.gson.JsonObject;
 import grapevine.charts.Chart;
-import grapevine.charts.ConfusionChart;
 import grapevine.charts.Curves;
 import grapevine.charts.Drawable;
 import grapevine.charts.Film;
 import grapevine.charts.Live;
 import grapevine.charts.Pictures;
-import grapevine.charts.Reliability;
 import grapevine.charts.Tables;
 import grapevine.charts.Trajectories;
-import grapevine.checkpoint.Checkpoint;
-import grapevine.core.Classifier;
 import grapevine.core.History;
 import grapevine.core.Metric;
 import grapevine.core.NotFinite;
-import grapevine.core.Schedule;
 import grapevine.core.Snapshot;
 import grapevine.core.StoppingRule;
-import grapevine.core.Task;
-import grapevine.core.internal.CrashedClients;
 import grapevine.core.internal.MetricTable;
-import grapevine.core.internal.ReceivedMessage;
 import grapevine.inference.TrainedModel;
-import grapevine.inference.internal.ModelDescription;
-import grapevine.inference.internal.Predictor;
 import grapevine.internal.Arguments;
-import grapevine.internal.code.Text;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.notes.UserNotes;
-import grapevine.internal.report.FailedTraining;
-import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.report.ThinnedHistory;
 import grapevine.machine.internal.gpu.Devices;
 import grapevine.metrics.ClassificationReport;
-import grapevine.metrics.DrawsPredictive;
-import grapevine.metrics.Prediction;
 import grapevine.privacy.CuriousClient;
 import grapevine.simulation.Simulation;
-import grapevine.tasks.Autoencoder;
-import grapevine.tasks.Classification;
-import grapevine.tasks.MultiLabelClassification;
-import grapevine.tasks.Segmentation;
 import grapevine.tasks.internal.ModelTask;
-import grapevine.tasks.internal.WholeModel;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -58,15 +33,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tech.tablesaw.api.Table;
 
@@ -87,62 +59,31 @@ import tech.tablesaw.api.Table;
  * better than a constant answer, prints a warning.
  */
 public final class Run implements AutoCloseable, Drawable {
-    private static final int MOST_SAMPLES = 1000; // images on one page
-    private static final int MOST_PER_SIDE = 100;
-    private static final int RELIABILITY_BINS = 10;
-    private static final int MANY = 10_000; // clients that take more than a second to prepare
-    private static final String FORKS = "forks", ALGORITHM_START = "algorithmStart"; // in saved runs
     private static final AtomicReference<Run> FAILED = new AtomicReference<>();
 
     private final Experiment experiment;
-    private final Lineage lineage;
+    private final Runner runner;
     private final Simulation<?> loop;
-    private final String data;
-    private final String device;
-    private final Supplier<ModelDescription> describe; // null for a task
-    private final FailedTraining failedTraining;
-    private final MessageInspection messages;
-    private final Stopping stopping;
+    private final RunViews views;
     private Live lastShown = Live.open("", 0); // at first it shows nothing, and only tells where this was made
-    private boolean begunInFormat3;
-    private boolean warned; // of the failed training that still lasts
-    private Map<String, String> code; // the hashes of own records, as they were in the last rounds
 
-    /**
-     * @param initialModel null: the task's own start, which also serves a run that is about to be restored
-     * @param rounds whether it is about to do rounds, for which it then needs the memory
-     */
-    private Run(Experiment experiment, Lineage lineage, float[] initialModel, boolean rounds) {
+    private Run(Experiment experiment, Runner runner) {
         this.experiment = experiment;
-        this.lineage = lineage;
-        int clients = experiment.setup().topology().clients();
-        if (clients > MANY) System.out.printf(Locale.ROOT, "Preparing %,d clients%n", clients);
-        this.data = experiment.setup().learning().checksum();
-        this.failedTraining =
-                experiment.setup().failedTraining(experiment.setup().seed());
-        this.loop = Simulations.start(experiment.setup(), lineage, initialModel, rounds);
-        this.messages = new MessageInspection(experiment.setup(), lineage, loop);
-        this.stopping = new Stopping(experiment.setup(), lineage, loop);
-        this.code = OwnCode.hashes(experiment.setup());
-        this.device =
-                Devices.name(Devices.of(Engine.getEngine(experiment.setup().runsOn())));
-        this.describe = experiment.setup().learning() instanceof FromData from
-                ? from.description(experiment.setup().seed())
-                : null;
-        if (experiment.setup().checkpointEvery() == null) return;
-        try {
-            loop.requireSavable("checkpointEvery(rounds, path)");
-        } catch (IllegalArgumentException refused) {
-            loop.close();
-            throw refused;
-        }
+        this.runner = runner;
+        loop = runner.loop;
+        views = new RunViews(runner, experiment);
+    }
+
+    private Run(Runner runner) {
+        this(Experiment.of(runner.setup), runner);
     }
 
     /** Creates a run without starting it. After an unexpected failure, {@link #failed()} returns no older run. */
     static Run of(Experiment experiment, boolean rounds) {
         try {
-            experiment.setup().compareClientNames();
-            return new Run(experiment, Lineage.NONE, experiment.setup().initialModel(), rounds);
+            Setup setup = experiment.setup();
+            setup.compareClientNames();
+            return new Run(experiment, new Runner(setup, Lineage.NONE, setup.initialModel(), rounds));
         } catch (IllegalArgumentException refused) {
             throw refused;
         } catch (RuntimeException | Error lost) {
@@ -160,7 +101,7 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** Runs until this virtual time, >= 0, and finishes the round in which it is reached. */
     public synchronized Run until(double time) {
-        requireTime(time);
+        Arguments.requireTime(time);
         return shown(Live.open("", loop.round()), 0, progress -> until(time, progress));
     }
 
@@ -169,7 +110,7 @@ public final class Run implements AutoCloseable, Drawable {
      * comparisons at equal cost. It never sends more.
      */
     public synchronized Run untilBytes(double bytes) {
-        requireBytes(bytes);
+        Arguments.requireBytes(bytes);
         return shown(Live.open("", loop.round()), 0, progress -> untilBytes(bytes, progress));
     }
 
@@ -188,18 +129,18 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     synchronized void watch(StoppingRule rule) {
-        stopping.watch(Arguments.required("until", rule));
+        runner.stopping.watch(Arguments.required("until", rule));
     }
 
     /** Runs until the rule that is watched stops it, and returns whether it did. */
     synchronized boolean until(StoppingRule rule, IntConsumer afterRound) {
         boolean[] stopped = {false};
-        running(afterRound, told -> stopped[0] = loop.until(stopping::stops, rule.maxRounds(), told));
+        running(afterRound, told -> stopped[0] = loop.until(runner.stopping::stops, rule.maxRounds(), told));
         return stopped[0];
     }
 
     synchronized void reportStop(String label, boolean stopped) {
-        stopping.report(label, stopped);
+        runner.stopping.report(label, stopped);
     }
 
     /**
@@ -208,7 +149,7 @@ public final class Run implements AutoCloseable, Drawable {
      * run is repeated up to it.
      */
     public synchronized Run best() {
-        return continuing(stopping.best(), unsaved(), lineage, false, UserNotes::print);
+        return new Run(runner.best());
     }
 
     /**
@@ -227,54 +168,16 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** The same, with places for what it has to say. */
     synchronized Run fork(UnaryOperator<Experiment> change, Consumer<String> notes, Consumer<String> warnings) {
-        Experiment next = Arguments.required("fork", change).apply(unsaved());
+        Experiment next = Arguments.required("fork", change).apply(Experiment.of(runner.setup.unsaved()));
         require(next != null, "fork(change) needs a change that gives an experiment, got null");
-        ForkRules.check(experiment.setup(), next.setup());
-        if (!next.topology().equals(experiment.topology())) next.setup().compareClientNames();
-        Setup before = experiment.setup().unsaved(), after = next.setup().unsaved();
-        boolean changed = !before.equals(after);
-        Run fork = continuing(
-                loop,
-                next,
-                changed ? lineage.then(Saved.fork(rounds(), before, code, after)) : lineage,
-                changed,
-                notes);
-        fork.begunInFormat3 = begunInFormat3;
-        if (changed) OptionWarnings.print(OptionWarnings.ofFork(before, loop, after, fork.loop).stream(), warnings);
-        Schedule schedule = after.training().schedule();
-        if (!schedule.equals(before.training().schedule()) && schedule.factor(rounds()) == 0)
-            warnings.accept(Text.of(schedule) + " gives the learning rate 0 in round " + rounds()
-                    + ", since it counts from the start of the first run.");
-        return fork;
-    }
-
-    private Experiment unsaved() {
-        return Experiment.of(experiment.setup().unsaved());
-    }
-
-    /** A new run that goes on from a simulation, and says what it cannot carry over. */
-    private static Run continuing(
-            Simulation<?> from, Experiment next, Lineage lineage, boolean changed, Consumer<String> notes) {
-        Run run = new Run(next, lineage, null, false);
-        try {
-            List<String> lost = run.loop.continueFrom(from);
-            if (changed) run.loop.markFork(from);
-            lost.forEach(notes);
-            return run;
-        } catch (RuntimeException | Error refused) {
-            run.close();
-            throw refused;
-        }
+        return new Run(next, runner.fork(next.setup(), after -> RunFile.fork(runner, after), notes, warnings));
     }
 
     /** The run of a picture, repeated up to its last fork; one without forks is at its start. */
     static Run atLastFork(Origin.Part stored) {
         if (stored.lineage().isEmpty()) return of(stored.experiment(), stored.rounds() > 0);
-        Lineage lineage = stored.lineage();
-        try (Simulation<?> past = Simulations.repeatShown(
-                "before the last fork", lineage, stored.experiment().setup(), lineage.lastRound())) {
-            return continuing(past, stored.experiment(), lineage, false, UserNotes::print);
-        }
+        return new Run(
+                stored.experiment(), Runner.atLastFork(stored.experiment().setup(), stored.lineage()));
     }
 
     /**
@@ -287,7 +190,7 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     Stream<String> optionWarnings() {
-        return OptionWarnings.of(experiment.setup(), () -> loop).stream();
+        return runner.optionWarnings();
     }
 
     /** This run, after the warnings about its options are printed. */
@@ -297,7 +200,7 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     Lineage lineage() {
-        return lineage;
+        return runner.lineage;
     }
 
     Simulation<?> simulation() {
@@ -330,13 +233,8 @@ public final class Run implements AutoCloseable, Drawable {
         return this;
     }
 
-    /** A sentence if the loss has exploded or the models are at chance level; only once while that lasts. */
     synchronized Optional<String> warning() {
-        if (Thread.currentThread().isInterrupted()) return Optional.empty();
-        Optional<String> warning = failedTraining.warning(newest());
-        boolean known = warned;
-        warned = warning.isPresent();
-        return known ? Optional.empty() : warning;
+        return runner.warning();
     }
 
     /**
@@ -351,15 +249,8 @@ public final class Run implements AutoCloseable, Drawable {
         return run;
     }
 
-    /** All measurements and a current one, unless the thread is interrupted or a metric fails. */
     History newest() {
-        if (Thread.currentThread().isInterrupted() || loop.recorded().rows().isEmpty()) return loop.recorded();
-        try {
-            return loop.history();
-        } catch (RuntimeException | Error failing) { // history() throws it again
-            if (failing instanceof CancellationException) Thread.currentThread().interrupt();
-            return loop.recorded();
-        }
+        return runner.newest();
     }
 
     synchronized void run(int rounds, IntConsumer afterRound) {
@@ -378,39 +269,14 @@ public final class Run implements AutoCloseable, Drawable {
         running(afterRound, told -> loop.untilBytes((long) bytes, told));
     }
 
-    /** Saves the run when due, and keeps it if it fails. Saving errors are thrown even after an interrupt. */
+    /** Saves the run when due, and keeps it if it fails. */
     private void running(IntConsumer afterRound, Consumer<IntConsumer> running) {
-        messages.close();
-        if (!code.isEmpty()) code = OwnCode.hashes(experiment.setup());
-        Saving saving = experiment.setup().checkpointEvery();
-        RuntimeException[] unsaved = {null};
+        runner.goingOn();
         try {
-            running.accept(round -> {
-                if (saving != null && saving.due(round)) unsaved[0] = checkpoint(saving.path());
-                if (unsaved[0] != null) throw unsaved[0];
-                afterRound.accept(round);
-            });
-            if (unsaved[0] != null) throw unsaved[0];
+            RunFile.savingWhenDue(runner, afterRound, running);
         } catch (RuntimeException | Error failure) {
             FAILED.set(this);
             throw failure;
-        }
-    }
-
-    private RuntimeException checkpoint(Path path) {
-        try {
-            write(path);
-            return null;
-        } catch (IllegalArgumentException tooLarge) { // messages in transit add to the size of the state
-            String message = tooLarge.getMessage().replace("save(path)", "checkpointEvery(rounds, path)");
-            return new IllegalArgumentException(
-                    "round " + loop.round() + ": " + message + "; the run stands at this round and can go on",
-                    tooLarge);
-        } catch (IOException e) {
-            return new UncheckedIOException(
-                    "round " + loop.round() + ": checkpointEvery(rounds, path) needs a place that can be written, got "
-                            + path + ": " + e + "; the run stands at this round and can go on, or save(other)",
-                    e);
         }
     }
 
@@ -435,7 +301,7 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** Where the run computes: {@code cpu}, or a GPU such as {@code gpu:0 (Tesla T4)}; see {@link grapevine.core.Engines#useDevice}. */
     public String device() {
-        return device;
+        return runner.device;
     }
 
     /** How its gradients are computed: {@code computed directly}, the fastest way, or else how, and which layer prevents that. */
@@ -448,15 +314,7 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     private String label() {
-        return DataFiles.withoutFolders(lineage.isEmpty() ? experiment.toString() : toString(), experiment.setup());
-    }
-
-    static void requireTime(double time) {
-        require(time >= 0 && Double.isFinite(time), "until(time) needs a finite time >= 0, got " + time);
-    }
-
-    static void requireBytes(double bytes) {
-        require(bytes >= 0 && Double.isFinite(bytes), "untilBytes(bytes) needs a finite number >= 0, got " + bytes);
+        return DataFiles.withoutFolders(lineage().isEmpty() ? experiment.toString() : toString(), experiment.setup());
     }
 
     /** The measurements so far. */
@@ -515,13 +373,13 @@ public final class Run implements AutoCloseable, Drawable {
      */
     public synchronized Table received(int client) {
         String title = "received by client " + client + " in round " + rounds();
-        return RunTables.messages(title, messages("received(client)", client));
+        return RunTables.messages(title, runner.received("received(client)", client));
     }
 
     /** The numbers of what a client {@linkplain #received(int) received} from a sender, a row for each array. */
     public synchronized double[][] received(int client, int sender) {
-        requireClient("received(client, sender)", sender);
-        return messages("received(client, sender)", client).stream()
+        runner.requireClient("received(client, sender)", sender);
+        return runner.received("received(client, sender)", client).stream()
                 .filter(message -> message.sender() == sender)
                 .flatMap(message -> message.parts().stream())
                 .toArray(double[][]::new);
@@ -534,18 +392,8 @@ public final class Run implements AutoCloseable, Drawable {
      * @throws IllegalArgumentException if there is no such client, or no round was done
      */
     public synchronized CuriousClient curiousClient(int client) {
-        requireClient("curiousClient(client)", client);
-        return new CuriousReceiver(new Replay(experiment.setup(), lineage, loop, data), client);
-    }
-
-    private List<ReceivedMessage> messages(String call, int client) {
-        requireClient(call, client);
-        return messages.received(call, client);
-    }
-
-    private void requireClient(String call, int client) {
-        int n = experiment.setup().graph().clients();
-        require(client >= 0 && client < n, call + " needs a client in 0 .. " + (n - 1) + ", got " + client);
+        runner.requireClient("curiousClient(client)", client);
+        return new CuriousReceiver(runner.replay(), client);
     }
 
     /**
@@ -556,11 +404,7 @@ public final class Run implements AutoCloseable, Drawable {
      * @throws IllegalArgumentException if the run learns a task without data
      */
     public synchronized TrainedModel model() {
-        TrainedModel mean = trained("model()", loop::meanModel, OptionalInt.empty());
-        if (experiment.setup().training().keepsLayersLocal()
-                && !experiment.setup().centralized())
-            UserNotes.print("model() also averages the local layers; model(client) is the model that a client uses.");
-        return mean;
+        return runner.model("model()", OptionalInt.empty());
     }
 
     /**
@@ -569,17 +413,7 @@ public final class Run implements AutoCloseable, Drawable {
      * @throws IllegalArgumentException if there is no such client, or the run learns a task without data
      */
     public synchronized TrainedModel model(int client) {
-        return trained("model(client)", () -> loop.model(client), OptionalInt.of(client));
-    }
-
-    private TrainedModel trained(String call, Supplier<float[]> row, OptionalInt client) {
-        Setup setup = experiment.setup();
-        if (!(setup.learning() instanceof FromData from))
-            throw new IllegalArgumentException(
-                    call + " needs a run on data, got one on a task; models() has its numbers");
-        ModelDescription description = describe.get();
-        WholeModel model = ((ModelTask) loop.task()).whole(row.get(), client);
-        return new TrainedModel(Predictor.of(description, from.blocks(description), model, setup.runsOn()));
+        return runner.model("model(client)", OptionalInt.of(client));
     }
 
     /** The models kept by {@code draws(burnIn, every, most)}, the oldest first, shape (draws, n, d). */
@@ -608,14 +442,14 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** Plots a metric against the rounds, with a line for each client and a dashed line for their mean. */
     public Chart trajectories(String metric) {
-        requireHonest("trajectories(metric)");
+        views.requireHonest("trajectories(metric)");
         return Trajectories.of(history(), metric, experiment.topology().clients())
                 .from(origin());
     }
 
     /** Draws the graph with each client coloured by a metric. In a notebook, a button plays it round by round. */
     public Chart film(String metric) {
-        requireHonest("film(metric)");
+        views.requireHonest("film(metric)");
         return Film.of(history(), metric, experiment.topology().neighbors()).from(origin());
     }
 
@@ -624,57 +458,29 @@ public final class Run implements AutoCloseable, Drawable {
      * all clients. Needs an experiment with {@code draws(burnIn, every, most)}.
      */
     public synchronized Chart reliability() {
-        Prediction[] network = new Prediction[1];
-        loop.measure(snapshot -> {
-            network[0] = new DrawsPredictive().network(snapshot.survivors());
-            return Map.of();
-        });
-        Prediction.Bins bins = network[0].reliability(RELIABILITY_BINS);
-        return Reliability.of("all draws of all clients", bins.counts(), bins.confidence(), bins.accuracy())
-                .from(origin());
+        return views.reliability().from(origin());
     }
 
     /** Precision, recall, F1 and AUC of the mean model on the test examples, per class and on average. */
-    public ClassificationReport scores() {
-        return report("scores()", Snapshot::meanModel);
+    public synchronized ClassificationReport scores() {
+        return views.report("scores()", Snapshot::meanModel);
     }
 
     /** The {@link #scores()} of one client's model. */
-    public ClassificationReport scores(int client) {
-        return report("scores(client)", client);
+    public synchronized ClassificationReport scores(int client) {
+        return views.report("scores(client)", client);
     }
 
     /** The confusion matrix of the mean model on the test examples. */
     public synchronized Chart confusionChart() {
-        return confusionChart("the mean model", report("confusionChart()", Snapshot::meanModel));
+        return views.confusionChart("the mean model", views.report("confusionChart()", Snapshot::meanModel))
+                .from(origin());
     }
 
     /** The confusion matrix of one client's model. */
     public synchronized Chart confusionChart(int client) {
-        return confusionChart("client " + client, report("confusionChart(client)", client));
-    }
-
-    private Chart confusionChart(String model, ClassificationReport report) {
-        String title = "confusion matrix of " + model + " after round " + rounds();
-        return ConfusionChart.of(title, report.confusionMatrix(), report.classes())
+        return views.confusionChart("client " + client, views.report("confusionChart(client)", client))
                 .from(origin());
-    }
-
-    private ClassificationReport report(String call, int client) {
-        requireHonest(call);
-        requireClient(call, client);
-        return report(call, now -> now.usedBy(client, now.models().get(client).expandDims(0)));
-    }
-
-    private synchronized ClassificationReport report(String call, Function<Snapshot, NDArray> model) {
-        if (!(loop.task() instanceof Classifier task))
-            throw new IllegalArgumentException(call + " needs data with classes, got " + experiment);
-        ClassificationReport[] report = new ClassificationReport[1];
-        loop.measure(now -> {
-            report[0] = ClassificationReport.evaluate(task, model.apply(now));
-            return Map.of();
-        });
-        return report[0];
     }
 
     /** One row per measurement: the mean over clients, and the lowest and highest values. */
@@ -700,17 +506,7 @@ public final class Run implements AutoCloseable, Drawable {
      * @param images the number of images, >= 1
      */
     public synchronized Pictures pictures(int images) {
-        requireImages("pictures(images)", images, Integer.MAX_VALUE);
-        Task task = loop.task();
-        if (task instanceof Segmentation masks) return pictured("dice").masks(masks, images);
-        if (task instanceof Autoencoder vae) return pictured("negativeElbo").again(vae, images);
-        require(
-                !(task instanceof MultiLabelClassification),
-                "pictures(images) needs one class or mask per image, got several labels; model().predict(...) lists them");
-        require(
-                task instanceof Classification seen && seen.data().shape().size() == 3,
-                "pictures(images) needs data with images, got " + experiment);
-        return pictured("accuracy").mistakes((Classification) task, images);
+        return views.pictures(images);
     }
 
     /**
@@ -719,9 +515,7 @@ public final class Run implements AutoCloseable, Drawable {
      * @param images the number of images, >= 1; the points are the same for both clients and in every call
      */
     public synchronized Pictures samples(int images) {
-        Autoencoder task = autoencoder("samples(images)");
-        requireImages("samples(images)", images, MOST_SAMPLES);
-        return pictured("negativeElbo").samples(task, images);
+        return views.samples(images);
     }
 
     /**
@@ -731,52 +525,7 @@ public final class Run implements AutoCloseable, Drawable {
      * @param images the number of images per side, >= 1
      */
     public synchronized Pictures latentGrid(int images) {
-        Autoencoder task = autoencoder("latentGrid(images)");
-        require(
-                task.latent() == 2,
-                "latentGrid(images) needs 2 latent dimensions, got " + task.latent()
-                        + "; model(\"vae(512, 256, 2)\") has as many, and samples(images) shows any number");
-        requireImages("latentGrid(images)", images, MOST_PER_SIDE);
-        return pictured("negativeElbo").plane(task, images);
-    }
-
-    private Autoencoder autoencoder(String call) {
-        if (loop.task() instanceof Autoencoder task) return task;
-        throw new IllegalArgumentException(call + " needs a variational autoencoder, got " + experiment
-                + "; Experiment.ring(8).model(\"vae\") learns one");
-    }
-
-    private void requireImages(String call, int images, int most) {
-        requireHonest(call);
-        require(images >= 1, call + " needs images >= 1, got " + images);
-        require(images <= most, call + " needs images <= " + most + ", got " + images);
-    }
-
-    /** Scores exclude attackers, so their positions would not be the clients' numbers. */
-    private void requireHonest(String call) {
-        require(experiment.setup().attackers() == null, call + " needs a run of honest clients, got " + experiment);
-    }
-
-    private ClientPictures pictured(String score) {
-        double[][] models = loop.models(Run::used);
-        double[] tested = loop.latest().values().get(score);
-        CrashedClients crashed = loop.latest().crashed();
-        return new ClientPictures(
-                models,
-                score,
-                tested.length == models.length
-                        ? tested
-                        : loop.measure(now -> now.task().evaluate(used(now))).get(score),
-                crashed == null ? List.of() : crashed.clients());
-    }
-
-    /** All clients' models with their own statistics, if they have any. */
-    private static NDArray used(Snapshot now) {
-        return now.task()
-                .statistics()
-                .append(
-                        now.models(),
-                        IntStream.range(0, (int) now.models().size(0)).toArray());
+        return views.latentGrid(images);
     }
 
     private Supplier<String> origin() {
@@ -784,10 +533,8 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     synchronized Origin.Part part(String name) {
-        History history = newest();
-        boolean measured = !history.rows().isEmpty() && history.last().round() == rounds();
-        Map<String, Double> last = measured ? FinalNumbers.of(history.last()) : null;
-        return new Origin.Part(name, rounds(), data, last, experiment, lineage, code);
+        return new Origin.Part(
+                name, rounds(), runner.data, runner.finalNumbers(), experiment, lineage(), runner.code());
     }
 
     /**
@@ -824,32 +571,13 @@ public final class Run implements AutoCloseable, Drawable {
      * it again, unless it is the file of {@code checkpointEvery(rounds, path)}.
      */
     public synchronized Run save(Path path) {
-        Arguments.required("save", path);
-        try {
-            write(path);
-        } catch (IOException e) {
-            throw new UncheckedIOException("save(path) needs a place that can be written, got " + path + ": " + e, e);
-        }
+        RunFile.save(runner, Arguments.required("save", path));
         return this;
     }
 
     /** As {@link #save(Path)}, by the file's name: {@code save("ring.run")}. */
     public Run save(String path) {
         return save(FileNames.path("save(path)", path));
-    }
-
-    private void write(Path path) throws IOException {
-        boolean interrupted = Thread.interrupted(); // engines may refuse to copy arrays in an interrupted thread
-        try {
-            JsonObject json = OwnCode.withHashes(Saved.write(experiment.setup(), path, data, begunInFormat3), code);
-            if (!lineage.isEmpty()) {
-                json.add(FORKS, lineage.json());
-                json.addProperty(ALGORITHM_START, loop.algorithmStart());
-            }
-            loop.checkpoint(json).write(path);
-        } finally {
-            if (interrupted) Thread.currentThread().interrupt();
-        }
     }
 
     /**
@@ -867,60 +595,20 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** @param typed the experiment, if it uses classes defined in a notebook; else null */
     static Run resume(Experiment typed, Path saved) {
-        Arguments.required("resume", saved);
-        Checkpoint checkpoint;
-        try {
-            checkpoint = Checkpoint.read(saved);
-        } catch (IOException e) {
-            throw new UncheckedIOException("resume(path) needs a file that can be read, got " + saved + ": " + e, e);
-        }
-        Experiment experiment = reading(
-                saved,
-                () -> Experiment.of(Saved.resumed(
-                        checkpoint.experiment().getAsJsonObject(), saved, typed == null ? null : typed.setup())));
-        JsonObject json = checkpoint.experiment().getAsJsonObject();
-        Lineage lineage = reading(
-                saved,
-                () -> Saved.readForks(json.get(FORKS), experiment.setup(), checkpoint.round(), OwnCode.NOTEBOOK));
-        Run run = new Run(experiment, lineage, null, false);
-        try {
-            if (!lineage.isEmpty())
-                run.loop.forked(lineage::network, json.get(ALGORITHM_START).getAsInt());
-            run.loop.restore(checkpoint);
-            run.begunInFormat3 = Format3Defaults.applyTo(json);
-            OptionWarnings.print(run.optionWarnings());
-            return run;
-        } catch (RuntimeException refused) {
-            run.close();
-            throw refused instanceof IllegalArgumentException
-                    ? new IllegalArgumentException(refused.getMessage() + ", from " + saved, refused)
-                    : Checkpoint.damaged(saved, refused);
-        }
-    }
-
-    private static <T> T reading(Path saved, Supplier<T> read) {
-        try {
-            return read.get();
-        } catch (IllegalArgumentException | UncheckedIOException refused) { // the latter names a missing data file
-            throw refused;
-        } catch (RuntimeException nonsense) {
-            throw Checkpoint.damaged(saved, nonsense);
-        }
+        return new Run(RunFile.resume(typed == null ? null : typed.setup(), Arguments.required("resume", saved)));
     }
 
     /** Frees the native memory of the run now, instead of when it is garbage collected. */
     @Override
     public synchronized void close() {
         FAILED.compareAndSet(this, null);
-        stopping.close();
-        messages.close();
-        loop.close();
+        runner.close();
     }
 
     /** The experiment and the number of rounds done; for a forked run, the calls that make it. */
     @Override
     public String toString() {
-        if (!lineage.isEmpty()) return lineage.code(experiment, rounds());
+        if (!lineage().isEmpty()) return lineage().code(experiment, rounds());
         return experiment + " after " + rounds() + (rounds() == 1 ? " round" : " rounds");
     }
 }

@@ -4,7 +4,6 @@ import static grapevine.SettingsJson.GSON;
 import static grapevine.SettingsJson.NAME;
 import static grapevine.SettingsJson.TYPED;
 import static grapevine.SettingsJson.element;
-import static grapevine.SettingsJson.unknown;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -15,9 +14,6 @@ import com.google.gson.JsonPrimitive;
 import grapevine.checkpoint.internal.Format3;
 import grapevine.checkpoint.internal.SettingsMatcher;
 import grapevine.internal.names.StoredPaths;
-import grapevine.internal.notes.UserNotes;
-import grapevine.internal.stored.Corrections;
-import grapevine.internal.stored.EarlierChannels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -35,29 +31,19 @@ import java.util.stream.Stream;
  * <p>The path of {@code checkpointEvery} is never written, only its interval.
  */
 final class Saved {
-    private static final String EVERY = "checkpointEvery";
-    private static final String REVISION = "revision";
+    static final String EVERY = "checkpointEvery";
 
     private Saved() {}
 
-    /**
-     * @param file where this is written; the interval of {@code checkpointEvery} is saved only if it uses the same file
-     */
-    static JsonObject write(Setup setup, Path file) {
-        return write(setup, file, Experiment.of(setup.unsaved()).toString());
-    }
-
-    private static JsonObject write(Setup setup, Path file, String call) {
+    /** @param call the Java that makes the experiment */
+    static JsonObject write(Setup setup, String call) {
         Setup chosen = setup.unsaved();
-        Saving saving = setup.checkpointEvery();
         JsonObject json = new JsonObject(), defaults = new JsonObject();
         json.addProperty("call", call);
         json.add("chosen", element(chosen));
         json.add("defaults", defaults);
         defaults(setup).forEach((axis, value) -> defaults.add(axis, element(value)));
-        boolean own =
-                saving != null && saving.file().equals(file.toAbsolutePath().normalize());
-        json.add(EVERY, own ? new JsonPrimitive(saving.rounds()) : JsonNull.INSTANCE);
+        json.add(EVERY, JsonNull.INSTANCE);
         return json;
     }
 
@@ -71,77 +57,27 @@ final class Saved {
         return defaults;
     }
 
-    private static String call(JsonObject json) {
+    static String call(JsonObject json) {
         return json.get("call").getAsString();
     }
 
-    /** The same for a run, with the checksum of its data. */
-    static JsonObject write(Setup setup, Path file, String data, boolean begunInFormat3) {
-        JsonObject json = write(setup, file);
-        json.addProperty(EarlierReaders.CHECKSUM, data);
-        json.addProperty(REVISION, Corrections.REVISION);
-        if (begunInFormat3) json.addProperty(Format3Defaults.MARK, true);
-        return json;
-    }
-
-    /**
-     * The setup with which a saved run goes on. Prints what has changed since it was saved.
-     *
-     * @param typed the experiment as the user typed it again; null: it is read from the file
-     */
-    static Setup resumed(JsonObject saved, Path file, Setup typed) {
-        String call = call(saved);
-        if (EarlierChannels.mark(saved) && EarlierChannels.isLegacy(saved))
-            UserNotes.print(
-                    file
-                            + " goes on with the rules for messages under which it was saved, as channel(c -> c.legacy(true)).");
-        if (typed != null && typed.channel().staleness() == 0 && EarlierChannels.isLegacy(saved))
-            typed = typed.with("channel", typed.channel().legacy(true));
-        Setup setup;
-        if (typed == null)
-            setup = read(
-                    saved,
-                    file,
-                    stored -> EarlierReaders.ofRun(DataFiles.onThisSystem(stored), saved),
-                    OwnCode.NOTEBOOK);
-        else {
-            setup = EarlierReaders.ofRun(
-                    Format3Defaults.applyTo(saved) ? Format3Defaults.apply(typed, saved) : typed, saved);
-            requireSame(saved, setup);
-        }
-        if (Format3.isMigrated(saved))
-            UserNotes.print(file + " has format 3. With the same meaning, it goes on as " + Experiment.of(setup)
-                    + Format3Defaults.exceptions(setup));
-        for (String edited : OwnCode.edited(saved.get("chosen"), setup))
-            System.err.println("The code of " + edited + ", or a variable that it reads, has changed since " + file
-                    + " was saved. Further rounds use it as it is now.");
-        JsonElement data = saved.get(EarlierReaders.CHECKSUM);
-        if (data != null && !data.getAsString().equals(setup.learning().checksum()))
-            System.err.println("The data have changed since " + file
-                    + " was saved. Its models may have been trained on examples that are now tested.");
-        Corrections.ofFurtherRounds(saved.has(REVISION) ? saved.get(REVISION).getAsInt() : 0, call)
-                .ifPresent(parts -> System.err.println(
-                        file + " was saved before a correction of " + parts + ", which applies to further rounds."));
-        return setup;
-    }
-
-    /** Rejects an experiment whose results would differ from those of the saved one. */
-    private static void requireSame(JsonObject saved, Setup now) {
+    /** Rejects an experiment, made by this call, whose results would differ from those of the saved one. */
+    static void requireSame(JsonObject saved, Setup now, String call) {
         JsonObject other = comparable(now, saved);
         if (matches(saved, other) || matches(saved, StoredPaths.asEarlierOnWindows(() -> comparable(now, saved))))
             return;
         String before = engine(saved), after = engine(other);
         throw new IllegalArgumentException("resume(path) needs the experiment that was saved, "
                 + call(saved) + (after.equals(before) || call(saved).contains(before) ? "" : before) + ", got "
-                + call(other) + (after.equals(before) || call(other).contains(after) ? "" : after)
-                + (after.equals(before) && call(saved).equals(call(other))
+                + call + (after.equals(before) || call.contains(after) ? "" : after)
+                + (after.equals(before) && call(saved).equals(call)
                         ? "; a file or value that the call does not show has changed"
                         : ""));
     }
 
     /** The settings as the file of the saved run would hold them. */
     private static JsonObject comparable(Setup now, JsonObject saved) {
-        JsonObject other = JsonParser.parseString(GSON.toJson(write(now, Path.of(""))))
+        JsonObject other = JsonParser.parseString(GSON.toJson(write(now, "")))
                 .getAsJsonObject(); // as when read from a file: infinity is a string
         if (Format3.isMigrated(saved) && model(saved) == null && model(other) == null)
             other.getAsJsonObject("defaults").remove("model"); // format 3 does not name the default model
@@ -159,14 +95,14 @@ final class Saved {
      * @param rest what else the results depend on
      */
     static String name(Setup setup, String rest) {
-        JsonObject written = write(setup, Path.of(""), ""); // the call is no part of the name, and slow to find
+        JsonObject written = write(setup, ""); // the call is no part of the name, and slow to find
         JsonObject json = JsonParser.parseString(GSON.toJson(written)).getAsJsonObject();
         try {
             read(
                     json,
                     null,
                     stored -> stored.with("learning", setup.learning()),
-                    OwnCode.of(setup)); // opens no stored path
+                    new SettingsJson("", "", OwnCode.of(setup))); // opens no stored path
         } catch (IllegalArgumentException typed) {
             return null;
         }
@@ -222,64 +158,51 @@ final class Saved {
      *
      * @param file null: the experiment may not save itself
      * @param data finds the data files and their reader, before any data are loaded
-     * @param own finds the records that were defined in a notebook
      */
-    static Setup read(JsonObject json, Path file, UnaryOperator<Setup> data, OwnCode own) {
-        return read(json, file, data, new SettingsJson(own), null);
-    }
-
-    /** A fork after this many rounds, as files hold it; the own records before it ran with these hashes. */
-    static Lineage.Fork fork(int round, Setup before, Map<String, String> code, Setup after) {
-        ForkText text = new ForkText(before, after, ExperimentText::call);
-        return new Lineage.Fork(
-                round,
-                "e -> " + text.calls().map(calls -> "e" + calls).orElseGet(() -> ExperimentText.of(after)),
-                DataFiles.withoutFolders(text.label(), after),
-                () -> before,
-                () -> OwnCode.withHashes(write(before, Path.of("")), code));
+    static Setup read(JsonObject json, Path file, UnaryOperator<Setup> data, SettingsJson reader) {
+        return read(json, file, data, reader, null);
     }
 
     /** Reads the forks of a run that has these settings after this many rounds; null: it has none. */
-    static Lineage readForks(JsonElement forks, Setup last, int rounds, OwnCode own) {
-        return Lineage.read(forks, rounds, before -> readBeforeFork(before, last, own.withOlderVersions()));
+    static Lineage readForks(JsonElement forks, Setup last, int rounds, SettingsJson reader) {
+        return Lineage.read(forks, rounds, before -> readBeforeFork(before, last, reader.withOlderVersions()));
     }
 
     /** Reads the setup that a fork changed; it has the data of a later one, and may share its own parts. */
-    private static Setup readBeforeFork(JsonObject json, Setup later, OwnCode own) {
+    private static Setup readBeforeFork(JsonObject json, Setup later, SettingsJson reader) {
         JsonObject same = json.deepCopy();
         same.getAsJsonObject("chosen").add("learning", element(later.learning()));
         same.getAsJsonObject("defaults").remove("model");
-        return read(same, null, DataFiles::onThisSystem, new SettingsJson(own), later);
+        return read(same, null, DataFiles::onThisSystem, reader, later);
     }
 
     private static Setup read(JsonObject json, Path file, UnaryOperator<Setup> data, SettingsJson reader, Setup like) {
         Setup setup = (Setup) reader.value(json.get("chosen"), Setup.class, "experiment", like);
-        if (setup == null) throw new IllegalArgumentException(unknown("null", "experiment"));
+        if (setup == null) throw reader.unknown("null", "experiment");
         JsonElement every = json.get(EVERY);
         boolean saves = every != null && !every.isJsonNull();
         if (setup.checkpointEvery() != null || saves && file == null)
-            throw new IllegalArgumentException(
-                    "Run.resume(path) needs an experiment that names no file to be written, got checkpointEvery");
+            throw reader.refusal("an experiment that names no file to be written, got checkpointEvery");
         setup = data.apply(setup);
         JsonObject defaults = json.getAsJsonObject("defaults");
         for (String axis : defaults.keySet()) {
             Object before = reader.value(
                     defaults.get(axis),
-                    type(axis),
+                    type(axis, reader),
                     axis,
                     like == null ? null : defaults(setup).get(axis));
-            if (before == null) throw new IllegalArgumentException(unknown("null", axis));
+            if (before == null) throw reader.unknown("null", axis);
             if (!Objects.equals(before, defaults(setup).get(axis))) setup = setup.with(axis, before);
         }
         return saves ? setup.with(EVERY, new Saving(every.getAsInt(), file)) : setup;
     }
 
-    private static Class<?> type(String axis) {
+    private static Class<?> type(String axis, SettingsJson reader) {
         return Stream.of(Setup.class, FromData.class)
                 .flatMap(type -> Stream.of(type.getRecordComponents()))
                 .filter(component -> component.getName().equals(axis))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(unknown("a default", axis)))
+                .orElseThrow(() -> reader.unknown("a default", axis))
                 .getType();
     }
 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  */
 @Persistent("job files")
 record Saving(int rounds, Path path) {
+    static final String CALL = "checkpointEvery(rounds, path)";
 
     Saving {
         require(rounds >= 1, "checkpointEvery(rounds, path) needs rounds >= 1, got " + rounds);

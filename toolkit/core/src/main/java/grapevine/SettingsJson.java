@@ -57,10 +57,26 @@ final class SettingsJson {
             .serializeNulls()
             .create();
 
+    private final String call;
+    private final String remedy;
     private final OwnCode own;
 
-    SettingsJson(OwnCode own) {
+    /**
+     * A reader of settings.
+     *
+     * @param call begins its errors
+     * @param remedy what the user can do after making the experiment again, such as {@code run it}
+     * @param own finds the records that were defined in a notebook
+     */
+    SettingsJson(String call, String remedy, OwnCode own) {
+        this.call = call;
+        this.remedy = remedy;
         this.own = own;
+    }
+
+    /** The same for the rounds before a fork. */
+    SettingsJson withOlderVersions() {
+        return new SettingsJson(call, remedy, own.withOlderVersions());
     }
 
     static JsonElement element(Object value) {
@@ -123,7 +139,7 @@ final class SettingsJson {
                     .toList();
         }
         if (!plain(raw) && json.isJsonPrimitive()) throw foreign(json.getAsString(), what); // a notebook's own enum
-        if (!plain(raw)) throw new IllegalArgumentException(unknown("a " + raw.getName() + " without a name", what));
+        if (!plain(raw)) throw unknown("a " + raw.getName() + " without a name", what);
         return GSON.fromJson(json, type);
     }
 
@@ -146,7 +162,7 @@ final class SettingsJson {
                 .filter(name -> !List.of(NAME, TYPED, HASH).contains(name))
                 .toList();
         StoredComponents.unknown(type, names).ifPresent(name -> {
-            throw new IllegalArgumentException(unknown(made + "." + name, what));
+            throw unknown(made + "." + name, what);
         });
         Map<String, Object> values = new LinkedHashMap<>();
         for (RecordComponent component : type.getRecordComponents()) {
@@ -159,7 +175,7 @@ final class SettingsJson {
                             .wrap()
                             .returnType()
                             .isInstance(part);
-            if (!fits) throw new IllegalArgumentException(unknown(String.valueOf(json.get(name)), name));
+            if (!fits) throw unknown(String.valueOf(json.get(name)), name);
             values.put(name, part);
         }
         return Records.rebuild(type, StoredComponents.withDefaults(type, values));
@@ -173,10 +189,8 @@ final class SettingsJson {
         if (internal && Text.name(expected).equals(name)) return expected.asSubclass(Record.class); // stored as typed
         if (!json.has(HASH)) throw foreign(name, what);
         return own.find(name, json.get(HASH).getAsString(), expected, alike == null ? null : alike.getClass())
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "Run.resume(path) needs the code of " + Quoted.of(name) + ", its " + what
-                                + ", got none; run the cell that defines it, or make the experiment again and call"
-                                + " experiment.resume(path)"));
+                .orElseThrow(() -> refusal("the code of " + Quoted.of(name) + ", its " + what
+                        + ", got none; run the cell that defines it, or make the experiment again and " + remedy));
     }
 
     static boolean isShipped(Class<?> type) {
@@ -185,11 +199,11 @@ final class SettingsJson {
     }
 
     /** The record of this toolkit with this simple name, such as {@code CosineDecay}. */
-    private static Class<? extends Record> shipped(String name, Class<?> expected, String what) {
+    private Class<? extends Record> shipped(String name, Class<?> expected, String what) {
         return FOUND.computeIfAbsent(List.of(name, expected), key -> search(name, expected, what));
     }
 
-    private static Class<? extends Record> search(String name, Class<?> expected, String what) {
+    private Class<? extends Record> search(String name, Class<?> expected, String what) {
         for (String room : ROOMS)
             try {
                 String binary = "grapevine." + room + name.replace('.', '$');
@@ -201,13 +215,16 @@ final class SettingsJson {
         throw foreign(name, what);
     }
 
-    private static IllegalArgumentException foreign(String name, String what) {
-        return new IllegalArgumentException("Run.resume(path) needs an experiment of this toolkit's own parts, got "
-                + Quoted.of(name) + " as its " + what + "; make the experiment again and call experiment.resume(path)");
+    private IllegalArgumentException foreign(String name, String what) {
+        return refusal("an experiment of this toolkit's own parts, got " + Quoted.of(name) + " as its " + what
+                + "; make the experiment again and " + remedy);
     }
 
-    static String unknown(String name, String what) {
-        return "Run.resume(path) needs an experiment that this version knows, got " + Quoted.of(name) + " as its "
-                + what;
+    IllegalArgumentException unknown(String name, String what) {
+        return refusal("an experiment that this version knows, got " + Quoted.of(name) + " as its " + what);
+    }
+
+    IllegalArgumentException refusal(String needed) {
+        return new IllegalArgumentException(call + " needs " + needed);
     }
 }

@@ -53,7 +53,7 @@ final class Stopping implements AutoCloseable {
         last = now;
         if (rule.improves(now, best)) best = now;
         if (best != null && best.round() == now.round()) {
-            if (copy == null) copy = Simulations.start(setup, lineage, null, false);
+            if (copy == null) copy = lineage.start(setup, null, false);
             copy.continueFrom(loop);
         }
         return rule.stops(now, best);
@@ -70,7 +70,7 @@ final class Stopping implements AutoCloseable {
         if (best.round() == loop.round()) return loop;
         if (copy != null && copy.round() == best.round()) return copy;
         close();
-        copy = Simulations.repeatShown("repeating the run up to its best round", lineage, setup, best.round());
+        copy = Replay.upTo("repeating the run up to its best round", setup, lineage, best.round());
         if (copy.latest().mean(rule.metric()) == best.mean(rule.metric())) return copy;
         close();
         throw new IllegalStateException("best() needs to repeat the run up to round " + best.round()

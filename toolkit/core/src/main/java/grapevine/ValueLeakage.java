@@ -25,14 +25,14 @@ record ValueLeakage(String call, Replay replay, int client) {
         requireAveraging(setup);
         requirePublicWeights(setup);
         Mixing mixing = setup.network().mixing();
-        return replay.from(call, 0, replay.rounds(), copy -> {
-            double[][] truth = copy.loop().models();
+        return replay.from(call, 0, replay.rounds(), (copy, step) -> {
+            double[][] truth = copy.models();
             GossipReconstruction attack = setup.topology().participants() > 0
                     ? new GossipReconstruction(truth.length, truth[0].length)
                     : new GossipReconstruction(truth.length, client, truth[client]);
             for (int t = 0; t < replay.rounds(); t++) {
-                copy.advance();
-                attack.round(copy.loop().received(client).orElseThrow(), mixing.at(setup.streams(), t, 0));
+                step.run();
+                attack.round(copy.received(client).orElseThrow(), mixing.at(setup.streams(), t, 0));
             }
             return attack.beside(truth);
         });

@@ -224,8 +224,7 @@ class ServerChoicesTest {
 
     @Test
     void filesDoNotMentionWhatWasNotChosen() {
-        String saved = Saved.write(BOWLS.graphs(new Participants()).setup(), Path.of(""))
-                .toString();
+        String saved = Saved.write(BOWLS.graphs(new Participants()).setup(), "").toString();
         assertTrue(saved.contains("{\"record\":\"Participants\"}"), saved);
         assertTrue(saved.contains("{\"record\":\"ServerWeights\",\"bySamples\":true}"), saved);
     }

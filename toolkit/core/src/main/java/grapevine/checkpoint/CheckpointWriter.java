@@ -47,10 +47,15 @@ public record CheckpointWriter(
 
     /** Writes the file completely or not at all, and creates its folder if needed. */
     public void write(Path path) throws IOException {
+        write("save(path)", path);
+    }
+
+    /** The same for another call, which its errors then name. */
+    public void write(String call, Path path) throws IOException {
         if (path.toAbsolutePath().getFileName() == null)
-            throw new IllegalArgumentException("save(path) needs a file to be written, got " + path);
+            throw new IllegalArgumentException(call + " needs a file to be written, got " + path);
         Map<String, NDArray> arrays = arrays();
-        requireSavable("save(path)", arrays);
+        requireSavable(call, arrays);
         WholeFile.write(path, beside -> {
             // no channel: an interrupt would close it
             try (OutputStream file = new BufferedOutputStream(new FileOutputStream(beside.toFile()));

@@ -1,0 +1,172 @@
+package grapevine;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import grapevine.checkpoint.Checkpoint;
+import grapevine.checkpoint.internal.Format3;
+import grapevine.internal.notes.UserNotes;
+import grapevine.internal.stored.Corrections;
+import grapevine.internal.stored.EarlierChannels;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+
+/** Saves a run to its file, also every few rounds, and resumes it from there. */
+final class RunFile {
+    private static final String FORKS = "forks", ALGORITHM_START = "algorithmStart", REVISION = "revision";
+    private static final SettingsJson READER =
+            new SettingsJson("Run.resume(path)", "call experiment.resume(path)", OwnCode.NOTEBOOK);
+
+    private RunFile() {}
+
+    static void save(Runner run, Path path) {
+        try {
+            write("save(path)", run, path);
+        } catch (IOException e) {
+            throw new UncheckedIOException("save(path) needs a place that can be written, got " + path + ": " + e, e);
+        }
+    }
+
+    /** Does rounds, and saves the run when due. Saving errors are thrown even after an interrupt. */
+    static void savingWhenDue(Runner run, IntConsumer afterRound, Consumer<IntConsumer> rounds) {
+        Saving saving = run.setup.checkpointEvery();
+        RuntimeException[] unsaved = {null};
+        rounds.accept(round -> {
+            if (saving != null && saving.due(round)) unsaved[0] = checkpoint(run, saving.path());
+            if (unsaved[0] != null) throw unsaved[0];
+            afterRound.accept(round);
+        });
+        if (unsaved[0] != null) throw unsaved[0];
+    }
+
+    private static RuntimeException checkpoint(Runner run, Path path) {
+        String round = "round " + run.loop.round() + ": ", goesOn = "; the run stands at this round and can go on";
+        try {
+            write(Saving.CALL, run, path);
+            return null;
+        } catch (IllegalArgumentException tooLarge) { // messages in transit add to the size of the state
+            return new IllegalArgumentException(round + tooLarge.getMessage() + goesOn, tooLarge);
+        } catch (IOException e) {
+            return new UncheckedIOException(
+                    round + Saving.CALL + " needs a place that can be written, got " + path + ": " + e + goesOn
+                            + ", or save(other)",
+                    e);
+        }
+    }
+
+    /** The interval of {@code checkpointEvery} is written only into the file that it saves to. */
+    private static void write(String call, Runner run, Path path) throws IOException {
+        boolean interrupted = Thread.interrupted(); // engines may refuse to copy arrays in an interrupted thread
+        try {
+            JsonObject json = settings(run.setup, run.code());
+            Saving saving = run.setup.checkpointEvery();
+            if (saving != null && saving.file().equals(path.toAbsolutePath().normalize()))
+                json.addProperty(Saved.EVERY, saving.rounds());
+            json.addProperty(EarlierReaders.CHECKSUM, run.data);
+            json.addProperty(REVISION, Corrections.REVISION);
+            if (run.begunInFormat3) json.addProperty(Format3Defaults.MARK, true);
+            if (!run.lineage.isEmpty()) {
+                json.add(FORKS, run.lineage.json());
+                json.addProperty(ALGORITHM_START, run.loop.algorithmStart());
+            }
+            run.loop.checkpoint(json).write(call, path);
+        } finally {
+            if (interrupted) Thread.currentThread().interrupt();
+        }
+    }
+
+    private static JsonObject settings(Setup setup, Map<String, String> code) {
+        return OwnCode.withHashes(Saved.write(setup, ExperimentText.of(setup.unsaved())), code);
+    }
+
+    /** The fork of a run to other settings, as files hold it. */
+    static Lineage.Fork fork(Runner run, Setup after) {
+        Setup before = run.setup.unsaved();
+        Map<String, String> code = run.code();
+        ForkText text = new ForkText(before, after, ExperimentText::call);
+        return new Lineage.Fork(
+                run.loop.round(),
+                "e -> " + text.calls().map(calls -> "e" + calls).orElseGet(() -> ExperimentText.of(after)),
+                DataFiles.withoutFolders(text.label(), after),
+                () -> before,
+                () -> settings(before, code));
+    }
+
+    /**
+     * The run in a file. Prints what has changed since it was saved.
+     *
+     * @param typed the experiment as the user typed it again; null: it is read from the file
+     */
+    static Runner resume(Setup typed, Path file) {
+        Checkpoint checkpoint;
+        try {
+            checkpoint = Checkpoint.read(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException("resume(path) needs a file that can be read, got " + file + ": " + e, e);
+        }
+        JsonObject json = reading(file, () -> checkpoint.experiment().getAsJsonObject());
+        Setup setup = reading(file, () -> resumed(json, file, typed));
+        Lineage lineage = reading(file, () -> Saved.readForks(json.get(FORKS), setup, checkpoint.round(), READER));
+        Runner run = new Runner(setup, lineage, null, false);
+        try {
+            if (!lineage.isEmpty())
+                run.loop.forked(lineage::network, json.get(ALGORITHM_START).getAsInt());
+            run.loop.restore(checkpoint);
+            run.begunInFormat3 = Format3Defaults.applyTo(json);
+            OptionWarnings.print(run.optionWarnings());
+            return run;
+        } catch (RuntimeException refused) {
+            run.close();
+            throw refused instanceof IllegalArgumentException
+                    ? new IllegalArgumentException(refused.getMessage() + ", from " + file, refused)
+                    : Checkpoint.damaged(file, refused);
+        }
+    }
+
+    private static <T> T reading(Path saved, Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (IllegalArgumentException | UncheckedIOException refused) { // the latter names a missing data file
+            throw refused;
+        } catch (RuntimeException nonsense) {
+            throw Checkpoint.damaged(saved, nonsense);
+        }
+    }
+
+    private static Setup resumed(JsonObject saved, Path file, Setup typed) {
+        String call = Saved.call(saved);
+        if (EarlierChannels.mark(saved) && EarlierChannels.isLegacy(saved))
+            UserNotes.print(
+                    file
+                            + " goes on with the rules for messages under which it was saved, as channel(c -> c.legacy(true)).");
+        if (typed != null && typed.channel().staleness() == 0 && EarlierChannels.isLegacy(saved))
+            typed = typed.with("channel", typed.channel().legacy(true));
+        Setup setup;
+        if (typed == null)
+            setup = Saved.read(
+                    saved, file, stored -> EarlierReaders.ofRun(DataFiles.onThisSystem(stored), saved), READER);
+        else {
+            setup = EarlierReaders.ofRun(
+                    Format3Defaults.applyTo(saved) ? Format3Defaults.apply(typed, saved) : typed, saved);
+            Saved.requireSame(saved, setup, ExperimentText.of(setup.unsaved()));
+        }
+        if (Format3.isMigrated(saved))
+            UserNotes.print(file + " has format 3. With the same meaning, it goes on as " + ExperimentText.of(setup)
+                    + Format3Defaults.exceptions(setup));
+        for (String edited : OwnCode.edited(saved.get("chosen"), setup))
+            System.err.println("The code of " + edited + ", or a variable that it reads, has changed since " + file
+                    + " was saved. Further rounds use it as it is now.");
+        JsonElement data = saved.get(EarlierReaders.CHECKSUM);
+        if (data != null && !data.getAsString().equals(setup.learning().checksum()))
+            System.err.println("The data have changed since " + file
+                    + " was saved. Its models may have been trained on examples that are now tested.");
+        Corrections.ofFurtherRounds(saved.has(REVISION) ? saved.get(REVISION).getAsInt() : 0, call)
+                .ifPresent(parts -> System.err.println(
+                        file + " was saved before a correction of " + parts + ", which applies to further rounds."));
+        return setup;
+    }
+}
