@@ -36,14 +36,19 @@ final class Parcel {
     /** Named after the version that introduced it. It is among the bytes that name an answer, so later ones keep it. */
     private static final String FORMAT = "0.1.0";
 
-    private Parcel() {}
+    private final CellCode code = new CellCode();
+    private final String needs;
+
+    private Parcel(String needs) {
+        this.needs = needs;
+    }
 
     /** A record, path or {@code Optional}, which Java does not serialize by itself. */
     @Persistent("job files")
     private record Made(Class<?> type, Map<String, Object> parts) implements Serializable {
         private static final long serialVersionUID = 1;
 
-        static Made of(Object value) {
+        static Made of(Object value, String needs) {
             if (value instanceof Record made) return new Made(made.getClass(), stored(made));
             if (value instanceof Path path)
                 return new Made(Path.class, Map.of("", StoredPaths.text(path.toAbsolutePath())));
@@ -52,8 +57,8 @@ final class Parcel {
             String kind = Text.isLambda(value) ? "a lambda" : "a " + Text.name(value.getClass());
             Class<?>[] types = value.getClass().getInterfaces();
             String type = types.length == 0 ? "..." : types[0].getSimpleName();
-            throw new IllegalArgumentException("on(cluster) needs experiments of records, which can be sent, got "
-                    + kind + "; write it as record Name(...) implements " + type);
+            throw new IllegalArgumentException(needs + " experiments of records, which can be sent, got " + kind
+                    + "; write it as record Name(...) implements " + type);
         }
 
         /** Leaves out the names in a graph, and metadata on which no measurement depends, as in earlier jobs. */
@@ -82,21 +87,29 @@ final class Parcel {
     }
 
     static byte[] pack(Object... values) {
-        CellCode code = new CellCode();
-        byte[] packed = written(code, values);
-        List<byte[]> variables = new ArrayList<>();
-        while (variables.size() < code.variables.size()) // their values may bring further ones
-        variables.add(written(code, code.variables.get(variables.size())));
-        return written(code, FORMAT, code.classes, variables, packed);
+        return packFor("on(cluster) needs", values);
     }
 
-    private static byte[] written(CellCode code, Field variable) {
+    /** The same for another caller, whose errors begin with {@code needs}. */
+    static byte[] packFor(String needs, Object... values) {
+        return new Parcel(needs).packed(values);
+    }
+
+    private byte[] packed(Object[] values) {
+        byte[] packed = written(values);
+        List<byte[]> variables = new ArrayList<>();
+        while (variables.size() < code.variables.size()) // their values may bring further ones
+        variables.add(written(code.variables.get(variables.size())));
+        return written(FORMAT, code.classes, variables, packed);
+    }
+
+    private byte[] written(Field variable) {
         try {
             variable.setAccessible(true);
-            return written(code, variable.getDeclaringClass(), variable.getName(), variable.get(null));
+            return written(variable.getDeclaringClass(), variable.getName(), variable.get(null));
         } catch (IllegalArgumentException refused) {
             throw new IllegalArgumentException(
-                    "on(cluster) needs variables that can be sent, got " + variable.getName() + ", a "
+                    needs + " variables that can be sent, got " + variable.getName() + ", a "
                             + variable.getType().getSimpleName()
                             + ", which code of the experiment reads; copy what it needs into another variable",
                     refused);
@@ -105,9 +118,9 @@ final class Parcel {
         }
     }
 
-    private static byte[] written(CellCode code, Object... values) {
+    private byte[] written(Object... values) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ObjectOutputStream out = new Out(bytes, code)) {
+        try (ObjectOutputStream out = new Out(bytes)) {
             out.writeObject(values);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -148,12 +161,9 @@ final class Parcel {
         }
     }
 
-    private static final class Out extends ObjectOutputStream {
-        private final CellCode code;
-
-        Out(ByteArrayOutputStream bytes, CellCode code) throws IOException {
+    private final class Out extends ObjectOutputStream {
+        Out(ByteArrayOutputStream bytes) throws IOException {
             super(bytes);
-            this.code = code;
             enableReplaceObject(true);
         }
 
@@ -163,7 +173,7 @@ final class Parcel {
             if (value instanceof Integer number) return Integer.valueOf(number);
             if (value instanceof Long number) return Long.valueOf(number);
             if (value instanceof Boolean is) return Boolean.valueOf(is);
-            return value instanceof Serializable ? value : Made.of(value);
+            return value instanceof Serializable ? value : Made.of(value, needs);
         }
 
         @Override

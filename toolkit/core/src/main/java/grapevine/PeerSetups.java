@@ -43,27 +43,38 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Prepares the settings of an experiment for real peers. */
-final class PeerSetups implements PeerSetup.Factory {
-    private static final String PLAN = "a plan needs ";
+/**
+ * Hands the settings of an experiment, which only this package can see, to the module {@code grapevine-peers}. Programs
+ * call {@code Peers} instead.
+ */
+public final class PeerSetups {
+    private static final String PLAN = "a plan needs ", PEERS = "real peers need";
 
-    @Override
-    public PeerSetup of(Object experiment) {
-        Setup setup = ((Experiment) experiment).setup();
+    private PeerSetups() {}
+
+    /** The settings of an experiment. */
+    public static PeerSetup of(Experiment experiment) {
+        Setup setup = experiment.setup();
         require(
                 setup.checkpointEvery() == null,
                 "real peers need to keep their own checkpoints, got checkpointEvery(rounds, path); leave it out");
         return new Prepared(setup, setup.initialModel(), null);
     }
 
-    @Override
-    public PeerSetup unpack(byte[] parcel) {
+    /** What {@link PeerSetup#packFor} made. It runs the code in it. */
+    public static PeerSetup unpack(byte[] parcel) {
         Object[] parts = Parcel.unpack(parcel);
         return new Prepared((Setup) parts[0], (float[]) parts[1], null);
     }
 
-    @Override
-    public PeerSetup read(String settings, byte[] code, Path weights, int sites) {
+    /**
+     * What {@link PeerSetup#portable} made.
+     *
+     * @param code null unless the user accepts it
+     * @param weights null if there are none
+     * @param sites how many the plan has
+     */
+    public static PeerSetup read(String settings, byte[] code, Path weights, int sites) {
         Setup setup = code != null
                 ? (Setup) Parcel.unpack(code)[0]
                 : Saved.read(
@@ -211,22 +222,13 @@ final class PeerSetups implements PeerSetup.Factory {
             // Poisoning and a model's own encoder work on the whole data set, which the peer then loads itself.
             if (!(setup.learning() instanceof FromData from)
                     || setup.attack() != null
-                    || from.encoder().isPresent()) return pack(unmeasured, start);
+                    || from.encoder().isPresent()) return Parcel.packFor(PEERS, unmeasured, start);
             int n = setup.topology().clients();
             Dataset all = from.seen(n, setup.streams());
             List<int[]> shares = from.shares(n, false, setup.streams());
             Dataset own = OwnShare.data(
                     all, all.train(), shares.get(client), all.train().at(shares.get(client)[0]));
-            return pack(withOwn(unmeasured, from, own, new OwnShare(client, sizes(shares))), start);
-        }
-
-        private static byte[] pack(Object... values) {
-            try {
-                return Parcel.pack(values);
-            } catch (IllegalArgumentException refused) {
-                throw new IllegalArgumentException(
-                        refused.getMessage().replace("on(cluster) needs", "real peers need"), refused);
-            }
+            return Parcel.packFor(PEERS, withOwn(unmeasured, from, own, new OwnShare(client, sizes(shares))), start);
         }
 
         private static List<Integer> sizes(List<int[]> shares) {
@@ -272,7 +274,7 @@ final class PeerSetups implements PeerSetup.Factory {
                     .map(made -> Text.name(made.getClass()))
                     .distinct()
                     .toList();
-            byte[] code = own.isEmpty() && !SettingsJson.hasUnnamed(json) ? null : pack(sent);
+            byte[] code = own.isEmpty() && !SettingsJson.hasUnnamed(json) ? null : Parcel.packFor(PEERS, sent);
             return new Portable(
                     SettingsJson.GSON.toJson(json), Experiment.of(sent).toString(), code, own, sizes);
         }

@@ -50,7 +50,7 @@ class PlanContentsTest {
     }
 
     private static List<String> rareWords(Source sample) {
-        return PeerSetup.factory().of(study(sample)).rareWords();
+        return PeerSetups.of(study(sample)).rareWords();
     }
 
     @Test
@@ -75,7 +75,7 @@ class PlanContentsTest {
                 "outcome: 2 classes, \"ill\", \"well\"",
                 "marks for a missing value: \"-9\"",
                 "corrections in ward: \"Ost\", \"east\"");
-        assertEquals(expected, PeerSetup.factory().of(study).carried());
+        assertEquals(expected, PeerSetups.of(study).carried());
         assertEquals(expected, planOf(study, folder).carried());
     }
 
@@ -85,8 +85,7 @@ class PlanContentsTest {
 
     @Test
     void aPlanListsItsWordsSorted() {
-        for (PeerSetup setup :
-                List.of(planOf(study(wards()), folder), PeerSetup.factory().of(study(wards()))))
+        for (PeerSetup setup : List.of(planOf(study(wards()), folder), PeerSetups.of(study(wards()))))
             assertEquals(
                     "word: 3 words, \"east\", \"north\", \"west\"; the most frequent is \"west\"",
                     setup.carried().get(0));
@@ -95,8 +94,7 @@ class PlanContentsTest {
     @Test
     void aPlanOfAnOwnBlockOrOfRelease040KeepsTheOrderOfTheWordsAndSaysSo() {
         Experiment own = study(wards()).model(new Experts(2, 4, 2));
-        for (PeerSetup setup :
-                List.of(planOf(own, folder), PeerSetup.factory().of(own), earlierPlanOf(study(wards()), folder)))
+        for (PeerSetup setup : List.of(planOf(own, folder), PeerSetups.of(own), earlierPlanOf(study(wards()), folder)))
             assertEquals(
                     "word: 3 words, \"west\", \"east\", \"north\"; the most frequent is \"west\"; their order can give"
                             + " away the sample's first rows",
@@ -127,8 +125,8 @@ class PlanContentsTest {
     void tasksAndPublicDataCarryNothing() {
         for (Experiment open :
                 List.of(Experiment.complete(2), Experiment.complete(2).consensusOnly())) {
-            assertEquals(List.of(), PeerSetup.factory().of(open).carried());
-            assertEquals(List.of(), PeerSetup.factory().of(open).rareWords());
+            assertEquals(List.of(), PeerSetups.of(open).carried());
+            assertEquals(List.of(), PeerSetups.of(open).rareWords());
             assertEquals(List.of(), planOf(open, folder).carried());
         }
     }
@@ -138,8 +136,7 @@ class PlanContentsTest {
         for (int visits : new int[] {3, 10}) {
             Csv sample = sample(40 * visits, k -> "Patient " + k % 40).words("word");
             assertTrue(rareWords(sample).get(0).contains("40 of them occur in at most " + visits + " of"));
-            assertTrue(PeerSetup.factory()
-                    .of(study(sample))
+            assertTrue(PeerSetups.of(study(sample))
                     .carried()
                     .get(0)
                     .matches("word: 40 words, (\"Patient \\d+\"[,;] ){40}the most .*"));
@@ -168,7 +165,7 @@ class PlanContentsTest {
         Path rows = write(folder, patients(60, 1)), file = folder.resolve("model.safetensors");
         Experts block = new Experts(2, 4, 2);
         Experiment study = study(new Csv(rows, "outcome")).model(block);
-        PeerSetup site = planOf(study, folder).atSite(0, SIZES, rows, null, null);
+        PeerSetup site = planOf(study, folder).atSite(0, SIZES, rows, null, null, false);
         try (PeerSimulation peer = PeerSimulation.of(site.plan(), site.start(), null)) {
             for (double epsilon : new double[] {Double.POSITIVE_INFINITY, 1.2301}) {
                 site.model(
@@ -189,11 +186,7 @@ class PlanContentsTest {
         assertTrue(TrainedModel.load(file, block)
                 .toString()
                 .endsWith("; epsilon 1.24 at delta 1.0E-5 for the examples of its own site\nNot this."));
-        assertTrue(PeerSetup.factory()
-                .of(study.startFrom(file))
-                .carried()
-                .toString()
-                .contains("start weights"));
+        assertTrue(PeerSetups.of(study.startFrom(file)).carried().toString().contains("start weights"));
         try (Run simulated = study.startFrom(file).run(1)) {
             assertEquals(OptionalDouble.empty(), simulated.model().epsilon());
             assertFalse(Files.readString(simulated.model().save(folder.resolve("other.safetensors")), ISO_8859_1)

@@ -60,7 +60,7 @@ final class RecordedSite implements RealPeer {
     }
 
     private static PeerSetup planOf(Experiment experiment, Path folder, boolean sorted) {
-        PeerSetup author = PeerSetup.factory().of(experiment);
+        PeerSetup author = PeerSetups.of(experiment);
         try (PeerSimulation start = PeerSimulation.of(author.plan(), author.start(), null)) {
             Task task = start.simulation().task();
             float[] row = start.simulation().model(0);
@@ -68,7 +68,7 @@ final class RecordedSite implements RealPeer {
                     .map(made -> made.save(folder.resolve("start.safetensors")))
                     .orElse(null);
             PeerSetup.Portable sent = author.portable();
-            return PeerSetup.factory().read(sent.settings(), sent.code(), weights, 2);
+            return PeerSetups.read(sent.settings(), sent.code(), weights, 2);
         }
     }
 

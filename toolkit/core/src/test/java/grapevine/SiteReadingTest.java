@@ -46,11 +46,11 @@ class SiteReadingTest {
     private void assertCovered(PeerSetup plan, List<String> rows) {
         assertEquals(
                 List.of(),
-                plan.atSite(0, SIZES, write(folder, rows), null, null).notCovered());
+                plan.atSite(0, SIZES, write(folder, rows), null, null, false).notCovered());
     }
 
     private void assertNotCovered(String what, PeerSetup plan, List<String> rows) {
-        String told = plan.atSite(0, SIZES, write(folder, rows), null, null)
+        String told = plan.atSite(0, SIZES, write(folder, rows), null, null, false)
                 .notCovered()
                 .toString();
         assertTrue(told.contains("Epsilon does not cover " + what), told);
@@ -58,7 +58,8 @@ class SiteReadingTest {
 
     /** A checkpoint of 0.4.0 still goes on with such a file. */
     private static void assertRefused(String what, PeerSetup plan, Path file) {
-        String message = assertThrows(IllegalArgumentException.class, () -> plan.atSite(0, SIZES, file, null, null))
+        String message = assertThrows(
+                        IllegalArgumentException.class, () -> plan.atSite(0, SIZES, file, null, null, false))
                 .getMessage();
         assertTrue(message.contains("one row can decide " + what + "; "), message);
         assertTrue(plan.atSite(0, SIZES, file, null, null, true)
@@ -101,7 +102,7 @@ class SiteReadingTest {
         PeerSetup plan = plan(words);
         assertCovered(plan, rows(",", words));
         Path latin = Files.write(folder.resolve("latin.csv"), rows(",", words), ISO_8859_1);
-        assertEquals(List.of(), plan.atSite(0, SIZES, latin, null, null).notCovered());
+        assertEquals(List.of(), plan.atSite(0, SIZES, latin, null, null, false).notCovered());
         assertRefused(
                 "the character encoding",
                 plan,

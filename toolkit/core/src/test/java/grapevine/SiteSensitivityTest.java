@@ -75,7 +75,7 @@ class SiteSensitivityTest {
     }
 
     private PeerSetup site(PeerSetup plan, List<String> rows, Path test) {
-        return plan.atSite(0, SIZES, write(folder, rows), test, null);
+        return plan.atSite(0, SIZES, write(folder, rows), test, null, false);
     }
 
     private static void assertWithin(double norms, RecordedSite one, PeerSetup other, String what) {
@@ -227,7 +227,7 @@ class SiteSensitivityTest {
     void oneImageOfAFolderMovesTheSumByOneNorm() throws IOException {
         ImageFolder all = images("all", 0), fewer = images("fewer", 1);
         PeerSetup plan = planOf(study(all), folder);
-        Function<Source, PeerSetup> site = source -> plan.atSite(0, SIZES, null, null, source);
+        Function<Source, PeerSetup> site = source -> plan.atSite(0, SIZES, null, null, source, false);
         assertWithin(1, new RecordedSite(site.apply(all)), site.apply(fewer), "an image");
         assertEquals(
                 "all: 60 examples to train on, and 59 to test",
@@ -241,7 +241,7 @@ class SiteSensitivityTest {
                 images.folder().resolveSibling(images.folder().getFileName() + ".npz")));
         PeerSetup numbered = planOf(study(arrays.apply(all).arrays("x_train", "y_train")), folder);
         Function<ImageFolder, PeerSetup> split = images ->
-                numbered.atSite(0, SIZES, null, null, arrays.apply(images).arrays("x_train", "y_train"));
+                numbered.atSite(0, SIZES, null, null, arrays.apply(images).arrays("x_train", "y_train"), false);
         assertWithin(1, new RecordedSite(split.apply(all)), split.apply(fewer), "a row of an array");
     }
 
@@ -250,8 +250,8 @@ class SiteSensitivityTest {
         ImageFolder all = images("all", 0), changed = images("changed", 0);
         paint(changed.folder().resolve("cat/0.png"), 99);
         PeerSetup plan = planOf(study(all).trainWith(new DpSgd(CLIP, 0), new RandomCrop(1), new RandomFlip()), folder);
-        RecordedSite before = new RecordedSite(plan.atSite(0, SIZES, null, null, all.test(changed.folder())));
-        assertWithin(2, before, plan.atSite(0, SIZES, null, null, changed.test(all.folder())), "an image");
+        RecordedSite before = new RecordedSite(plan.atSite(0, SIZES, null, null, all.test(changed.folder()), false));
+        assertWithin(2, before, plan.atSite(0, SIZES, null, null, changed.test(all.folder()), false), "an image");
     }
 
     private ImageFolder images(String name, int first) throws IOException {

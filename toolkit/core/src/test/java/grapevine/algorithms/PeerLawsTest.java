@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.Experiment;
+import grapevine.PeerSetups;
 import grapevine.attacks.ALittleIsEnough;
 import grapevine.attacks.GaussianNoise;
 import grapevine.attacks.InnerProductManipulation;
@@ -40,7 +41,7 @@ class PeerLawsTest {
 
     /** The reason for which real peers refuse it. */
     private static Optional<String> refusal(Experiment experiment, int rounds) {
-        PeerSetup setup = PeerSetup.factory().of(experiment);
+        PeerSetup setup = PeerSetups.of(experiment);
         Plan plan = setup.plan();
         try {
             assertTrue(PeerSimulation.rehearse(plan, setup.start(), rounds) >= 0);

@@ -3,6 +3,7 @@ package grapevine.peers;
 import static grapevine.core.Records.require;
 
 import grapevine.Experiment;
+import grapevine.PeerSetups;
 import grapevine.core.Records;
 import grapevine.inference.TrainedModel;
 import grapevine.internal.files.HeldFiles;
@@ -136,7 +137,7 @@ public final class PeerPlan {
         require(
                 sites.size() == clients(),
                 needsSites() + sites.size() + "; add site(name, address, publicKey, examples)");
-        PeerSetup setup = PeerSetup.factory().of(experiment);
+        PeerSetup setup = PeerSetups.of(experiment);
         Plan plan = setup.plan();
         try (PeerSimulation start = PeerSimulation.of(plan, setup.start(), null)) {
             PeerSetup.Portable portable = setup.portable();

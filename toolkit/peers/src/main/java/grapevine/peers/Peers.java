@@ -3,6 +3,7 @@ package grapevine.peers;
 import static grapevine.core.Records.require;
 
 import grapevine.Experiment;
+import grapevine.PeerSetups;
 import grapevine.charts.Live;
 import grapevine.core.GradientPrivacy;
 import grapevine.inference.TrainedModel;
@@ -72,7 +73,7 @@ public final class Peers {
      */
     public PeerRun run(int rounds) {
         Terms.requireRounds("run(rounds)", rounds);
-        PeerSetup setup = PeerSetup.factory().of(experiment);
+        PeerSetup setup = PeerSetups.of(experiment);
         Plan plan = setup.plan();
         try (PeerSimulation measured = PeerSimulation.of(plan, setup.start(), null)) {
             Terms terms = Terms.rehearsed(setup, plan, rounds, timeout);

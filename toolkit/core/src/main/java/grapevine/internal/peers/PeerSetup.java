@@ -4,32 +4,16 @@ import grapevine.core.Task;
 import grapevine.data.Source;
 import grapevine.inference.TrainedModel;
 import grapevine.simulation.Plan;
-import java.lang.reflect.Constructor;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The settings of an experiment, on their way to real peers and inside one. */
+/**
+ * The settings of an experiment, on their way to real peers and inside one. {@code grapevine.PeerSetups} makes them.
+ * They are an interface of this package so that these methods do not become public API.
+ */
 public interface PeerSetup {
-
-    /** Makes the first setup; all others come from it. */
-    interface Factory {
-        /** The settings of an {@code Experiment}. */
-        PeerSetup of(Object experiment);
-
-        /** What {@link #packFor} made. It runs the code in it. */
-        PeerSetup unpack(byte[] parcel);
-
-        /**
-         * What {@link #portable} made.
-         *
-         * @param code null unless the user accepts it
-         * @param weights null if there are none
-         * @param sites how many the plan has
-         */
-        PeerSetup read(String settings, byte[] code, Path weights, int sites);
-    }
 
     /**
      * Settings for other machines. They name no file and hold no example.
@@ -42,17 +26,6 @@ public interface PeerSetup {
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
     record Portable(String settings, String call, byte[] code, List<String> ownCode, List<Integer> sizes) {}
-
-    /** The root package's factory, which is no public name. */
-    static Factory factory() {
-        try {
-            Constructor<?> constructor = Class.forName("grapevine.PeerSetups").getDeclaredConstructor();
-            constructor.setAccessible(true);
-            return (Factory) constructor.newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("Bug: " + e, e);
-        }
-    }
 
     /** The experiment as Java; for a plan, without data if each site brings its own. */
     String call();
@@ -105,16 +78,9 @@ public interface PeerSetup {
      * @param table a file of labelled rows, read with the encoding of the start model; null if there is a source
      * @param test further rows to test on; null: a fifth of the table is held out
      * @param source examples that need no encoding; null if there is a table
-     */
-    default PeerSetup atSite(int client, List<Integer> sizes, Path table, Path test, Source source) {
-        return atSite(client, sizes, table, test, source, false);
-    }
-
-    /**
-     * The same, or with the examples and the checksum of release 0.4.0, so that its checkpoints go on.
-     *
-     * @param splitByPosition with true, it takes every file that 0.4.0 took, and does not repeat the warnings about the
-     *     number of examples and the test file
+     * @param splitByPosition whether the examples and the checksum are those of release 0.4.0, so that its checkpoints go
+     *     on. It then takes every file that 0.4.0 took, and does not repeat the warnings about the number of examples and
+     *     the test file
      */
     PeerSetup atSite(int client, List<Integer> sizes, Path table, Path test, Source source, boolean splitByPosition);
 

@@ -1,5 +1,6 @@
 package grapevine.peers.internal.run;
 
+import grapevine.PeerSetups;
 import grapevine.core.NotFinite;
 import grapevine.core.Records;
 import grapevine.internal.peers.PeerSetup;
@@ -58,7 +59,7 @@ public final class LocalPeer {
     }
 
     private static void run(PeerFolder folder, int client, Terms terms) throws IOException, InterruptedException {
-        PeerSetup setup = PeerSetup.factory().unpack(Files.readAllBytes(folder.parcel()));
+        PeerSetup setup = PeerSetups.unpack(Files.readAllBytes(folder.parcel()));
         Plan plan = setup.plan();
         Plan unmeasured = Records.with(plan, "observation", new Observation(Integer.MAX_VALUE, List.of(), null));
         KeyPair keys = KeyPair.readOrCreate(folder.key());

@@ -2,6 +2,7 @@ package grapevine.peers.internal.run;
 
 import static grapevine.core.Records.require;
 
+import grapevine.PeerSetups;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Source;
@@ -91,12 +92,11 @@ public record LocalSite(PlanFile plan, KeyPair keys, int client, Path key, Choic
             Path weights = plan.weights() == null ? null : Files.createTempFile("grapevine-start", ".safetensors");
             try {
                 if (weights != null) Files.write(weights, plan.weights());
-                return PeerSetup.factory()
-                        .read(
-                                plan.contents().settings(),
-                                plan.code(),
-                                weights,
-                                plan.contents().sites().size());
+                return PeerSetups.read(
+                        plan.contents().settings(),
+                        plan.code(),
+                        weights,
+                        plan.contents().sites().size());
             } finally {
                 if (weights != null) HeldFiles.delete(weights);
             }
