@@ -15,6 +15,9 @@ import java.util.Set;
  * @param missing further marks for a missing value
  */
 public record CellFormat(String decimal, Boolean dayFirst, List<String> missing) {
+    /** The user says nothing. */
+    public static final CellFormat AUTO = new CellFormat(null, null, List.of());
+
     private static final Set<String> MISSING = Set.of("", "na", "n/a", "#n/a", "<na>", "nan", "null", "\\n", "?");
 
     /** These can be categories, so they are missing values only among numbers and dates. */

@@ -206,7 +206,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
         else if (count > Labels.MAX_CLASSES)
             report.problem(table + " needs at most " + Labels.MAX_CLASSES + " different labels in " + name + ", got "
                     + classes.counted() + "; name a column of classes");
-        else classes.sorted();
+        else classes.sort(WordColumn.ORDER);
         if (options.numeric() == null
                 && (!literal || texts)
                 && count > MIN_IDS
@@ -231,7 +231,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
         if (options.clients() != null)
             return clients(
                     TextTable.parts(tables, options.clients()), options.isWords(tables.get(0), options.clients()));
-        List<String> names = tables.stream().map(TextTable::site).distinct().toList();
+        List<String> names = tables.stream().map(table -> table.site).distinct().toList();
         if (names.equals(List.of(""))) return null;
         Map<String, Integer> numbers = new HashMap<>();
         for (String name : names) numbers.put(name, numbers.size());
@@ -239,7 +239,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
                 ColumnEncoding.ofWords("file", names, true),
                 tables.stream()
                         .flatMapToDouble(
-                                part -> IntStream.range(0, part.rows()).mapToDouble(row -> numbers.get(part.site())))
+                                part -> IntStream.range(0, part.rows()).mapToDouble(row -> numbers.get(part.site)))
                         .toArray());
     }
 
@@ -250,7 +250,7 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
         if (literal && !askedForWords) Declared.noteKept(parts, clients, report);
         clients.reportMissing(report, "a client", ifUnnamed(name));
         if (!literal) ColumnWarnings.similarWords(name, clients.words(), report);
-        if (clients.words().size() < WordColumn.MAX_COUNTED) clients.sorted(NaturalOrder.comparator());
+        if (clients.words().size() < WordColumn.MAX_COUNTED) clients.sort(NaturalOrder.comparator());
         else
             report.problem(table + " needs fewer than " + WordColumn.MAX_COUNTED + " clients in " + name + ", got "
                     + clients.counted());

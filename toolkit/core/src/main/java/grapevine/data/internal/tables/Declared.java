@@ -17,8 +17,6 @@ public enum Declared {
     TEXT,
     CATEGORIES;
 
-    private static final CellFormat USUAL = new CellFormat(null, null, List.of());
-
     /** What all files say that have a value in the column. */
     static Declared of(List<TextColumn> parts) {
         return parts.stream()
@@ -48,7 +46,7 @@ public enum Declared {
 
     /** Whether it looks like a number, a date or a missing value. */
     public static boolean looksLikeNoWord(String text) {
-        return USUAL.isMissingWord(text, false)
+        return CellFormat.AUTO.isMissingWord(text, false)
                 || (NumberParser.hasDigit(text)
                         && (NumberParser.isNumber(text) || !Double.isNaN(DateParser.parse(text, true))));
     }
@@ -60,8 +58,9 @@ public enum Declared {
         List<String> words = column.words().stream()
                 .sorted(Comparator.comparingInt(column::count).reversed())
                 .toList();
-        List<String> marks =
-                words.stream().filter(word -> USUAL.isMissingWord(word, false)).toList();
+        List<String> marks = words.stream()
+                .filter(word -> CellFormat.AUTO.isMissingWord(word, false))
+                .toList();
         if (!marks.isEmpty())
             report.note(
                     "kept " + Cells.listed(marks) + " in {}, since the file has it as text; missing(marks) overrules",

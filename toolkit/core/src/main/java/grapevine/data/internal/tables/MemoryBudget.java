@@ -6,19 +6,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Refuses a table that cannot fit into a heap of so many bytes, before the memory is taken. */
-public record MemoryBudget(long heap) {
+public record MemoryBudget(long heap, Advice advice) {
     private static final int ROW_BYTES = 70; // line number, order, hash and the like
     private static final double USABLE = 0.8, MEGABYTE = 1 << 20;
     private static final int MAX_ARRAY = Integer.MAX_VALUE - 8, NAMED = 3;
-    private static final String FEWER = "call leaveOut(columns), take fewer rows";
 
-    public static MemoryBudget ofHeap() {
-        return new MemoryBudget(Runtime.getRuntime().maxMemory());
+    public static MemoryBudget ofHeap(Advice advice) {
+        return new MemoryBudget(Runtime.getRuntime().maxMemory(), advice);
     }
 
     /** What is left beside a table that has been read. */
     public MemoryBudget minus(TextTable table) {
-        return new MemoryBudget(heap - (long) (bytes(table) / USABLE));
+        return new MemoryBudget(heap - (long) (bytes(table) / USABLE), advice);
     }
 
     /** A cell is text first, and later a double and a float. */
@@ -53,7 +52,7 @@ public record MemoryBudget(long heap) {
         double cells = (double) rows * columns;
         double bytes = (double) ROW_BYTES * (double) rows + Math.max(characters + cells, 12 * cells);
         if (bytes > USABLE * heap || rows > MAX_ARRAY / 2)
-            throw refusal(name, bytes, rows + " rows of " + columns + " columns", FEWER);
+            throw refusal(name, bytes, rows + " rows of " + columns + " columns", fewer());
     }
 
     /** Checks a first pass that has seen this share of a file, and so many rows with these columns. */
@@ -67,7 +66,7 @@ public record MemoryBudget(long heap) {
                     name,
                     bytes / share,
                     "about " + Math.round((double) rows / share) + " rows of " + stored + " columns",
-                    FEWER);
+                    fewer());
     }
 
     /** Checks what a reader holds beside the cells, such as the texts of a workbook. */
@@ -91,12 +90,16 @@ public record MemoryBudget(long heap) {
                         .map(column -> column.name() + " (" + Cells.count(column.width(), "feature") + ")"));
     }
 
+    private String fewer() {
+        return (advice == Advice.NONE ? "" : "call leaveOut(columns), ") + "take fewer rows";
+    }
+
     private IllegalArgumentException refusal(String name, double bytes, String size, Stream<String> widest) {
         return refusal(
                 name,
                 bytes,
                 size,
-                "the widest columns are " + Cells.listed(widest.limit(NAMED).toList()) + "; " + FEWER);
+                "the widest columns are " + Cells.listed(widest.limit(NAMED).toList()) + "; " + fewer());
     }
 
     private IllegalArgumentException refusal(String name, double bytes, String size, String remedy) {

@@ -41,7 +41,7 @@ public final class MemoryTable {
 
     private static TextTable read(
             String name, List<String> names, int rows, Selection selection, IntFunction<Object[]> values) {
-        TextTable text = new TextTable(name, names.stream().map(Cells::strip).toList(), "row");
+        TextTable text = new TextTable(name, names.stream().map(Cells::strip).toList(), "row", selection.advice());
         selection.apply(text, name, "");
         for (int row = 0; row < rows; row++) {
             Object[] cells = values.apply(row);
@@ -51,7 +51,7 @@ public final class MemoryTable {
                     text.column(c).tableDecimal = '.';
                 }
             text.add(row, Arrays.stream(cells).map(MemoryTable::text).toArray(String[]::new));
-            if (row % 1024 == 1023) MemoryBudget.ofHeap().requireText(text, (row + 1.0) / rows);
+            if (row % 1024 == 1023) MemoryBudget.ofHeap(selection.advice()).requireText(text, (row + 1.0) / rows);
         }
         text.finish("");
         return text;

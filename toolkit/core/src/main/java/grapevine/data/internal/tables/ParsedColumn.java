@@ -27,7 +27,7 @@ public final class ParsedColumn {
     public final BitSet invalidRows = new BitSet();
 
     /** The first row of each kind; -1 if there is none. */
-    int firstBare = -1, firstInvalid = -1, firstMissing = -1, firstOtherUnit = -1;
+    int firstBare = -1, firstMissing = -1, firstOtherUnit = -1;
 
     /** The rows that have a time without a date. */
     final BitSet times = new BitSet();
@@ -67,7 +67,7 @@ public final class ParsedColumn {
                 if (firstMissing < 0) firstMissing = row;
             } else if (!Double.isNaN(value)) count(row, lastUnit.get());
             else {
-                if (invalid++ == 0) firstInvalid = row;
+                invalid++;
                 invalidRows.set(row);
             }
             row++;
@@ -134,9 +134,10 @@ public final class ParsedColumn {
             ambiguity = text.problem(
                     row,
                     "a clear decimal mark",
-                    (hasComma ? "write it without a comma, or " : "") + "call decimal(\",\") or decimal(\".\")");
+                    text.advice.orRewrite((hasComma ? "write it without a comma, or " : "")
+                            + "call decimal(\",\") or decimal(\".\")"));
         else if (!hasComma && (semicolons || ",".equals(trained)))
-            guesses.add("read points as decimal marks in {}; decimal(\",\") overrules");
+            guesses.add("read points as decimal marks in {}" + text.advice.overrules("decimal(\",\")"));
         return this;
     }
 
@@ -156,7 +157,7 @@ public final class ParsedColumn {
         column.mark = mark;
         if (parser.sawDecimal || parser.sawThousands) column.decimal = String.valueOf(mark);
         if (format.decimal() != null) return column;
-        String overrule = " in {}; " + Cells.call("decimal", mark == ',' ? "." : ",") + " overrules";
+        String overrule = " in {}" + text.advice.overrules(Cells.call("decimal", mark == ',' ? "." : ","));
         if (parser.sawDecimal && mark == ',') column.guesses.add("read decimal commas" + overrule);
         if (parser.sawThousands) column.guesses.add("read thousands marks" + overrule);
         return column;
@@ -197,9 +198,9 @@ public final class ParsedColumn {
             best.ambiguity = text.problem(
                     row,
                     "a clear order of day and month",
-                    "write it as 2024-12-31, or call dayFirst(true) or dayFirst(false)");
-        best.guesses.add("read the " + (best.dayFirst ? "day" : "month") + " first in {}; dayFirst(" + !best.dayFirst
-                + ") overrules");
+                    "write it as 2024-12-31" + text.advice.orCall("dayFirst(true) or dayFirst(false)"));
+        best.guesses.add("read the " + (best.dayFirst ? "day" : "month") + " first in {}"
+                + text.advice.overrules("dayFirst(" + !best.dayFirst + ")"));
         return best;
     }
 
@@ -235,7 +236,7 @@ public final class ParsedColumn {
                     .filter(row -> Math.abs(values[row]) > 0)
                     .findFirst()
                     .orElse(0);
-        if (invalid > 0) report.problem(text.problem(firstInvalid, needed, remedy));
+        if (invalid > 0) report.problem(text.problem(invalidRows.nextSetBit(0), needed, remedy));
         else if (odd >= 0)
             report.problem(text.problem(odd, expectedUnit.isEmpty() ? needed : "the unit " + expectedUnit, remedy));
         else if (ambiguity != null) report.problem(ambiguity);

@@ -42,27 +42,6 @@ public final class Report {
         return problems.size();
     }
 
-    /** A note without the option that overrules it. */
-    public static String withoutOption(String note) {
-        return note.replaceFirst("; [^;]* overrules$", "");
-    }
-
-    /** Replaces an error's advice to call an option of {@code Csv}, for readers that have none. */
-    public static <T> T withoutOptions(Supplier<T> read) {
-        try {
-            return read.get();
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    String.valueOf(e.getMessage())
-                            .replaceAll(", or call (dayFirst|holdOutLastRows)\\([^;\\n]*", "")
-                            .replace("call leaveOut(columns), take", "take")
-                            .replaceAll(
-                                    "; [^;\\n]*\\bcall \\w+\\([^;\\n]*",
-                                    "; save it in UTF-8 with a header, commas between cells and decimal points"),
-                    e);
-        }
-    }
-
     /** A second way to read what was refused. If it fails too, the first error stands. */
     public static <T> T orThrow(IllegalArgumentException first, Supplier<T> second) {
         try {

@@ -96,7 +96,7 @@ public final class Schema {
         if (tables.size() == 1) return List.of(first.column(c));
         return tables.stream()
                 .filter(table -> table.find(name) >= 0)
-                .map(table -> table.column(table.find(name)))
+                .map(table -> table.column(name))
                 .toList();
     }
 

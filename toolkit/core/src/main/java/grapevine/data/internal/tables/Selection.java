@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param totals what becomes of rows that begin with a word such as "Total"
  * @param earlier whether the cells are read as release 0.4.0 did
  * @param elsewhere the columns that the file need not have, since its folders give them
+ * @param advice which messages may name options
  */
 public record Selection(
         String label,
@@ -27,7 +28,8 @@ public record Selection(
         List<String> leaveOut,
         Totals totals,
         boolean earlier,
-        List<String> elsewhere) {
+        List<String> elsewhere,
+        Advice advice) {
 
     /** Which summary rows are skipped. */
     public enum Totals {
@@ -37,14 +39,14 @@ public record Selection(
         ALL
     }
 
-    /** Some columns of rows that are not for training. */
+    /** Some columns of rows to which no options apply. */
     public Selection(String label, List<String> needed, List<String> optional, Totals totals) {
-        this(label, needed, optional, null, totals, false, List.of());
+        this(label, needed, optional, null, totals, false, List.of(), Advice.NONE);
     }
 
     /** Some columns of the table that has these options. */
-    public static Selection of(TableOptions options, List<String> needed, List<String> optional) {
-        return new Selection(options.label(), needed, optional, null, Totals.ALL, options.earlier(), List.of());
+    public static Selection of(TableOptions options, List<String> needed, List<String> optional, Advice advice) {
+        return new Selection(options.label(), needed, optional, null, Totals.ALL, options.earlier(), List.of(), advice);
     }
 
     /** The columns for training. One of several files need not have those that are left out. */
@@ -64,12 +66,13 @@ public record Selection(
                         .toList(),
                 Totals.ALL,
                 options.earlier(),
-                List.of());
+                List.of(),
+                Advice.ALL);
     }
 
     /** The same for a file whose folders give these columns. */
     public Selection besides(List<String> columns) {
-        return new Selection(label, needed, optional, leaveOut, totals, earlier, columns);
+        return new Selection(label, needed, optional, leaveOut, totals, earlier, columns, advice);
     }
 
     /** Whether the cells of a column with this name are wanted. */

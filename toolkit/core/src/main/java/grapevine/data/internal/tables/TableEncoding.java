@@ -84,7 +84,7 @@ public record TableEncoding(
     }
 
     public float[] features(TextTable table, CellFormat format, Report report) {
-        MemoryBudget.ofHeap().requireFeatures(table.name(), table.rows(), columns);
+        MemoryBudget.ofHeap(table.advice).requireFeatures(table.name(), table.rows(), columns);
         List<double[]> values = columns.stream()
                 .map(column -> values(column, table, format, report))
                 .toList();
@@ -93,7 +93,7 @@ public record TableEncoding(
     }
 
     private double[] values(ColumnEncoding column, TextTable table, CellFormat format, Report report) {
-        TextColumn text = table.column(table.find(column.name()));
+        TextColumn text = table.column(column.name());
         int problems = report.problems();
         double[] values = column.read(text, format, report);
         int[] gaps = IntStream.range(0, values.length)

@@ -4,10 +4,12 @@ import grapevine.core.Quoted;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /** The cells of a column before its type is known, packed as UTF-8. */
 public final class TextColumn {
@@ -40,6 +42,9 @@ public final class TextColumn {
 
     /** The separator of its file; empty for a table in memory. */
     public String separator = "";
+
+    /** Which messages about it may name options. */
+    public Advice advice = Advice.ALL;
 
     /** A column whose messages name a row by {@code place}, such as {@code own.csv line 3}. */
     TextColumn(String name, IntFunction<String> place) {
@@ -120,6 +125,19 @@ public final class TextColumn {
     /** Frees the cells once they are converted. */
     void release() {
         chunks.clear();
+    }
+
+    public List<String> cells() {
+        List<String> cells = new ArrayList<>();
+        for (Cursor cell = cursor(); cell.advance(); ) cells.add(cell.text());
+        return cells;
+    }
+
+    public BitSet rowsWith(Predicate<String> holds) {
+        BitSet rows = new BitSet();
+        int row = 0;
+        for (Cursor cell = cursor(); cell.advance(); ) rows.set(row++, holds.test(cell.text()));
+        return rows;
     }
 
     /** One cell, in linear time: for messages. */

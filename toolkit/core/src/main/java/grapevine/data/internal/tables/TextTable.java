@@ -21,8 +21,11 @@ public final class TextTable {
     private static final Pattern GROUP = Pattern.compile(
             "(?i:(.*[ _.-])?id|id[ _.-].*|(patient|subject|subj|participant|person|individual|user|customer|student|speaker|animal)[ _.]?(#|id|n[or]\\.?|num(ber)?)?)|.*[a-z](Id|ID)");
 
-    private String name, site = "";
-    private final String unit;
+    /** What messages count, "line" or "row". */
+    public final String unit;
+
+    final Advice advice;
+    private final String name;
     private final List<String> header = new ArrayList<>(), names = new ArrayList<>();
     private final Map<String, Integer> positions = new HashMap<>();
     private TextColumn[] columns = {}, samples = {};
@@ -43,8 +46,12 @@ public final class TextTable {
     /** Whether quotes were read as text since some of them enclose no cell. */
     public boolean guessedQuotesAsText;
 
-    /** An empty table; {@code unit} is what messages count, "line" or "row". */
-    public TextTable(String name, List<String> header, String unit) {
+    /** The site that its file stands for; empty if none. */
+    public String site = "";
+
+    /** An empty table. */
+    public TextTable(String name, List<String> header, String unit, Advice advice) {
+        this.advice = advice;
         this.name = name;
         this.unit = unit;
         widen(header);
@@ -61,6 +68,7 @@ public final class TextTable {
             header.add(cell);
             names.add(cell.isEmpty() ? defaultName(c) : cell);
             columns[c] = new TextColumn(names.get(c), row -> name + " " + unit + " " + lines[row]);
+            columns[c].advice = advice;
             positions.putIfAbsent(names.get(c), c);
         }
     }
@@ -128,17 +136,6 @@ public final class TextTable {
         rows = kept;
     }
 
-    /** Says in which subfolder its file lies, such as {@code west/}, and whose it is. */
-    public void comesFrom(String subfolder, String site) {
-        name = subfolder + name;
-        this.site = site;
-    }
-
-    /** The site that its file stands for; empty if none. */
-    public String site() {
-        return site;
-    }
-
     /** The site of each row: the cell in this column, if it is given and stored, or else that of the file. */
     public List<String> sites(String column) {
         if (column == null || !stores(column)) return Collections.nCopies(rows, site);
@@ -161,7 +158,7 @@ public final class TextTable {
 
     /** A column from each of these tables. */
     public static List<TextColumn> parts(List<TextTable> tables, String column) {
-        return tables.stream().map(table -> table.column(table.find(column))).toList();
+        return tables.stream().map(table -> table.column(column)).toList();
     }
 
     /** Tells each column the table's decimal mark, for a column that does not show its own, such as 1.234 alone. */
@@ -200,6 +197,10 @@ public final class TextTable {
 
     public TextColumn column(int position) {
         return columns[position];
+    }
+
+    public TextColumn column(String column) {
+        return columns[find(column)];
     }
 
     /** The line of a row in its file. */

@@ -11,12 +11,10 @@ public final class UnlabelledRows {
     /** Among numbers, marks such as a dash count too. */
     public static BitSet of(TextColumn labels, CellFormat format, boolean literal) {
         ParsedColumn numbers = literal ? null : ParsedColumn.numbers(labels, format, null);
-        boolean numeric = numbers != null && numbers.valid > 0 && numbers.invalid == 0;
+        if (numbers == null || numbers.valid == 0 || numbers.invalid > 0)
+            return labels.rowsWith(cell -> format.isMissingWord(cell, literal));
         BitSet missing = new BitSet();
-        int row = 0;
-        for (TextColumn.Cursor cell = labels.cursor(); cell.advance(); row++)
-            if (numeric ? Double.isNaN(numbers.values[row]) : format.isMissingWord(cell.text(), literal))
-                missing.set(row);
+        for (int row = 0; row < labels.size(); row++) missing.set(row, Double.isNaN(numbers.values[row]));
         return missing;
     }
 
@@ -25,7 +23,7 @@ public final class UnlabelledRows {
         int count = 0;
         for (TextTable table : tables) {
             BitSet missing = of(
-                    table.column(table.find(options.label())),
+                    table.column(options.label()),
                     options.format(),
                     declared || options.isWords(table, options.label()));
             if (missing.cardinality() == table.rows())

@@ -104,14 +104,9 @@ public final class WordColumn {
                 && 5L * rarer.stream().mapToInt(counts::get).sum() >= known();
     }
 
-    /** Numbers the categories in sorted order. */
-    WordColumn sorted() {
-        return sorted(ORDER);
-    }
-
-    WordColumn sorted(Comparator<String> order) {
+    /** Numbers the categories in this order. */
+    void sort(Comparator<String> order) {
         renumber(words.stream().sorted(order).toList(), word -> word);
-        return this;
     }
 
     private void renumber(List<String> next, UnaryOperator<String> spelling) {

@@ -2,16 +2,12 @@ package grapevine.data.internal.tables.formats;
 
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Declared;
-import grapevine.data.internal.tables.Dialect;
-import grapevine.data.internal.tables.MemoryBudget;
 import grapevine.data.internal.tables.NumberParser;
-import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.Charset;
-import java.nio.file.Path;
 import java.text.ParsePosition;
 import java.text.SimpleDateFormat;
 import java.util.ArrayList;
@@ -20,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TimeZone;
-import java.util.function.Consumer;
 import org.apache.commons.io.input.ProxyReader;
 
 /** Reads Weka's ARFF, dense or sparse, and KEEL's variant of it. */
@@ -31,16 +26,17 @@ final class ArffReader {
     /** Only a nominal attribute has values, and only a date has a format. */
     private record Attribute(String name, boolean numeric, Set<String> values, SimpleDateFormat format) {}
 
+    private final TableInput input;
     private final String name;
     private final TextFile text;
     private final BufferedReader lines;
-    private final boolean earlier;
+
     private final List<Attribute> attributes = new ArrayList<>();
     private long line, sinceLine, firstWeight;
 
-    private ArffReader(String name, TextFile text, Charset charset, boolean earlier) throws IOException {
-        this.earlier = earlier;
-        this.name = name;
+    private ArffReader(TableInput input, TextFile text, Charset charset) throws IOException {
+        this.input = input;
+        name = input.name();
         this.text = text;
         lines = new BufferedReader(limited(text.reader(charset)));
     }
@@ -57,12 +53,10 @@ final class ArffReader {
                 && first.get(1).matches("(?is)@attribute\\s.*");
     }
 
-    static TextTable read(Path file, Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes)
-            throws IOException {
-        return TextFile.decoded(file, dialect, notes, charset -> {
-            try (TextFile text = new TextFile(file)) {
-                return new ArffReader(String.valueOf(file.getFileName()), text, charset, selection.earlier())
-                        .read(selection, budget, notes);
+    static TextTable read(TableInput input) throws IOException {
+        return TextFile.decoded(input, charset -> {
+            try (TextFile text = new TextFile(input.file())) {
+                return new ArffReader(input, text, charset).read();
             }
         });
     }
@@ -79,11 +73,10 @@ final class ArffReader {
         };
     }
 
-    private TextTable read(Selection selection, MemoryBudget budget, Consumer<String> notes) throws IOException {
+    private TextTable read() throws IOException {
         readHeader();
-        TextTable table =
-                new TextTable(name, attributes.stream().map(Attribute::name).toList(), "line");
-        try (TypedRows rows = new TypedRows(table, name, "", selection, budget)) {
+        TextTable table = input.table(attributes.stream().map(Attribute::name).toList(), "line");
+        try (TypedRows rows = new TypedRows(table, name, "", input)) {
             TypedCell[] zeros = new TypedCell[attributes.size()];
             for (int c = 0; c < zeros.length; c++) {
                 Attribute attribute = attributes.get(c);
@@ -96,7 +89,7 @@ final class ArffReader {
             for (ArffLine row = next(); row != null; row = next())
                 rows.add(line, row.take('{') ? sparse(row, zeros.clone(), table) : dense(row, table), text.share());
             if (firstWeight > 0)
-                notes.accept("warning: the weights of rows are ignored, the first in line " + firstWeight);
+                input.note("warning: the weights of rows are ignored, the first in line " + firstWeight);
             return rows.finish("");
         }
     }
@@ -203,7 +196,7 @@ final class ArffReader {
     private TypedCell cell(Attribute attribute, String value, ArffLine row) {
         if (!row.wasQuoted() && (value.isEmpty() || value.equals("?") || value.equals("<null>")))
             return TypedCell.EMPTY;
-        if (attribute.numeric() && earlier) // it cut .0 down to a missing value
+        if (attribute.numeric() && input.selection().earlier()) // it cut .0 down to a missing value
         return new TypedCell(Cells.strip(value).replaceFirst("\\.0$", ""), TypedCell.Kind.NUMBER);
         if (attribute.numeric()) return TypedCell.number(Cells.strip(value));
         if (attribute.values() != null && !attribute.values().contains(value)) {

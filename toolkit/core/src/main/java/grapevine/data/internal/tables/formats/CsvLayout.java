@@ -73,11 +73,11 @@ record CsvLayout(String separator, int start, List<String[]> rows) {
     boolean beginsWithNames() {
         String[] first = first();
         List<String[]> body = body();
-        CellFormat usual = new CellFormat(null, null, List.of());
+
         return !body.isEmpty()
                 && Arrays.stream(first).noneMatch(NumberParser::isNumber)
                 && IntStream.range(0, first.length)
-                        .filter(c -> !usual.isMissingNumber(first[c]))
+                        .filter(c -> !CellFormat.AUTO.isMissingNumber(first[c]))
                         .anyMatch(c -> body.stream().allMatch(row -> c < row.length && NumberParser.isNumber(row[c])));
     }
 }

@@ -3,7 +3,6 @@ package grapevine.data.internal.tables.formats;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Dialect;
-import grapevine.data.internal.tables.MemoryBudget;
 import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.RowDependence;
@@ -11,50 +10,45 @@ import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
 import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.apache.commons.csv.CSVException;
 
-/** Reads the cells of a delimited file in one pass. Its guesses go to {@code notes}. */
+/** Reads the cells of a delimited file in one pass.  */
 final class CsvReader {
 
     private static final long LARGE = 20_000_000; // bytes from which progress is shown
     private static final int CHECK_EVERY = 1 << 16; // cells
-    private static final String NO_HEADER = "; if the file has no header, call columns(names) or header(false)";
+    private static final String NO_HEADER = "if the file has no header, call columns(names) or header(false)";
 
-    private final Path file;
+    private final TableInput input;
     private final Dialect dialect;
     private final Selection selection;
-    private final MemoryBudget budget;
-    private final Consumer<String> notes;
+
     private RowParser rows;
     private boolean tabs;
 
-    CsvReader(Path file, Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes) {
-        this.file = file;
-        this.dialect = dialect;
-        this.selection = selection;
-        this.budget = budget;
-        this.notes = notes;
+    CsvReader(TableInput input) {
+        this.input = input;
+        dialect = input.dialect();
+        selection = input.selection();
+    }
+
+    /** A reader that takes quotes in this way, and whose notes are held back until its table is chosen. */
+    private CsvReader attempt(Boolean quotes, List<String> notes) {
+        Dialect tried = dialect.with(dialect.skipLines(), quotes);
+        return new CsvReader(new TableInput(input.file(), input.name(), tried, selection, input.budget(), notes::add));
     }
 
     /** Many programs write files with tabs without quoting. If quotes break such a file or join its rows, they are text. */
     TextTable read() {
         boolean chosen = dialect.quotes() != null && (!dialect.hint() || dialect.quotes());
         List<String> guesses = new ArrayList<>();
-        CsvReader first = new CsvReader(
-                file,
-                dialect.with(dialect.skipLines(), chosen ? dialect.quotes() : null),
-                selection,
-                budget,
-                guesses::add);
+        CsvReader first = attempt(chosen ? dialect.quotes() : null, guesses);
         BooleanSupplier mayBeText = () ->
                 !chosen && first.rows != null && first.rows.sawQuote() && (first.tabs || dialect.quotes() != null);
         TextTable table;
@@ -75,35 +69,31 @@ final class CsvReader {
                 guesses.add(warning + "; without quotes, " + refused.getMessage());
             }
         }
-        guesses.forEach(notes);
+        guesses.forEach(input::note);
         return table;
     }
 
     private TextTable withoutQuotes() {
-        List<String> guesses = new ArrayList<>(
-                List.of("read quotes as text, since they do not enclose cells; quotes(true) overrules"));
-        TextTable table = new CsvReader(file, dialect.with(dialect.skipLines(), false), selection, budget, guesses::add)
-                .inAnyEncoding();
+        List<String> guesses = new ArrayList<>();
+        CsvReader second = attempt(false, guesses);
+        second.input.guess("read quotes as text, since they do not enclose cells", "quotes(true)");
+        TextTable table = second.inAnyEncoding();
         table.guessedQuotesAsText = true;
-        guesses.forEach(notes);
+        guesses.forEach(input::note);
         return table;
     }
 
     private TextTable inAnyEncoding() {
         try {
-            return TextFile.decoded(file, dialect, notes, this::read);
+            return TextFile.decoded(input, this::read);
         } catch (IOException e) {
-            throw Reading.unreadable(file, e);
+            throw Reading.unreadable(input.file(), e);
         }
-    }
-
-    private String name() {
-        return String.valueOf(file.getFileName());
     }
 
     private TextTable read(Charset charset) throws IOException {
         CsvSniffer sniffer;
-        try (TextFile text = new TextFile(file)) {
+        try (TextFile text = new TextFile(input.file())) {
             sniffer = new CsvSniffer(text.reader(charset), dialect);
         }
         String known = selection.needed().stream()
@@ -123,7 +113,7 @@ final class CsvReader {
                 found -> expected.stream().allMatch(name -> Cells.find(List.of(found.first()), name) >= 0));
         CsvLayout layout = named.isPresent() ? named.get() : sniffer.byShape();
         TextTable table = emptyTable(layout, named.isPresent());
-        try (TextFile text = new TextFile(file)) {
+        try (TextFile text = new TextFile(input.file())) {
             tabs = layout.separator().equals("\t");
             rows = new RowParser(
                     text.reader(charset), layout.separator(), layout.start(), !Boolean.FALSE.equals(dialect.quotes()));
@@ -131,27 +121,29 @@ final class CsvReader {
             fill(table, header, text);
         } catch (CSVException e) {
             throw new IllegalArgumentException(
-                    name() + " needs quotes that open and close around a field, got "
+                    input.name() + " needs quotes that open and close around a field, got "
                             + e.getMessage().replaceFirst(", position: .*", "")
-                            + "; correct them, or call quotes(false) if they are text",
+                            + "; " + input.advice().orRewrite("correct them, or call quotes(false) if they are text"),
                     e);
         }
         table.finish(layout.separator());
         List<String> titles = sniffer.titles(layout);
         if (!titles.isEmpty() && named.isEmpty()) table.dependences.add(RowDependence.SKIPPED_ROWS);
         if (!titles.isEmpty())
-            notes.accept("skipped " + Cells.count(titles.size(), "line") + " above the table, from \""
-                    + Cells.shown(titles.get(0)) + "\"; skipLines(lines) overrules");
+            input.guess(
+                    "skipped " + Cells.count(titles.size(), "line") + " above the table, from \""
+                            + Cells.shown(titles.get(0)) + "\"",
+                    "skipLines(lines)");
         if (dialect.separator() == null
                 && !layout.separator().equals(",")
                 && table.names().size() > 1)
-            notes.accept("split at \"" + layout.separator().replace("\t", "\\t") + "\"; separator(text) overrules");
+            input.guess("split at \"" + layout.separator().replace("\t", "\\t") + "\"", "separator(text)");
         return table;
     }
 
     private TextTable emptyTable(CsvLayout layout, boolean named) {
         List<String> names = new ArrayList<>(List.of(layout.first()));
-        String place = name() + " line " + (names.isEmpty() ? 1 : layout.start() + 1), remedy = "";
+        String place = input.name() + " line " + (names.isEmpty() ? 1 : layout.start() + 1), remedy = "";
         if (!named && !dialect.columns().isEmpty()) {
             if (dialect.header() == null && !dialect.hint() && layout.beginsWithNames())
                 throw new IllegalArgumentException(place + " needs values, got the names [" + Cells.listed(names)
@@ -166,37 +158,35 @@ final class CsvReader {
                     && !dialect.hint()
                     && layout.beginsWithData(Cells.find(names, selection.label())))
                 throw new IllegalArgumentException(place + " needs names of columns, got the values ["
-                        + Cells.listed(names) + "]" + NO_HEADER + ", else header(true)");
-            if (layout.rows().size() > 1 && names.stream().anyMatch(NumberParser::isNumber)) remedy = NO_HEADER;
+                        + Cells.listed(names) + "]; " + input.advice().orRewrite(NO_HEADER + ", else header(true)"));
+            if (layout.rows().size() > 1 && names.stream().anyMatch(NumberParser::isNumber))
+                remedy = "; " + input.advice().orRewrite(NO_HEADER);
             if (layout.hasRowNames()) names.add(0, "");
         }
-        TextTable table = new TextTable(name(), names, "line");
+        TextTable table = input.table(names, "line");
         selection.apply(table, place, remedy);
         return table;
     }
 
     private void fill(TextTable table, String[] header, TextFile text) throws IOException {
-        boolean labelled = selection.needed().contains(selection.label());
-        RowFilter filter = new RowFilter(table, header, labelled ? table.find(selection.label()) : -1, selection);
+        RowFilter filter = new RowFilter(table, header, input);
         int every = Math.max(1, CHECK_EVERY / table.names().size()), checked = 0, tenths = 0;
-        boolean large = Files.size(file) >= LARGE;
+        boolean large = Files.size(input.file()) >= LARGE;
         try {
             for (String[] row = rows.next(); row != null; row = rows.next()) {
-                if (dialect.skipLines() == null) filter.accept(rows.line(), row);
-                else filter.add(rows.line(), row);
+                filter.accept(rows.line(), row);
                 if (filter.passesPlainLines()) rows.addPlainLines(table, every);
                 if (table.rows() < checked + every) continue;
                 checked = table.rows();
-                if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("reading was interrupted");
-                budget.requireText(table, text.share());
+                TypedRows.requireNoInterrupt();
+                input.budget().requireText(table, text.share());
                 if (large && (int) (10 * text.share()) > tenths)
-                    UserNotes.stream().print("\rReading " + name() + ": " + 10 * ++tenths + " %");
+                    UserNotes.stream().print("\rReading " + input.file().getFileName() + ": " + 10 * ++tenths + " %");
             }
         } finally {
-            if (tenths > 0) UserNotes.print("\rReading " + name() + ": " + table.rows() + " rows");
+            if (tenths > 0) UserNotes.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
         }
-        filter.finish(notes);
-        if (!labelled && rows.firstGap() > 0)
-            notes.accept("warning: empty rows get no prediction, the first in line " + rows.firstGap());
+        filter.finish();
+        filter.warnOfGap(rows.firstGap());
     }
 }

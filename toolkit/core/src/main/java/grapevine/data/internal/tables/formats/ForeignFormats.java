@@ -113,8 +113,7 @@ final class ForeignFormats {
     }
 
     /** Throws unless a zip file is an Excel workbook. */
-    static void requireWorkbook(Path file) {
-        String name = String.valueOf(file.getFileName());
+    static void requireWorkbook(Path file, String name) {
         List<String> entries;
         try (ZipFile zip = WorkbookParts.open(file)) {
             entries = Collections.list(zip.getEntries()).stream()

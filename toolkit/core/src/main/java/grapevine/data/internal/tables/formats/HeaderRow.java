@@ -12,13 +12,13 @@ import java.util.stream.IntStream;
 
 /** Names the columns of a sheet or of JSON arrays, by their first row or by the user's options. */
 record HeaderRow(Dialect dialect, Selection selection) {
-    private static final String NO_HEADER = "; if it has no header, call columns(names) or header(false)";
+    private static final String NO_HEADER = "if it has no header, call columns(names) or header(false)";
 
     /** How many of the needed columns these cells name; 0 if the options rule them out as the header. */
     long matches(List<String> cells) {
         boolean renamed = !dialect.columns().isEmpty();
         if (!dialect.hint() && dialect.header() != null && (!dialect.header() || renamed)) return 0;
-        TextTable row = new TextTable("", cells, "");
+        TextTable row = new TextTable("", cells, "", selection.advice());
         List<String> expected = renamed && !dialect.hint() ? dialect.columns() : selection.needed();
         if (renamed && expected.stream().anyMatch(name -> Cells.find(cells, name) < 0)) return 0;
         return expected.stream()
@@ -47,6 +47,8 @@ record HeaderRow(Dialect dialect, Selection selection) {
 
     /** The advice if the label is not among the names. */
     String remedy(List<String> names) {
-        return !dialect.hint() && names.stream().anyMatch(NumberParser::isNumber) ? NO_HEADER : "";
+        return !dialect.hint() && names.stream().anyMatch(NumberParser::isNumber)
+                ? "; " + selection.advice().orRewrite(NO_HEADER)
+                : "";
     }
 }

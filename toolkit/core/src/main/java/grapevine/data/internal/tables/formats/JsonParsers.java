@@ -12,10 +12,9 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import grapevine.data.internal.tables.Cells;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.file.Path;
 
 /** Opens a JSON file within limits, as often as it is needed, and words the errors of its syntax. */
-record JsonParsers(Path file, Charset charset) {
+record JsonParsers(TableInput input, Charset charset) {
     private static final int MAX_DEPTH = 100, MAX_TEXT = 20_000_000, MARGIN = 16;
 
     interface Pass<T> {
@@ -58,7 +57,7 @@ record JsonParsers(Path file, Charset charset) {
 
     /** Runs a pass with a parser on the first token. To find keys that come twice, it has to keep them all. */
     <T> T read(boolean uniqueKeys, Pass<T> pass) throws IOException {
-        try (TextFile text = new TextFile(file);
+        try (TextFile text = new TextFile(input.file());
                 JsonParser json = factory(uniqueKeys).createParser(text.reader(charset))) {
             try {
                 json.nextToken();
@@ -70,7 +69,7 @@ record JsonParsers(Path file, Charset charset) {
     }
 
     private String explanation(JsonProcessingException e, JsonLocation at) {
-        String place = file.getFileName() + " line " + at.getLineNr(), reason = e.getOriginalMessage();
+        String place = input.name() + " line " + at.getLineNr(), reason = e.getOriginalMessage();
         if (e instanceof StreamConstraintsException)
             return place + " needs JSON with at most " + MAX_DEPTH + " levels and " + MAX_TEXT
                     + " characters in a text, got " + reason.replaceFirst("\\) exceeds.*", ")") + "; save a flat table";

@@ -34,12 +34,12 @@ final class JsonRows {
     private Map<String, List<TypedCell>> columns;
     private long visited;
 
-    JsonRows(JsonParsers parsers, JsonLayout layout, Selection selection, MemoryBudget budget) {
+    JsonRows(JsonParsers parsers, JsonLayout layout) {
         this.parsers = parsers;
         this.layout = layout;
-        this.budget = budget;
-        this.selection = selection;
-        name = String.valueOf(parsers.file().getFileName());
+        budget = parsers.input().budget();
+        selection = parsers.input().selection();
+        name = parsers.input().name();
         leaveOut = selection.leaveOut() == null ? List.of() : selection.leaveOut();
     }
 

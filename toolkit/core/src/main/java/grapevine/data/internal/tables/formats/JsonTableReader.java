@@ -2,68 +2,63 @@ package grapevine.data.internal.tables.formats;
 
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Dialect;
-import grapevine.data.internal.tables.MemoryBudget;
-import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Reads JSON and JSON Lines. A first pass finds the columns, since any row may bring a new key. */
 final class JsonTableReader {
     private static final int KEY_BYTES = 400; // of the objects for a column
 
+    private final TableInput input;
     private final String name;
     private final JsonRows rows;
-    private final MemoryBudget budget;
+
     private final Map<String, Integer> positions = new LinkedHashMap<>();
     private final Set<String> filled = new HashSet<>();
     private List<String> first;
     private boolean arrays;
     private long count, added, keyBytes;
 
-    private JsonTableReader(String name, JsonRows rows, MemoryBudget budget) {
-        this.name = name;
+    private JsonTableReader(TableInput input, JsonRows rows) {
+        this.input = input;
         this.rows = rows;
-        this.budget = budget;
+        name = input.name();
     }
 
-    static TextTable read(Path file, Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes)
-            throws IOException {
-        String name = String.valueOf(file.getFileName());
-        return TextFile.decoded(file, dialect, notes, charset -> {
-            JsonParsers parsers = new JsonParsers(file, charset);
-            JsonLayout layout = parsers.read(false, (json, text) -> JsonLayout.of(json, name, selection));
-            JsonTableReader reader =
-                    new JsonTableReader(name, new JsonRows(parsers, layout, selection, budget), budget);
-            TextTable table = reader.read(layout.columns(), dialect, selection);
+    static TextTable read(TableInput input) throws IOException {
+        return TextFile.decoded(input, charset -> {
+            JsonParsers parsers = new JsonParsers(input, charset);
+            JsonLayout layout =
+                    parsers.read(false, (json, text) -> JsonLayout.of(json, input.name(), input.selection()));
+            TextTable table = new JsonTableReader(input, new JsonRows(parsers, layout)).read(layout.columns());
             if (layout.key() != null && layout.columns() == null)
-                notes.accept("read the rows under the key " + Cells.shown(layout.key()));
+                input.note("read the rows under the key " + Cells.shown(layout.key()));
             return table;
         });
     }
 
-    private TextTable read(List<String> given, Dialect dialect, Selection selection) throws IOException {
+    private TextTable read(List<String> given) throws IOException {
+        Dialect dialect = input.dialect();
         rows.forEach(this::survey);
         if (count == 0) throw new IllegalArgumentException(name + " needs at least 1 row, got none");
         boolean unnamed = arrays && given == null;
         if (!unnamed
                 && !dialect.hint()
                 && (dialect.header() != null || !dialect.columns().isEmpty()))
-            throw new IllegalArgumentException("header(present) and columns(names) need rows without names, got " + name
-                    + ", which names its columns; leave the options out");
-        HeaderRow header = new HeaderRow(dialect, selection);
+            throw new IllegalArgumentException("header(present) and columns(names) need rows without names, got "
+                    + input.file().getFileName() + ", which names its columns; leave the options out");
+        HeaderRow header = new HeaderRow(dialect, input.selection());
         List<String> names = unnamed ? header.names(first, name) : given != null ? given : keys();
         if (arrays && names.size() != first.size()) throw wrongWidth(1, names.size(), first.size());
         boolean skipFirst = unnamed && header.isHeader(first);
-        TextTable table = new TextTable(name, names, rows.unit());
-        try (TypedRows typed = new TypedRows(table, name, unnamed ? header.remedy(names) : "", selection, budget)) {
+        TextTable table = input.table(names, rows.unit());
+        try (TypedRows typed = new TypedRows(table, name, unnamed ? header.remedy(names) : "", input)) {
             typed.expect(count, 0);
             rows.forEach((number, cells, array) -> {
                 if (added++ == 0 && skipFirst) return;
@@ -94,7 +89,7 @@ final class JsonTableReader {
             if (!cell.isEmpty()) filled.add(key);
         });
         TypedRows.requireWidth(name, positions.size());
-        budget.requireBytes(name, keyBytes, "its keys", "save it with fewer");
+        input.budget().requireBytes(name, keyBytes, "its keys", "save it with fewer");
     }
 
     private IllegalArgumentException wrongWidth(long number, int needed, int got) {

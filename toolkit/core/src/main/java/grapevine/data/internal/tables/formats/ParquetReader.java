@@ -2,9 +2,7 @@ package grapevine.data.internal.tables.formats;
 
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Declared;
-import grapevine.data.internal.tables.MemoryBudget;
 import grapevine.data.internal.tables.Report;
-import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
 import grapevine.data.internal.tables.formats.ParquetColumns.Column;
 import java.io.IOException;
@@ -22,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Reads a Parquet file through DuckDB. Its size is checked first, and only the selected columns are unpacked. */
-record ParquetReader(Path file, Selection selection, MemoryBudget budget) {
+record ParquetReader(TableInput input) {
     private static final String MAGIC = "PAR1";
     private static final int BATCH = 2048, COPIES = 3; // DuckDB hands over so many rows at once, and Java copies them
 
@@ -35,18 +33,22 @@ record ParquetReader(Path file, Selection selection, MemoryBudget budget) {
     }
 
     TextTable read() throws IOException {
-        if (!endsLikeParquet(file))
-            throw new IllegalArgumentException(name() + " needs to be complete, got a cut Parquet file; copy it again");
-        try (Connection database = DuckDb.open(name(), budget.heap());
+        if (!endsLikeParquet(input.file()))
+            throw new IllegalArgumentException(
+                    input.name() + " needs to be complete, got a cut Parquet file; copy it again");
+        try (Connection database = DuckDb.open(
+                        String.valueOf(input.file().getFileName()),
+                        input.budget().heap());
                 Statement sql = database.createStatement()) {
             return read(sql);
         } catch (SQLException e) {
             String reason = String.valueOf(e.getMessage());
             throw new IllegalArgumentException(
                     reason.contains("Out of Memory")
-                            ? name() + " needs to unpack within " + (budget.heap() >> 20)
+                            ? input.name() + " needs to unpack within "
+                                    + (input.budget().heap() >> 20)
                                     + " MB of memory, got more; save it with fewer columns or in smaller row groups, or give Java more memory with -Xmx"
-                            : name() + " needs to be Parquet that DuckDB reads, got an error ("
+                            : input.name() + " needs to be Parquet that DuckDB reads, got an error ("
                                     + reason.replaceFirst("(?s).*Error: (Failed to read file \".*?\": )?", "")
                                             .lines()
                                             .findFirst()
@@ -56,23 +58,22 @@ record ParquetReader(Path file, Selection selection, MemoryBudget budget) {
         }
     }
 
-    private String name() {
-        return String.valueOf(file.getFileName());
-    }
-
     /** The path as a literal of SQL, in which no character is a wildcard. */
     private String path() {
         return "'"
-                + file.toAbsolutePath().toString().replaceAll("[*?\\[]", "[$0]").replace("'", "''") + "'";
+                + input.file()
+                        .toAbsolutePath()
+                        .toString()
+                        .replaceAll("[*?\\[]", "[$0]")
+                        .replace("'", "''") + "'";
     }
 
     private TextTable read(Statement sql) throws SQLException, IOException {
         sql.execute(
                 "SET enable_geoparquet_conversion = false"); // so that shapes are binary columns, which can be left out
         List<Column> columns = ParquetColumns.of(sql, path());
-        TextTable table =
-                new TextTable(name(), columns.stream().map(Column::name).toList(), "row");
-        try (TypedRows rows = new TypedRows(table, name(), "", selection, budget)) {
+        TextTable table = input.table(columns.stream().map(Column::name).toList(), "row");
+        try (TypedRows rows = new TypedRows(table, input.name(), "", input)) {
             int[] stored =
                     IntStream.range(0, columns.size()).filter(table::stores).toArray();
             Report report = new Report();
@@ -81,7 +82,7 @@ record ParquetReader(Path file, Selection selection, MemoryBudget budget) {
                 if (column.categorical()) rows.declare(c, Declared.CATEGORIES);
                 else if (column.isText()) rows.declare(c, Declared.TEXT);
                 if (column.unusable() != null)
-                    report.problem(name() + " needs numbers, dates or words in "
+                    report.problem(input.name() + " needs numbers, dates or words in "
                             + Cells.shown(table.names().get(c)) + ", got " + column.unusable() + "; "
                             + rows.orLeaveOut("save it as columns of single values", c));
             }
@@ -124,7 +125,12 @@ record ParquetReader(Path file, Selection selection, MemoryBudget budget) {
             size.next();
             rows.expect(count, size.getDouble(1));
             double batch = Math.min(size.getDouble(1), BATCH * size.getDouble(2));
-            budget.requireBytes(name(), (long) (COPIES * batch), "its longest texts", "call leaveOut(columns)");
+            input.budget()
+                    .requireBytes(
+                            input.name(),
+                            (long) (COPIES * batch),
+                            "its longest texts",
+                            input.advice().orRewrite("call leaveOut(columns)"));
         }
         return count;
     }

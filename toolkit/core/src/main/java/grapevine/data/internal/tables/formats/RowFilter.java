@@ -10,7 +10,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,9 +21,14 @@ final class RowFilter {
     /** So many rows that begin like a total are all kept, even if one of them is removed. */
     private static final int SURE_VALUES = 3;
 
+    private final TableInput input;
     private final TextTable table;
     private final String[] header;
-    private final int width, least, label;
+    private final int width, least;
+
+    /** The position of the column that every row must fill, or -1. */
+    private final int label;
+
     private final Map<String, List<Long>> skipped = new LinkedHashMap<>();
     private final Matcher total = TOTAL.matcher("");
 
@@ -34,29 +38,42 @@ final class RowFilter {
     /** Null if the table is not searched for more summaries than a last row. */
     private final SummaryRows summaries;
 
-    private final boolean skipsAll;
-    private boolean totalIsAValue, accepted;
+    private final boolean needsLabels;
+    private boolean totalIsAValue;
 
     /** The labels of the first rows that begin like a total, and the number of rows above the last of them. */
     private final List<String> totalLabels = new ArrayList<>();
 
     private int aboveLastTotal;
 
-    /** The header may be null; {@code label} is the position of a column that every row must fill, or -1. */
-    RowFilter(TextTable table, String[] header, int label, Selection selection) {
+    /** The header may be null. */
+    RowFilter(TextTable table, String[] header, TableInput input) {
+        this.input = input;
         this.table = table;
         this.header = header;
-        this.label = label;
+        Selection selection = input.selection();
+        needsLabels = selection.needed().contains(selection.label());
+        label = needsLabels ? table.find(selection.label()) : -1;
         totalIsAValue = selection.totals() == Selection.Totals.NONE;
-        skipsAll = selection.totals() == Selection.Totals.ALL;
+
         boolean labelled = label >= 0 || Cells.find(selection.elsewhere(), selection.label()) >= 0;
-        summaries = labelled && !totalIsAValue && !selection.earlier() ? new SummaryRows(table) : null;
+        summaries = labelled
+                        && !totalIsAValue
+                        && !selection.earlier()
+                        && input.dialect().skipLines() == null
+                ? new SummaryRows(table)
+                : null;
         width = table.names().size();
         least = header == null ? width : width - (header.length - RowParser.used(header));
     }
 
+    /** Takes the next row. If the user has said where the table begins, all rows are data. */
     void accept(long line, String[] row) {
-        accepted = true;
+        if (input.dialect().skipLines() == null) judge(line, row);
+        else add(line, row);
+    }
+
+    private void judge(long line, String[] row) {
         if (label >= 0 && label < row.length) watch(row);
         if (Arrays.equals(row, header)) skip("the header again", line);
         else if (row.length < least && row[0].startsWith("#")) skip("a comment", line);
@@ -87,7 +104,7 @@ final class RowFilter {
     }
 
     /** Adds a row as data, whatever it looks like. */
-    void add(long line, String[] row) {
+    private void add(long line, String[] row) {
         if (row.length < least || RowParser.used(row) > width)
             throw new IllegalArgumentException(
                     table.name() + " line " + line + " needs " + width + " columns, got " + row.length);
@@ -136,29 +153,37 @@ final class RowFilter {
     }
 
     /** Ends the table, and tells what was skipped. */
-    void finish(Consumer<String> notes) {
+    void finish() {
         if (totalLabels.size() < SURE_VALUES && aboveLastTotal >= table.rows() - 2)
             table.doubtfulLabels.addAll(totalLabels);
         footer.forEach((line, row) -> skip(isTotal(row) ? "totals" : "a footnote", line));
-        if (summaries != null && accepted) skipSummaries(notes);
-        skipped.forEach((what, lines) -> notes.accept(
-                "skipped " + what + " in line " + listed(lines.stream()) + "; skipLines(lines) overrules"));
+        if (summaries != null) skipSummaries();
+        skipped.forEach(
+                (what, lines) -> input.guess("skipped " + what + " in " + listed(lines.stream()), "skipLines(lines)"));
     }
 
-    private void skipSummaries(Consumer<String> notes) {
+    /** Tells of the first empty row among rows to predict, unless its line is 0. */
+    void warnOfGap(long line) {
+        if (!needsLabels && line > 0)
+            input.note("warning: empty rows get no prediction, the first in " + table.unit + " " + line);
+    }
+
+    private void skipSummaries() {
+        boolean skipsAll = input.selection().totals() == Selection.Totals.ALL;
         SummaryRows.Found found = summaries.find(skipped.containsKey("totals"));
         BitSet doubtful = found.doubtful();
         if (skipsAll) found.sure().stream().forEach(row -> skip("totals", table.line(row)));
         else doubtful.or(found.sure());
         if (!doubtful.isEmpty())
-            notes.accept("warning: what looks like a summary in line "
+            input.note("warning: what looks like a summary in "
                     + listed(doubtful.stream().mapToObj(table::line))
                     + " is read as an example, such as " + Cells.shown(summaries.name(doubtful.nextSetBit(0)))
                     + "; remove it if it is none");
         if (skipsAll) table.remove(found.sure());
     }
 
-    private static String listed(Stream<Long> lines) {
-        return Cells.listed(lines.sorted().map(String::valueOf).toList());
+    private String listed(Stream<Long> lines) {
+        return table.unit + " "
+                + Cells.listed(lines.sorted().map(String::valueOf).toList());
     }
 }

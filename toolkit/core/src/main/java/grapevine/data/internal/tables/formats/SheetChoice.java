@@ -7,10 +7,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Finds the sheet of a workbook that holds the table, and its first row. */
-record SheetChoice(String name, Workbook book, HeaderRow header) {
+record SheetChoice(TableInput input, Workbook book, HeaderRow header) {
 
     /** How well a row serves as the header. In a sheet that explains the columns, the label is a row among others. */
     private record Fit(long names, boolean beginsTable) {
@@ -19,40 +18,43 @@ record SheetChoice(String name, Workbook book, HeaderRow header) {
     }
 
     int skip() {
-        return header.dialect().skipLines() == null ? 0 : header.dialect().skipLines();
+        return input.dialect().skipLines() == null ? 0 : input.dialect().skipLines();
     }
 
-    Workbook.Sheet sheet(Consumer<String> notes) throws IOException {
-        Dialect dialect = header.dialect();
+    Workbook.Sheet sheet() throws IOException {
+        Dialect dialect = input.dialect();
         List<String> all = names(book.sheets);
         int named = dialect.sheet() == null ? -1 : Cells.find(all, dialect.sheet());
         if (dialect.sheet() != null && !dialect.hint()) {
             if (named >= 0) return book.sheets.get(named);
-            throw new IllegalArgumentException("sheet(name) needs one of " + Cells.listed(all) + " in " + name
-                    + ", got " + Cells.shown(dialect.sheet()));
+            throw new IllegalArgumentException("sheet(name) needs one of " + Cells.listed(all) + " in "
+                    + input.file().getFileName() + ", got " + Cells.shown(dialect.sheet()));
         }
         if (all.size() == 1) return book.sheets.get(0);
         List<Workbook.Sheet> best = bestSheets();
         if (named >= 0 && best.contains(book.sheets.get(named))) {
             if (best.size() > 1)
-                notes.accept("warning: read the sheet " + Cells.shown(all.get(named)) + ", as in training, out of "
+                input.note("warning: read the sheet " + Cells.shown(all.get(named)) + ", as in training, out of "
                         + Cells.listed(names(best)) + "; to read another, save it as a workbook of its own");
             return book.sheets.get(named);
         }
         if (best.stream().anyMatch(sheet -> !sheet.hidden()))
             best = best.stream().filter(sheet -> !sheet.hidden()).toList();
         if (best.size() > 1)
-            throw new IllegalArgumentException(name + " needs one sheet with the column "
-                    + Cells.shown(header.selection().needed().get(0)) + ", got the sheets " + Cells.listed(names(best))
+            throw new IllegalArgumentException(input.name() + " needs one sheet with the column "
+                    + Cells.shown(input.selection().needed().get(0)) + ", got the sheets " + Cells.listed(names(best))
                     + "; "
                     + (dialect.hint()
                             ? "save the right one as a workbook of its own"
-                            : "call sheet(name), such as "
-                                    + Cells.call("sheet", best.get(0).name())));
+                            : input.advice()
+                                    .orRewrite("call sheet(name), such as "
+                                            + Cells.call("sheet", best.get(0).name()))));
         List<String> others = new ArrayList<>(all);
         others.remove(best.get(0).name());
-        notes.accept("read the " + (best.get(0).hidden() ? "hidden " : "") + "sheet "
-                + Cells.shown(best.get(0).name()) + ", not " + Cells.listed(others) + "; sheet(name) overrules");
+        input.guess(
+                "read the " + (best.get(0).hidden() ? "hidden " : "") + "sheet "
+                        + Cells.shown(best.get(0).name()) + ", not " + Cells.listed(others),
+                "sheet(name)");
         return best.get(0);
     }
 
@@ -77,10 +79,10 @@ record SheetChoice(String name, Workbook book, HeaderRow header) {
         if (most != null
                 && most.names() == 0
                 && best.size() > 1
-                && header.dialect().hasHeader()
-                && header.dialect().columns().isEmpty())
-            throw new IllegalArgumentException(name + " needs a sheet with the column "
-                    + Cells.shown(header.selection().needed().get(0)) + ", got it in none of "
+                && input.dialect().hasHeader()
+                && input.dialect().columns().isEmpty())
+            throw new IllegalArgumentException(input.name() + " needs a sheet with the column "
+                    + Cells.shown(input.selection().needed().get(0)) + ", got it in none of "
                     + Cells.listed(names(best))
                     + "; correct the name");
         return best.isEmpty() ? book.sheets.subList(0, 1) : best;
@@ -97,7 +99,7 @@ record SheetChoice(String name, Workbook book, HeaderRow header) {
 
     private Fit fit(List<SheetRows.Row> head, int at) {
         SheetRows.Row row = head.get(at), above = at == 0 ? null : head.get(at - 1);
-        Selection selection = header.selection();
+        Selection selection = input.selection();
         boolean wideEnough = row.cells().size() > 1
                 || (selection.leaveOut() == null && selection.needed().size() == 1);
         long names = wideEnough
@@ -111,7 +113,7 @@ record SheetChoice(String name, Workbook book, HeaderRow header) {
 
     /** The position of the header among the first rows, or else of the first row that is no title. */
     int firstRow(List<SheetRows.Row> head) {
-        if (header.dialect().skipLines() != null) return 0;
+        if (input.dialect().skipLines() != null) return 0;
         int best = 0;
         Fit most = fit(head, 0);
         for (int at = 1; at < head.size(); at++) {

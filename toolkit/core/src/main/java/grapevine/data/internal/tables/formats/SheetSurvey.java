@@ -1,6 +1,5 @@
 package grapevine.data.internal.tables.formats;
 
-import grapevine.data.internal.tables.MemoryBudget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,8 +27,9 @@ final class SheetSurvey {
     private final int[] lastRows = new int[SheetRows.MAX_COLUMNS];
     private final List<SheetRows.Range> merged;
 
-    SheetSurvey(SheetChoice choice, Workbook.Sheet sheet, MemoryBudget budget) throws IOException {
+    SheetSurvey(SheetChoice choice, Workbook.Sheet sheet) throws IOException {
         Workbook book = choice.book();
+        TableInput input = choice.input();
         long cells = 0;
         try (SheetRows all = new SheetRows(book, sheet, true)) {
             for (SheetRows.Row row = all.next(); row != null; row = all.next()) {
@@ -38,12 +38,8 @@ final class SheetSurvey {
                 for (int column : row.columns()) lastRows[column] = row.number();
                 cells += row.cells().size();
                 if (rows % CHECK_EVERY == 0)
-                    budget.requireProjected(
-                            choice.name(),
-                            rows,
-                            (int) (cells / rows),
-                            all.share(),
-                            choice.header().selection());
+                    input.budget()
+                            .requireProjected(input.name(), rows, (int) (cells / rows), all.share(), input.selection());
             }
             merged = all.merged;
             hiddenColumns = all.hiddenColumns;

@@ -22,7 +22,6 @@ import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
  */
 final class SummaryRows {
     private static final int NAMING_COLUMNS = 3, CHECKED_COLUMNS = 5, MAX_REMEMBERED = 10_000, MIN_ROWS = 10;
-    private static final CellFormat USUAL = new CellFormat(null, null, List.of());
 
     /** These names are rarely values, so they count for something without their numbers. */
     private static final Pattern TELLING = Pattern.compile("(.* )?(sub)?totals?|sum|mean|average");
@@ -153,9 +152,9 @@ final class SummaryRows {
     private void readNumbers() {
         for (int c = 0; c < table.names().size() && numbers.size() < CHECKED_COLUMNS; c++) {
             if (!table.stores(c)
-                    || !ParsedColumn.numbers(table.column(c).head(100), USUAL, null)
+                    || !ParsedColumn.numbers(table.column(c).head(100), CellFormat.AUTO, null)
                             .isMostlyValid()) continue;
-            numbers.add(ParsedColumn.numbers(table.column(c), USUAL, null).values);
+            numbers.add(ParsedColumn.numbers(table.column(c), CellFormat.AUTO, null).values);
         }
     }
 

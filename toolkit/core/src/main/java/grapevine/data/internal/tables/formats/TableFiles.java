@@ -2,8 +2,6 @@ package grapevine.data.internal.tables.formats;
 
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.tables.Dialect;
-import grapevine.data.internal.tables.MemoryBudget;
-import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +9,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Chooses the reader for the file of a table. All formats give cells as text, so they share types and notes. */
@@ -37,32 +34,30 @@ public final class TableFiles {
         Map<Path, TableFormat> formats = new LinkedHashMap<>();
         for (Path file : files)
             try {
-                formats.put(file, TableFormat.of(file, dialect));
+                formats.put(file, TableFormat.of(file, String.valueOf(file.getFileName()), dialect));
             } catch (IOException e) {
                 throw Reading.unreadable(file, e);
             }
-        TableFormat.requireOptions(String.valueOf(files.get(0).getFileName()), dialect, List.copyOf(formats.values()));
+        TableFormat.requireOptions(files.get(0), dialect, List.copyOf(formats.values()));
         Map<Path, Dialect> dialects = new HashMap<>();
         formats.forEach((file, format) -> dialects.put(file, format.fitted(dialect)));
         return dialects;
     }
 
-    /** Reads the selected columns; guesses go to {@code notes}. */
-    public static TextTable read(
-            Path file, Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes) {
+    /** Reads the selected columns. */
+    public static TextTable read(TableInput input) {
         try {
-            TableFormat format = TableFormat.of(file, dialect);
-            if (!dialect.hint())
-                TableFormat.requireOptions(String.valueOf(file.getFileName()), dialect, List.of(format));
+            TableFormat format = TableFormat.of(input.file(), input.name(), input.dialect());
+            if (!input.dialect().hint()) TableFormat.requireOptions(input.file(), input.dialect(), List.of(format));
             return switch (format) {
-                case CSV -> new CsvReader(file, dialect, selection, budget, notes).read();
-                case WORKBOOK -> new WorkbookReader(file, dialect, selection, budget, notes).read();
-                case PARQUET -> new ParquetReader(file, selection, budget).read();
-                case JSON -> JsonTableReader.read(file, dialect, selection, budget, notes);
-                case ARFF -> ArffReader.read(file, dialect, selection, budget, notes);
+                case CSV -> new CsvReader(input).read();
+                case WORKBOOK -> new WorkbookReader(input).read();
+                case PARQUET -> new ParquetReader(input).read();
+                case JSON -> JsonTableReader.read(input);
+                case ARFF -> ArffReader.read(input);
             };
         } catch (IOException e) {
-            throw Reading.unreadable(file, e);
+            throw Reading.unreadable(input.file(), e);
         }
     }
 }

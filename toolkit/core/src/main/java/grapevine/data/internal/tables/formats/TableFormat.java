@@ -30,8 +30,8 @@ enum TableFormat {
     }
 
     /** Tells the format by the content, and refuses those that are known but not read. */
-    static TableFormat of(Path file, Dialect dialect) throws IOException {
-        String name = String.valueOf(file.getFileName()), bytes;
+    static TableFormat of(Path file, String name, Dialect dialect) throws IOException {
+        String bytes;
         boolean gzip;
         try (TextFile text = new TextFile(file)) {
             bytes = text.firstBytes();
@@ -40,7 +40,7 @@ enum TableFormat {
         boolean zip = bytes.startsWith("PK\003\004") || bytes.startsWith("PK\005\006");
         if (zip || (bytes.startsWith("PAR1") && (bytes.startsWith("\025", 4) || ParquetReader.endsLikeParquet(file)))) {
             if (gzip) throw ForeignFormats.refusal(name, "a gzip'ed workbook, zip or Parquet file; unpack it");
-            if (zip) ForeignFormats.requireWorkbook(file);
+            if (zip) ForeignFormats.requireWorkbook(file, name);
             return zip ? WORKBOOK : PARQUET;
         }
         ForeignFormats.refuse(name, bytes);
@@ -54,7 +54,7 @@ enum TableFormat {
     }
 
     /** Refuses an option that applies to none of these formats. */
-    static void requireOptions(String name, Dialect dialect, List<TableFormat> formats) {
+    static void requireOptions(Path file, Dialect dialect, List<TableFormat> formats) {
         Map<String, Object> given = new LinkedHashMap<>();
         given.put("separator(text)", dialect.separator());
         given.put("charset(name)", dialect.charset());
@@ -68,7 +68,8 @@ enum TableFormat {
             String option = call.substring(0, call.indexOf('('));
             if (formats.stream().anyMatch(format -> format.options.contains(option))) continue;
             throw new IllegalArgumentException(call + " needs " + (option.equals("sheet") ? WORKBOOK : CSV).description
-                    + ", got " + name + ", which is " + formats.get(0).description + "; leave the option out");
+                    + ", got " + file.getFileName() + ", which is " + formats.get(0).description
+                    + "; leave the option out");
         }
     }
 

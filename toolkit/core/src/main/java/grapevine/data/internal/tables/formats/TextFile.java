@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.BOMInputStream;
@@ -44,7 +43,8 @@ final class TextFile implements AutoCloseable {
     }
 
     /** Reads UTF-8 or the user's encoding. A file that is not UTF-8 is read again as Windows-1252. */
-    static TextTable decoded(Path file, Dialect dialect, Consumer<String> notes, Decoding decoding) throws IOException {
+    static TextTable decoded(TableInput input, Decoding decoding) throws IOException {
+        Dialect dialect = input.dialect();
         boolean fixed = dialect.charset() != null && !dialect.hint();
         String other = Objects.requireNonNullElse(dialect.charset(), "windows-1252");
         try {
@@ -52,15 +52,15 @@ final class TextFile implements AutoCloseable {
                 return decoding.read(fixed ? Charset.forName(other) : StandardCharsets.UTF_8);
             } catch (CharacterCodingException e) {
                 if (fixed) throw e;
-                notes.accept("read as " + other + ", since it is not UTF-8; charset(name) overrules");
+                input.guess("read as " + other + ", since it is not UTF-8", "charset(name)");
                 TextTable table = decoding.read(Charset.forName(other));
                 table.guessedCharset = Charset.forName(other);
                 return table;
             }
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(
-                    file.getFileName() + " needs text in " + (fixed ? "" : "UTF-8 or ") + other
-                            + ", got other bytes; call charset(name) with its encoding",
+                    input.name() + " needs text in " + (fixed ? "" : "UTF-8 or ") + other + ", got other bytes; "
+                            + input.advice().orRewrite("call charset(name) with its encoding"),
                     e);
         }
     }

@@ -2,10 +2,8 @@ package grapevine.data.internal.tables.formats;
 
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Declared;
-import grapevine.data.internal.tables.MemoryBudget;
 import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.Report;
-import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextColumn;
 import grapevine.data.internal.tables.TextTable;
 import grapevine.internal.notes.UserNotes;
@@ -19,20 +17,18 @@ final class TypedRows implements AutoCloseable {
     private static final int CHECK_EVERY = 1 << 18, LARGE = 20_000_000; // characters, and one for each cell
 
     private final TextTable table;
-    private final Selection selection;
-    private final MemoryBudget budget;
+    private final TableInput input;
     private final String[] unusable;
     private final boolean[] hasNumber, hasLongTime, hasCommaText;
     private long characters, visited, checked;
     private int tenths;
 
     /** Applies the selection to an empty table, whose header messages call {@code place}. */
-    TypedRows(TextTable table, String place, String remedy, Selection selection, MemoryBudget budget) {
+    TypedRows(TextTable table, String place, String remedy, TableInput input) {
         requireWidth(table.name(), table.names().size());
-        selection.apply(table, place, remedy);
+        input.selection().apply(table, place, remedy);
         this.table = table;
-        this.selection = selection;
-        this.budget = budget;
+        this.input = input;
         unusable = new String[table.names().size()];
         hasNumber = new boolean[unusable.length];
         hasLongTime = new boolean[unusable.length];
@@ -53,7 +49,7 @@ final class TypedRows implements AutoCloseable {
     void expect(long rows, double characters) {
         int stored = 0;
         for (int c = 0; c < unusable.length; c++) if (table.stores(c)) stored++;
-        budget.requireCells(table.name(), rows, stored, characters);
+        input.budget().requireCells(table.name(), rows, stored, characters);
         requireCells((double) rows * unusable.length);
     }
 
@@ -125,18 +121,20 @@ final class TypedRows implements AutoCloseable {
         checked = characters + visited;
         requireCells((double) visited / share / 1.25);
         requireNoInterrupt();
-        budget.requireText(table, share);
+        input.budget().requireText(table, share);
         if (characters >= LARGE * share && (int) (10 * share) > tenths) {
             tenths = (int) (10 * share);
-            UserNotes.stream().print("\rReading " + table.name() + ": " + 10 * tenths + " %");
+            UserNotes.stream().print("\rReading " + input.file().getFileName() + ": " + 10 * tenths + " %");
         }
     }
 
     /** What to do about a column that cannot be read: only training can do without it. */
     String orLeaveOut(String remedy, int column) {
         String name = table.names().get(column);
-        boolean label = column == table.find(selection.label());
-        return selection.leaveOut() == null || label ? remedy : remedy + ", or call " + Cells.call("leaveOut", name);
+        boolean label = column == table.find(input.selection().label());
+        return input.selection().leaveOut() == null || label
+                ? remedy
+                : remedy + ", or call " + Cells.call("leaveOut", name);
     }
 
     /** Ends the table; {@code remedy} is for unusable cells. */
@@ -147,20 +145,15 @@ final class TypedRows implements AutoCloseable {
             if (column.typed) column.tableDecimal = '.';
             if (column.typed && hasCommaText[c] && column.declared != Declared.CATEGORIES)
                 requirePoints(column, report);
-            if (selection.earlier()) forgetDeclaration(column);
-            int row = unusable[c] == null ? -1 : first(column, unusable[c]);
+            if (input.selection().earlier()) forgetDeclaration(column);
+            int row = unusable[c] == null
+                    ? -1
+                    : column.rowsWith(unusable[c]::equals).nextSetBit(0);
             if (row >= 0) report.problem(column.problem(row, "a number, date or word", orLeaveOut(remedy, c)));
         }
         report.requireNoProblems();
         table.finish("");
         return table;
-    }
-
-    private static int first(TextColumn column, String text) {
-        int row = 0;
-        for (TextColumn.Cursor cell = column.cursor(); cell.advance(); row++)
-            if (cell.text().equals(text)) return row;
-        return -1;
     }
 
     /** Release 0.4.0 heeded only categories that look like numbers, dates or missing values. */
@@ -184,6 +177,6 @@ final class TypedRows implements AutoCloseable {
 
     @Override
     public void close() {
-        if (tenths > 0) UserNotes.print("\rReading " + table.name() + ": " + table.rows() + " rows");
+        if (tenths > 0) UserNotes.print("\rReading " + input.file().getFileName() + ": " + table.rows() + " rows");
     }
 }

@@ -1,6 +1,5 @@
 package grapevine.data.internal.tables.formats;
 
-import grapevine.data.internal.tables.MemoryBudget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,15 +22,15 @@ final class Workbook {
 
     private final List<TypedCell> texts = new ArrayList<>();
     private final List<NumberStyle> styles = new ArrayList<>();
-    private final boolean earlier;
+    private final TableInput input;
     private boolean from1904;
 
-    Workbook(String name, WorkbookParts parts, MemoryBudget budget, boolean earlier) throws IOException {
+    Workbook(TableInput input, WorkbookParts parts) throws IOException {
         this.parts = parts;
-        this.earlier = earlier;
+        this.input = input;
         String main = parts.main(), folder = FilenameUtils.getPath(main);
         String links = folder + "_rels/" + FilenameUtils.getName(main) + ".rels";
-        budget.requireBytes(name, STYLE_FACTOR * parts.size(links), "its list of parts", "save the sheet as CSV");
+        requireRoom(links, STYLE_FACTOR, "its list of parts");
         Map<String, String> worksheets = new HashMap<>(), shared = new HashMap<>();
         try (XmlPart xml = parts.xml(links)) {
             while (xml.nextWithin(0)) {
@@ -43,18 +42,18 @@ final class Workbook {
             }
         }
         readSheets(main, worksheets);
-        if (shared.containsKey("styles")) {
-            budget.requireBytes(
-                    name, STYLE_FACTOR * parts.size(shared.get("styles")), "its styles", "save the sheet as CSV");
-            readStyles(shared.get("styles"));
-        }
+        if (shared.containsKey("styles")) readStyles(shared.get("styles"));
         if (shared.containsKey("sharedStrings")) {
             String part = shared.get("sharedStrings");
-            budget.requireBytes(name, TEXT_FACTOR * parts.size(part), "its texts", "save the sheet as CSV");
+            requireRoom(part, TEXT_FACTOR, "its texts");
             try (XmlPart xml = parts.xml(part)) {
                 while (xml.nextWithin(0)) if (xml.is("si")) texts.add(TypedCell.of(xml.richText()));
             }
         }
+    }
+
+    private void requireRoom(String part, int factor, String what) throws IOException {
+        input.budget().requireBytes(input.name(), factor * parts.size(part), what, "save the sheet as CSV");
     }
 
     private void readSheets(String main, Map<String, String> worksheets) throws IOException {
@@ -76,6 +75,7 @@ final class Workbook {
     }
 
     private void readStyles(String part) throws IOException {
+        requireRoom(part, STYLE_FACTOR, "its styles");
         Map<String, NumberStyle> formats = new HashMap<>();
         try (XmlPart xml = parts.xml(part)) {
             while (xml.nextWithin(0)) {
@@ -101,7 +101,9 @@ final class Workbook {
             case "b" -> TypedCell.of(value.equals("0") || value.equals("false") ? "FALSE" : "TRUE");
             case "e" -> TypedCell.of("#N/A");
             case "str", "inlineStr", "d" -> TypedCell.of(XmlPart.unescaped(value));
-            default -> style(style.isEmpty() ? 0 : Integer.parseInt(style)).cell(value.strip(), from1904, earlier);
+            default ->
+                style(style.isEmpty() ? 0 : Integer.parseInt(style))
+                        .cell(value.strip(), from1904, input.selection().earlier());
         };
     }
 

@@ -23,7 +23,7 @@ final class WorkbookParts implements AutoCloseable {
     private final ZipFile zip;
     private final Map<String, ZipArchiveEntry> entries = new HashMap<>();
 
-    WorkbookParts(Path file) throws IOException {
+    WorkbookParts(Path file, String name) throws IOException {
         long most = Math.min(MOST, Math.max(LEAST, TIMES * Files.size(file)));
         zip = open(file);
         double size = 0;
@@ -33,8 +33,8 @@ final class WorkbookParts implements AutoCloseable {
         }
         if (size <= (double) most) return;
         zip.close();
-        throw new IllegalArgumentException(file.getFileName() + " needs to unpack to at most " + most / MEGABYTE
-                + " MB, got " + (long) Math.ceil(size / MEGABYTE) + " MB; save the sheet as CSV");
+        throw new IllegalArgumentException(name + " needs to unpack to at most " + most / MEGABYTE + " MB, got "
+                + (long) Math.ceil(size / MEGABYTE) + " MB; save the sheet as CSV");
     }
 
     static ZipFile open(Path file) throws IOException {

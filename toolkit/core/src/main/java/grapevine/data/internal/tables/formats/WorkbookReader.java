@@ -1,54 +1,43 @@
 package grapevine.data.internal.tables.formats;
 
 import grapevine.data.internal.tables.Cells;
-import grapevine.data.internal.tables.Dialect;
-import grapevine.data.internal.tables.MemoryBudget;
 import grapevine.data.internal.tables.RowDependence;
-import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Reads the table in a sheet of an xlsx file. Titles, units, totals and footnotes are skipped as in a CSV file. */
-record WorkbookReader(Path file, Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes) {
+record WorkbookReader(TableInput input) {
 
     TextTable read() throws IOException {
-        try (WorkbookParts parts = new WorkbookParts(file)) {
+        try (WorkbookParts parts = new WorkbookParts(input.file(), input.name())) {
             SheetChoice choice = new SheetChoice(
-                    name(),
-                    new Workbook(name(), parts, budget, selection.earlier()),
-                    new HeaderRow(dialect, selection));
-            return read(choice, choice.sheet(notes));
+                    input, new Workbook(input, parts), new HeaderRow(input.dialect(), input.selection()));
+            return read(choice, choice.sheet());
         } catch (InterruptedIOException | ClosedByInterruptException e) {
             throw e;
         } catch (IOException | NumberFormatException e) {
             String got = e instanceof IOException ? String.valueOf(e.getMessage()) : "an invalid number";
             throw new IllegalArgumentException(
-                    name() + " needs to be a workbook as Excel writes it, got "
+                    input.name() + " needs to be a workbook as Excel writes it, got "
                             + (got.contains("Checksum") ? "damaged contents" : got)
                             + "; copy it again, or save the sheet as CSV",
                     e);
         }
     }
 
-    private String name() {
-        return String.valueOf(file.getFileName());
-    }
-
     private TextTable read(SheetChoice choice, Workbook.Sheet sheet) throws IOException {
-        SheetSurvey survey = new SheetSurvey(choice, sheet, budget);
+        SheetSurvey survey = new SheetSurvey(choice, sheet);
         if (survey.head.isEmpty())
             throw new IllegalArgumentException(
-                    name() + " needs a table in the sheet " + Cells.shown(sheet.name()) + ", got no cells");
+                    input.name() + " needs a table in the sheet " + Cells.shown(sheet.name()) + ", got no cells");
         int titles = choice.firstRow(survey.head);
         SheetRows.Row first = survey.head.get(titles);
         HeaderRow header = choice.header();
@@ -58,14 +47,16 @@ record WorkbookReader(Path file, Dialect dialect, Selection selection, MemoryBud
         List<String> top = Arrays.stream(SheetSurvey.cells(first, columns))
                 .map(cell -> cell == null ? "" : cell.text())
                 .toList();
-        String place = name() + " row " + first.number();
+        String place = input.name() + " row " + first.number();
         List<String> names = header.names(named ? grouped(top, survey, first.number(), columns) : top, place);
-        TextTable table = new TextTable(name(), names, "row");
+        TextTable table = input.table(names, "row");
         if (titles > 0 && !named) table.dependences.add(RowDependence.SKIPPED_ROWS);
         if (titles > 0)
-            notes.accept("skipped " + Cells.count(titles, "row") + " above the table, from \""
-                    + Cells.shown(survey.head.get(0).cells().get(0).text()) + "\"; skipLines(lines) overrules");
-        try (TypedRows typed = new TypedRows(table, place, header.remedy(names), selection, budget);
+            input.guess(
+                    "skipped " + Cells.count(titles, "row") + " above the table, from \""
+                            + Cells.shown(survey.head.get(0).cells().get(0).text()) + "\"",
+                    "skipLines(lines)");
+        try (TypedRows typed = new TypedRows(table, place, header.remedy(names), input);
                 SheetRows rows = new SheetRows(choice.book(), sheet, survey.zeroIsResult)) {
             typed.expect(survey.rows, 0);
             String[] headerCells = header.isHeader(top) ? top.toArray(String[]::new) : null;
@@ -74,8 +65,8 @@ record WorkbookReader(Path file, Dialect dialect, Selection selection, MemoryBud
                     .filter(c -> table.stores(c) && survey.hiddenColumns.get(columns[c]))
                     .mapToObj(table.names()::get)
                     .toList();
-            if (!hidden.isEmpty() && selection.leaveOut() != null)
-                notes.accept("warning: the hidden columns " + Cells.listed(hidden)
+            if (!hidden.isEmpty() && input.selection().leaveOut() != null)
+                input.note("warning: the hidden columns " + Cells.listed(hidden)
                         + " are read too; call leaveOut(columns) if they are no features");
             typed.declareSheet(choice.book().timeZero());
             return typed.finish("recalculate and save the workbook in Excel or LibreOffice");
@@ -103,28 +94,25 @@ record WorkbookReader(Path file, Dialect dialect, Selection selection, MemoryBud
             String[] header,
             int above)
             throws IOException {
-        boolean labelled = selection.needed().contains(selection.label());
-        RowFilter filter = new RowFilter(table, header, labelled ? table.find(selection.label()) : -1, selection);
+        RowFilter filter = new RowFilter(table, header, input);
         SheetSurvey.Filler filler = survey.new Filler(above);
         int read = 0, hidden = 0, firstHidden = 0, firstGap = 0, previous = above;
         for (SheetRows.Row row = rows.next(); row != null; row = rows.next()) {
             if (row.number() <= above) continue;
             String[] cells = typed.texts(SheetSurvey.cells(filler.filled(row), columns), (double) ++read / survey.rows);
-            if (dialect.skipLines() == null) filter.accept(row.number(), cells);
-            else filter.add(row.number(), cells);
+            filter.accept(row.number(), cells);
             if (row.hidden() && hidden++ == 0) firstHidden = row.number();
             if (firstGap == 0 && row.number() > previous + 1) firstGap = previous + 1;
             previous = row.number();
         }
-        filter.finish(note -> notes.accept(note.replace(" in line ", " in row ")));
+        filter.finish();
         if (filler.firstFilled > 0) {
             table.dependences.add(RowDependence.MERGED_CELLS);
-            notes.accept("repeated the values of merged cells in their rows, first in row " + filler.firstFilled);
+            input.note("repeated the values of merged cells in their rows, first in row " + filler.firstFilled);
         }
         if (hidden > 0)
-            notes.accept("warning: rows that are hidden or filtered out are read too, " + hidden + " from row "
+            input.note("warning: rows that are hidden or filtered out are read too, " + hidden + " from row "
                     + firstHidden + " on; delete them if they are no examples");
-        if (!labelled && firstGap > 0)
-            notes.accept("warning: empty rows get no prediction, the first in row " + firstGap);
+        filter.warnOfGap(firstGap);
     }
 }

@@ -95,7 +95,7 @@ final class CellEditor {
         List<Edit> local = edits.all().stream()
                 .filter(edit -> !edit.clients().isEmpty() && table.stores(edit.column()))
                 .toList();
-        if (!local.isEmpty() && local.stream().noneMatch(edit -> appliesAt(edit, table.site())))
+        if (!local.isEmpty() && local.stream().noneMatch(edit -> appliesAt(edit, table.site)))
             report.note("the rows are not corrected like those of "
                     + Cells.listed(local.stream()
                             .flatMap(edit -> edit.clients().stream())
@@ -156,7 +156,7 @@ final class CellEditor {
 
         Part(TextTable table, String column, boolean literal, ColumnEncoding like) {
             this.literal = literal;
-            text = table.column(table.find(column));
+            text = table.column(column);
             List<Edit> all = editsOf(table, column);
             Map<String, List<Edit>> bySite = new HashMap<>();
             for (String site : table.sites(clients)) {

@@ -1,6 +1,5 @@
 package grapevine.data.internal.tables.loading;
 
-import grapevine.core.Records;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;
@@ -19,7 +18,7 @@ final class LabelColumn {
 
     /** The position of each row's class, or its number if there are no classes. */
     static double[] read(TextTable table, String label, List<String> classes, CellFormat format, Report report) {
-        TextColumn text = table.column(table.find(label));
+        TextColumn text = table.column(label);
         boolean numbers = areNumbers(classes);
         double[] labels =
                 (numbers ? ofNumbers(label) : ColumnEncoding.ofWords(label, classes, true)).read(text, format, report);
@@ -31,20 +30,13 @@ final class LabelColumn {
         int[] wrong = IntStream.range(0, labels.length)
                 .filter(row -> Double.isNaN(labels[row]) || (!classes.isEmpty() && labels[row] < 0))
                 .toArray();
-        Records.require(
-                wrong.length == 0,
-                wrong.length == 0
-                        ? ""
-                        : table.name() + " needs "
-                                + (classes.isEmpty() ? "a number" : "one of " + Cells.listed(classes))
-                                + " as each row's " + Cells.shown(label) + ", got "
-                                + (text.cell(wrong[0]).isEmpty()
-                                        ? "an empty cell"
-                                        : '"' + Cells.shown(text.cell(wrong[0])) + '"')
-                                + " in row " + (wrong[0] + 1)
-                                + "; correct or remove "
-                                + Cells.count(wrong.length, "such row"));
-        return labels;
+        if (wrong.length == 0) return labels;
+        String cell = text.cell(wrong[0]);
+        throw new IllegalArgumentException(
+                table.name() + " needs " + (classes.isEmpty() ? "a number" : "one of " + Cells.listed(classes))
+                        + " as each row's " + Cells.shown(label) + ", got "
+                        + (cell.isEmpty() ? "an empty cell" : '"' + Cells.shown(cell) + '"')
+                        + " in row " + (wrong[0] + 1) + "; correct or remove " + Cells.count(wrong.length, "such row"));
     }
 
     static boolean areNumbers(List<String> classes) {

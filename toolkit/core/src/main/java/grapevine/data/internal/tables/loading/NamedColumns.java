@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Dialect;
@@ -11,9 +12,9 @@ import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextColumn;
 import grapevine.data.internal.tables.TextTable;
 import grapevine.data.internal.tables.formats.TableFiles;
+import grapevine.data.internal.tables.formats.TableInput;
 import grapevine.internal.notes.UserNotes;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ import tech.tablesaw.api.Table;
  * inferred as for {@code Csv}, and guesses are printed.
  */
 public final class NamedColumns {
-    private static final CellFormat FORMAT = new CellFormat(null, null, List.of());
+
     private static final String REMEDY = "correct or remove the row";
 
     private final TextTable table;
@@ -36,8 +37,10 @@ public final class NamedColumns {
 
     /** Reads these columns of a file; the first identifies the header. */
     public static NamedColumns of(Path file, List<String> names) {
-        return Report.withoutOptions(() -> new NamedColumns(
-                TableFiles.read(file, Dialect.AUTO, selection(names), MemoryBudget.ofHeap(), NamedColumns::print)));
+        String name = String.valueOf(file.getFileName());
+        MemoryBudget budget = MemoryBudget.ofHeap(Advice.NONE);
+        return new NamedColumns(TableFiles.read(
+                new TableInput(file, name, Dialect.AUTO, selection(names), budget, NamedColumns::print)));
     }
 
     /** Copies these columns of a table. */
@@ -51,51 +54,41 @@ public final class NamedColumns {
 
     /** The cells of a column, none of which may be empty. Those that differ in case or spacing get the first spelling. */
     public List<String> texts(String name) {
-        TextColumn column = table.column(table.find(name));
-        List<String> texts = new ArrayList<>();
         Map<String, String> spellings = new HashMap<>();
-        for (TextColumn.Cursor cell = column.cursor(); cell.advance(); ) {
-            if (cell.text().isEmpty())
-                throw new IllegalArgumentException(column.problem(texts.size(), "a text", REMEDY));
-            texts.add(spellings.computeIfAbsent(Cells.key(cell.text()), first -> Cells.composed(cell.text())));
-        }
-        return texts;
+        return identifiers(name).stream()
+                .map(cell -> spellings.computeIfAbsent(Cells.key(cell), first -> cell))
+                .toList();
     }
 
     /** The cells of a column as they are spelled, none of which may be empty. */
     public List<String> identifiers(String name) {
         List<String> cells = cells(name);
         int empty = cells.indexOf("");
-        if (empty >= 0)
-            throw new IllegalArgumentException(table.column(table.find(name)).problem(empty, "a text", REMEDY));
+        if (empty >= 0) throw new IllegalArgumentException(table.column(name).problem(empty, "a text", REMEDY));
         return cells;
     }
 
     /** The cells of a column as they are spelled, empty ones included. */
     public List<String> cells(String name) {
-        List<String> cells = new ArrayList<>();
-        for (TextColumn.Cursor cell = table.column(table.find(name)).cursor(); cell.advance(); )
-            cells.add(Cells.composed(cell.text()));
-        return cells;
+        return table.column(name).cells().stream().map(Cells::composed).toList();
     }
 
     /** The numbers of a column, which must be > 0 and have this unit or none. */
     public double[] positive(String name, String unit) {
-        TextColumn column = table.column(table.find(name));
-        ParsedColumn parsed = ParsedColumn.numbers(column, FORMAT, null);
+        TextColumn column = table.column(name);
+        ParsedColumn parsed = ParsedColumn.numbers(column, CellFormat.AUTO, null);
         Report report = new Report();
         parsed.report(report, "a number > 0", parsed.unit == null || parsed.unit.isEmpty() ? "" : unit, REMEDY);
-        return Report.withoutOptions(() -> {
-            report.requireNoProblems();
-            for (int row = 0; row < parsed.values.length; row++)
-                if (!(parsed.values[row] > 0))
-                    throw new IllegalArgumentException(column.problem(row, "a number > 0", REMEDY));
-            report.notes().forEach(NamedColumns::print);
-            return parsed.values;
-        });
+
+        report.requireNoProblems();
+        for (int row = 0; row < parsed.values.length; row++)
+            if (!(parsed.values[row] > 0))
+                throw new IllegalArgumentException(column.problem(row, "a number > 0", REMEDY));
+        report.notes().forEach(NamedColumns::print);
+        return parsed.values;
     }
 
     private static void print(String note) {
-        UserNotes.print("Table: " + Report.withoutOption(note));
+        UserNotes.print("Table: " + note);
     }
 }

@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Records;
+import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.CellEdits;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Cells;
@@ -21,8 +22,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tech.tablesaw.api.Table;
 
@@ -41,21 +40,11 @@ public final class NewRows {
     /** How one row could change the reading of others; empty unless {@link #labelled} was asked for them. */
     public List<RowDependence> dependences = List.of();
 
-    private final String name;
-    private final TextTable table;
-    private final Report report = new Report();
+    /** Encodes the table; {@code search} is null unless {@link #dependences} are wanted. */
+    private NewRows(TableEncoding encoding, TextTable table, Report report, RowDependences search) {
+        String name = table.name();
+        CellFormat format = format(encoding);
 
-    private NewRows(TableEncoding encoding, Function<Report, TextTable> source, boolean file) {
-        this(encoding, source, file, null);
-    }
-
-    /** With {@code classes}, which may be null, it also looks for {@link #dependences}. */
-    private NewRows(TableEncoding encoding, Function<Report, TextTable> source, boolean file, List<String> classes) {
-        table = source.apply(report);
-        name = table.name();
-        CellFormat format = new CellFormat(null, null, encoding.missing());
-        if (file) skipUnits(table, encoding, format);
-        RowDependences search = classes == null ? null : new RowDependences(table, encoding, classes, format);
         if (encoding.edits() != null)
             new CellEditor(encoding.edits(), encoding.clients(), format, report).correctLike(table, encoding.columns());
         float[] rows = encoding.features(table, format, report);
@@ -70,20 +59,18 @@ public final class NewRows {
         ends = series.ends();
         Records.require(
                 ends.length > 0, name + " needs a series of " + windows.length() + " rows for a window, got fewer");
-        MemoryBudget.ofHeap().requireFeatures(name, (long) ends.length * windows.length(), encoding.columns());
+        MemoryBudget.ofHeap(Advice.NONE)
+                .requireFeatures(name, (long) ends.length * windows.length(), encoding.columns());
         features = series.windows(rows, encoding.rowWidth(), ends);
     }
 
     /** The rows of a file in any dialect. One that has the labels too may need the rules of the training file. */
     public static NewRows of(TableEncoding encoding, Path file) {
-        return told(() -> {
-            try {
-                return read(encoding, file, selection(encoding, List.of()));
-            } catch (IllegalArgumentException refused) {
-                return Report.orThrow(
-                        refused, () -> read(encoding, file, selection(encoding, List.of(encoding.label()))));
-            }
-        });
+        try {
+            return read(encoding, file, List.of());
+        } catch (IllegalArgumentException refused) {
+            return Report.orThrow(refused, () -> read(encoding, file, List.of(encoding.label())));
+        }
     }
 
     /**
@@ -93,33 +80,35 @@ public final class NewRows {
      * @param dependences whether to look for {@link #dependences}
      */
     public static NewRows labelled(TableEncoding encoding, Path file, List<String> classes, boolean dependences) {
-        return told(() -> {
-            Selection selection = selection(encoding, List.of(encoding.label()));
-            NewRows rows = new NewRows(encoding, cells(encoding, file, selection), true, dependences ? classes : null);
-            CellFormat format = new CellFormat(null, null, encoding.missing());
-            rows.labels = LabelColumn.read(rows.table, encoding.label(), classes, format, rows.report);
-            return rows;
-        });
+        Report report = new Report();
+        TextTable table = cells(encoding, file, List.of(encoding.label()), report);
+        CellFormat format = format(encoding);
+        NewRows rows = new NewRows(
+                encoding, table, report, dependences ? new RowDependences(table, encoding, classes, format) : null);
+        rows.labels = LabelColumn.read(table, encoding.label(), classes, format, report);
+        return rows.told(table, report);
     }
 
-    private static NewRows read(TableEncoding encoding, Path file, Selection selection) {
-        return new NewRows(encoding, cells(encoding, file, selection), true);
+    private static NewRows read(TableEncoding encoding, Path file, List<String> more) {
+        Report report = new Report();
+        return encoded(encoding, cells(encoding, file, more, report), report);
     }
 
-    private static Function<Report, TextTable> cells(TableEncoding encoding, Path file, Selection selection) {
-        return report -> SiteFile.alone(file).read(encoding.dialect(), selection, MemoryBudget.ofHeap(), report::note);
+    private static TextTable cells(TableEncoding encoding, Path file, List<String> more, Report report) {
+        TextTable table = SiteFile.alone(file)
+                .read(encoding.dialect(), selection(encoding, more), MemoryBudget.ofHeap(Advice.NONE), report::note);
+        skipUnits(table, encoding, report);
+        return table;
     }
 
     /** The rows of a table. */
     public static NewRows of(TableEncoding encoding, Table table) {
-        return told(
-                () -> new NewRows(encoding, report -> MemoryTable.read(table, selection(encoding, List.of())), false));
+        return encoded(encoding, MemoryTable.read(table, selection(encoding, List.of())), new Report());
     }
 
     /** Rows that map names of columns to numbers, strings or dates. */
     public static NewRows of(TableEncoding encoding, List<? extends Map<String, ?>> rows) {
-        return told(
-                () -> new NewRows(encoding, report -> MemoryTable.read(rows, selection(encoding, List.of())), false));
+        return encoded(encoding, MemoryTable.read(rows, selection(encoding, List.of())), new Report());
     }
 
     private static Selection selection(TableEncoding encoding, List<String> more) {
@@ -133,19 +122,25 @@ public final class NewRows {
                 Selection.Totals.LAST);
     }
 
-    /** The options of a source do not apply to new rows, so neither notes nor errors name them. */
-    private static NewRows told(Supplier<NewRows> read) {
-        NewRows rows = Report.withoutOptions(read);
-        for (String note : rows.report.notes()) UserNotes.print(rows.name + ": " + Report.withoutOption(note));
-        return rows;
+    private static CellFormat format(TableEncoding encoding) {
+        return new CellFormat(null, null, encoding.missing());
+    }
+
+    private static NewRows encoded(TableEncoding encoding, TextTable table, Report report) {
+        return new NewRows(encoding, table, report, null).told(table, report);
+    }
+
+    private NewRows told(TextTable table, Report report) {
+        for (String note : report.notes()) UserNotes.print(table.name() + ": " + note);
+        return this;
     }
 
     /** Skips a first row of units. Further down, such a row is refused, unless corrections make an example of it. */
-    private void skipUnits(TextTable table, TableEncoding encoding, CellFormat format) {
+    private static void skipUnits(TextTable table, TableEncoding encoding, Report report) {
         if (table.rows() < 2) return;
         CellEdits edits = Objects.requireNonNullElse(encoding.edits(), CellEdits.NONE);
-        List<String> first = units(table, 0, encoding, format);
-        if (Stream.concat(first.stream(), units(table, 1, encoding, format).stream())
+        List<String> first = units(table, 0, encoding);
+        if (Stream.concat(first.stream(), units(table, 1, encoding).stream())
                 .anyMatch(cell -> edits.columns().stream().anyMatch(column -> edits.mentions(column, cell))))
             table.dependences.add(RowDependence.SKIPPED_ROWS);
         if (first.isEmpty()) return;
@@ -154,11 +149,11 @@ public final class NewRows {
     }
 
     /** A row of units has no digit where numbers belong, and two texts there or one in brackets; others give none. */
-    private static List<String> units(TextTable table, int row, TableEncoding encoding, CellFormat format) {
+    private static List<String> units(TextTable table, int row, TableEncoding encoding) {
         List<String> cells = encoding.columns().stream()
                 .filter(column -> column.type() != ColumnEncoding.Type.WORDS)
-                .map(column -> table.column(table.find(column.name())).cell(row))
-                .filter(cell -> !format.isMissingNumber(cell))
+                .map(column -> table.column(column.name()).cell(row))
+                .filter(cell -> !format(encoding).isMissingNumber(cell))
                 .toList();
         if (cells.stream().anyMatch(cell -> cell.matches("[^\\p{L}(\\[]*\\d.*"))) return List.of();
         if (cells.size() < 2 && cells.stream().noneMatch(cell -> cell.matches("\\[.*]|\\(\\D.*\\)"))) return List.of();

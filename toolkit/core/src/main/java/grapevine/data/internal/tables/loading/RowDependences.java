@@ -53,22 +53,18 @@ final class RowDependences {
         if (encoding.edits() == null) return;
         for (CellEdits.Edit edit : encoding.edits().all())
             if (!(edit instanceof CellEdits.Replacement) && table.stores(edit.column()))
-                checkDecimalMark(text(edit.column()), trained(edit.column()));
+                checkDecimalMark(table.column(edit.column()), trained(edit.column()));
     }
 
     /** All of them, once the cells are corrected. */
     List<RowDependence> afterCorrections() {
         for (ColumnEncoding column : encoding.columns()) {
-            if (column.type() == ColumnEncoding.Type.NUMBER) checkDecimalMark(text(column.name()), column);
-            if (column.type() == ColumnEncoding.Type.DATE) checkDates(text(column.name()), column);
+            if (column.type() == ColumnEncoding.Type.NUMBER) checkDecimalMark(table.column(column.name()), column);
+            if (column.type() == ColumnEncoding.Type.DATE) checkDates(table.column(column.name()), column);
         }
         if (LabelColumn.areNumbers(classes))
-            checkDecimalMark(text(encoding.label()), LabelColumn.ofNumbers(encoding.label()));
+            checkDecimalMark(table.column(encoding.label()), LabelColumn.ofNumbers(encoding.label()));
         return List.copyOf(found);
-    }
-
-    private TextColumn text(String column) {
-        return table.column(table.find(column));
     }
 
     private ColumnEncoding trained(String name) {
@@ -92,7 +88,7 @@ final class RowDependences {
         if (open.isEmpty()) return;
         boolean planned = trained != null && ",".equals(trained.decimal()), semicolons = text.separator.equals(";");
         Predicate<String> usuallyComma = cell -> cell.contains(",") ? planned || semicolons : planned && semicolons;
-        boolean unusual = open.intersects(rowsWith(text, cell -> usuallyComma.test(cell) != (read.mark == ',')));
+        boolean unusual = open.intersects(text.rowsWith(cell -> usuallyComma.test(cell) != (read.mark == ',')));
         if (unusual || onlyIn(other, read) > 0)
             found.add(new RowDependence(
                     "the decimal mark of " + Cells.shown(text.name()),
@@ -106,7 +102,7 @@ final class RowDependences {
         BitSet open = openRows(read, ParsedColumn.inOrder(text, format, !read.dayFirst));
         if (open.isEmpty() || read.dayFirst.equals(trained.dayFirst())) return;
         boolean dotted =
-                trained.dayFirst() == null && !open.intersects(rowsWith(text, cell -> !DateParser.isDotted(cell)));
+                trained.dayFirst() == null && !open.intersects(text.rowsWith(cell -> !DateParser.isDotted(cell)));
         if (dotted && read.dayFirst) return;
         found.add(new RowDependence(
                 "the order of day and month in " + Cells.shown(text.name()),
@@ -147,14 +143,7 @@ final class RowDependences {
         BitSet rows = new BitSet();
         IntStream.range(0, table.names().size())
                 .filter(table::stores)
-                .forEach(c -> rows.or(rowsWith(table.column(c), cell)));
-        return rows;
-    }
-
-    private static BitSet rowsWith(TextColumn text, Predicate<String> holds) {
-        BitSet rows = new BitSet();
-        int row = 0;
-        for (TextColumn.Cursor cell = text.cursor(); cell.advance(); ) rows.set(row++, holds.test(cell.text()));
+                .forEach(c -> rows.or(table.column(c).rowsWith(cell)));
         return rows;
     }
 }

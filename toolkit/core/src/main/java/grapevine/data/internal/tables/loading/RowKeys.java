@@ -26,13 +26,9 @@ final class RowKeys {
             NumericColumn dates = NumericColumn.dates(parts, format);
             if (dates.valid() >= times.valid()) times = dates;
         }
-        times.report(
-                report,
-                "write it as 2024-12-31 18:30, or call holdOutLastRows(true) instead if the rows are in order of time");
-        times.reportMissing(
-                report,
-                "a time",
-                cell -> "give one, or call holdOutLastRows(true) instead if the rows are in order of time");
+        String or = parts.get(0).advice.orCall("holdOutLastRows(true) instead if the rows are in order of time");
+        times.report(report, "write it as 2024-12-31 18:30" + or);
+        times.reportMissing(report, "a time", cell -> "give one" + or);
         return times.values();
     }
 

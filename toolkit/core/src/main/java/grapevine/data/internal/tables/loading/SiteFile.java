@@ -6,6 +6,7 @@ import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
 import grapevine.data.internal.tables.formats.TableFiles;
+import grapevine.data.internal.tables.formats.TableInput;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -110,19 +111,14 @@ record SiteFile(Path file, String name, String site, Part part, boolean shard) {
 
     /** Reads its cells. Messages name the subfolder too, since the files of all sites may have one name. */
     TextTable read(Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes) {
-        int slash = name.lastIndexOf('/') + 1;
-        try {
-            Selection own = selection.besides(List.copyOf(columns().keySet()));
-            TextTable table = withHint(dialect, form -> TableFiles.read(file, form, own, budget, notes));
-            columns().forEach((column, cell) -> {
-                if (table.find(column) < 0) table.addColumn(column, cell, selection.stores(column));
-            });
-            table.comesFrom(name.substring(0, slash), site);
-            return table;
-        } catch (IllegalArgumentException e) {
-            if (slash == 0 || !String.valueOf(e.getMessage()).startsWith(name.substring(slash))) throw e;
-            throw new IllegalArgumentException(name.substring(0, slash) + e.getMessage(), e);
-        }
+        Selection own = selection.besides(List.copyOf(columns().keySet()));
+        TextTable table =
+                withHint(dialect, form -> TableFiles.read(new TableInput(file, name, form, own, budget, notes)));
+        columns().forEach((column, cell) -> {
+            if (table.find(column) < 0) table.addColumn(column, cell, selection.stores(column));
+        });
+        table.site = site;
+        return table;
     }
 
     /** The lines that another file skips count only if this one cannot be read otherwise. */

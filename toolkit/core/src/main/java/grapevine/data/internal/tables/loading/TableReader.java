@@ -2,6 +2,7 @@ package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.ColumnTypes;
@@ -40,7 +41,7 @@ public final class TableReader {
     public TableReader(TableOptions options, Dialect dialect, long heap) {
         this.options = options;
         this.dialect = dialect;
-        budget = new MemoryBudget(heap);
+        budget = new MemoryBudget(heap, Advice.ALL);
     }
 
     /** Reads a file, or a folder with files for each client. */
@@ -78,7 +79,7 @@ public final class TableReader {
                     files.folder ? note -> report.note("{}: " + note, file.name()) : report::note);
             if (file.shard() && table.rows() == 0) continue; // Spark writes such parts
             Records.require(!files.folder || table.rows() > 0, table.name() + " needs at least 1 row, got none");
-            if (!sites) table.comesFrom("", "");
+            if (!sites) table.site = "";
             tables.add(table);
             left = left.minus(table);
         }
@@ -116,7 +117,7 @@ public final class TableReader {
         List<String> all = Stream.of(List.of(options.label(), column), options.otherColumns())
                 .flatMap(List::stream)
                 .toList();
-        List<TextTable> tables = tables(files, Selection.of(options, all, List.of()));
+        List<TextTable> tables = tables(files, Selection.of(options, all, List.of(), Advice.ALL));
         TestRows tests = testRows(files, tables);
         correct(tables);
         ExampleRows examples = new ExampleRows(name, tables, options, tests.areGiven(), report);

@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Records;
+import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.FeatureRanges;
@@ -118,7 +119,7 @@ final class TestRows {
     private <T> List<T> each(List<String> columns, List<ColumnEncoding> trained, BiFunction<TextTable, Report, T> use) {
         List<String> needed =
                 Stream.concat(Stream.of(options.label()), columns.stream()).toList();
-        Selection selection = Selection.of(options, needed, options.otherColumns());
+        Selection selection = Selection.of(options, needed, options.otherColumns(), Advice.IN_ERRORS);
         List<T> results = new ArrayList<>();
         for (Input input : inputs) {
             Report notes = new Report();
@@ -127,14 +128,14 @@ final class TestRows {
             new CellEditor(options.edits(), options.clients(), options.format(), notes).correctLike(table, trained);
             results.add(use.apply(table, notes));
             notes.requireNoProblems();
-            for (String note : notes.notes()) report.note("{}: " + Report.withoutOption(note), table.name());
+            for (String note : notes.notes()) report.note("{}: " + note, table.name());
         }
         return results;
     }
 
     /** Rows without a known label are refused or leave the table. For windows they stay, with the label NaN. */
     private double[] labels(TextTable table, TypedColumn label, Report notes) {
-        TextColumn text = table.column(table.find(label.encoding.name()));
+        TextColumn text = table.column(label.encoding.name());
         double[] labels = label.encoding.read(text, options.format(), notes);
         if (notes.problems() > 0) return labels;
         BitSet missing = UnlabelledRows.of(text, options.format(), label.encoding.literal()), unusable = new BitSet();
@@ -173,7 +174,7 @@ final class TestRows {
     private double[] clients(TextTable table, TypedColumn clients, Report notes) {
         if (clients == null) return new double[0];
         boolean named = options.clients() != null && table.stores(options.clients());
-        TextColumn sites = named ? table.column(table.find(options.clients())) : TextColumn.of(table.sites(null));
+        TextColumn sites = named ? table.column(options.clients()) : TextColumn.of(table.sites(null));
         double[] found = clients.encoding.read(sites, options.format(), notes);
         if (Arrays.stream(found).allMatch(client -> client >= 0)) return found;
         placed = false;

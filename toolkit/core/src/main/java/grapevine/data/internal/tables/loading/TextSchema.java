@@ -56,9 +56,9 @@ final class TextSchema {
     List<String> texts(List<TextTable> tables, Report report) {
         List<String> all = new ArrayList<>();
         for (TextColumn part : TextTable.parts(tables, column)) {
-            int before = all.size();
-            for (TextColumn.Cursor cells = part.cursor(); cells.advance(); ) all.add(cells.text());
-            int empty = all.subList(before, all.size()).indexOf("");
+            List<String> cells = part.cells();
+            all.addAll(cells);
+            int empty = cells.indexOf("");
             if (empty >= 0 && !options.fillMissing())
                 report.problem(part.problem(empty, "a text", "remove the row, or call fillMissing(true) to keep it"));
         }

@@ -1,0 +1,38 @@
+package grapevine.data.internal.tables.formats;
+
+import grapevine.data.internal.tables.Advice;
+import grapevine.data.internal.tables.Dialect;
+import grapevine.data.internal.tables.MemoryBudget;
+import grapevine.data.internal.tables.Selection;
+import grapevine.data.internal.tables.TextTable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A file to read, with all that the reader of any format is given.
+ *
+ * @param name what errors call the file, such as {@code west/train.csv}
+ * @param notes takes the guesses and warnings
+ */
+public record TableInput(
+        Path file, String name, Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes) {
+
+    Advice advice() {
+        return selection.advice();
+    }
+
+    /** An empty table; {@code unit} is what messages count, "line" or "row". */
+    TextTable table(List<String> header, String unit) {
+        return new TextTable(name, header, unit, advice());
+    }
+
+    void note(String line) {
+        notes.accept(line);
+    }
+
+    /** Notes a guess that this option overrules. */
+    void guess(String line, String option) {
+        note(line + advice().overrules(option));
+    }
+}
