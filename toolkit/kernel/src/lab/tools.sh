@@ -102,13 +102,15 @@ find_torch() { # for a plain script beside the benchmarks; nothing is installed 
   python=
 }
 
-# ---- from pip: an environment in build/python, with exactly the packages listed beside this file
+# ---- from pip: an environment in build/python, with exactly the packages that the lists name
+
+package_list() { case $1 in site) echo "$root/toolkit/site/site.txt" ;; *) echo "$root/toolkit/kernel/src/lab/$1.txt" ;; esac; }
 
 installed() { # installed LIST: does the environment hold what the list says today, and lie where it was made?
   [ -x "$build/python/bin/python" ] && [ "$(cat "$build/python/$1.key" 2>/dev/null)" = "$(environment_key "$1")" ]
 }
 
-environment_key() { echo "$build"; cat "$root/toolkit/kernel/src/lab/$1.txt"; }
+environment_key() { echo "$build"; cat "$(package_list "$1")"; }
 
 from_pip() {
   [ "$pip_tried" != "$missing" ] && [ -w "$build" ] && find_python || return
@@ -152,7 +154,7 @@ load_browser() { PLAYWRIGHT_BROWSERS_PATH=$build/browser "$build/python/bin/play
 load_java() { rm -rf "$build/java"; "$build/python/bin/python" -c 'import jdk, sys; jdk.install("17", path=sys.argv[1])' "$build/java"; }
 
 load_packages() { # load_packages LIST
-  "$build/python/bin/python" -m pip install --no-cache-dir --require-hashes -r "$root/toolkit/kernel/src/lab/$1.txt" &&
+  "$build/python/bin/python" -m pip install --no-cache-dir --require-hashes -r "$(package_list "$1")" &&
     environment_key "$1" >"$build/python/$1.key"
 }
 

@@ -16,7 +16,7 @@ from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_outp
 from offline import offline_browser
 
 ROOT = Path(__file__).resolve().parents[5]
-BUILDER = ROOT / "toolkit/kernel/src/lab/site"
+BUILDER = ROOT / "toolkit/site"
 sys.path.insert(0, str(BUILDER))
 from link_check import dead_links  # noqa: E402
 from navigation import SiteError, entries  # noqa: E402
