@@ -96,7 +96,7 @@ class DjlInternalsTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aPyTorchWithoutTheRoutineGivesTheSameLossOnTheGeneralPath(@TempDir Path changed) throws Exception {
-        String name = "grapevine/machine/internal/kernels/NativeRoutines";
+        String name = "grapevine/machine/internal/vector/NativeRoutines";
         String code = new String(read(name), StandardCharsets.ISO_8859_1);
         write(changed, name, code.replace("6brgemmE", "6absentE").getBytes(StandardCharsets.ISO_8859_1));
         assertTrainsAlike(changed, "this version of PyTorch lacks a routine");

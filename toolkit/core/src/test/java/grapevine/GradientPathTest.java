@@ -18,7 +18,7 @@ import ai.djl.nn.norm.BatchNorm;
 import ai.djl.nn.pooling.Pool;
 import grapevine.core.Engines;
 import grapevine.data.Digits;
-import grapevine.machine.internal.kernels.Products;
+import grapevine.machine.internal.vector.Products;
 import grapevine.privacy.DpSgd;
 import grapevine.tasks.internal.layers.DirectBlock;
 import grapevine.tasks.internal.layers.Layer;

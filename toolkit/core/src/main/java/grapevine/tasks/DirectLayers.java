@@ -17,7 +17,7 @@ import ai.djl.training.loss.Loss;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Quoted;
 import grapevine.machine.internal.LambdaCode;
-import grapevine.machine.internal.kernels.Products;
+import grapevine.machine.internal.vector.Products;
 import grapevine.tasks.internal.BlockAdapter;
 import grapevine.tasks.internal.BlockFields;
 import grapevine.tasks.internal.layers.BinaryCrossEntropy;

@@ -11,7 +11,7 @@ import ai.djl.nn.Block;
 import ai.djl.nn.LambdaBlock;
 import ai.djl.nn.SequentialBlock;
 import grapevine.core.Engines;
-import grapevine.machine.internal.kernels.Products;
+import grapevine.machine.internal.vector.Products;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +56,7 @@ class ChangingFunctionsTest {
         Block block = new SequentialBlock().addAll(Models.linear(3), LambdaBlock.singleton(function));
         try (NDManager manager = Engines.manager("PyTorch");
                 Network network =
-                        new Network(manager, block, new Shape(1, 2), new Shape(1, 3), "", Classification.LOSS, 0)) {
+                        Networks.of(manager, block, new Shape(1, 2), new Shape(1, 3), "", Classification.LOSS, 0)) {
             return network.direct(network.row(manager)).isPresent();
         }
     }

@@ -10,7 +10,7 @@ import grapevine.core.Batch;
 import grapevine.core.Engines;
 import grapevine.core.Task;
 import grapevine.core.internal.gradients.ClippedGradients;
-import grapevine.machine.internal.kernels.Products;
+import grapevine.machine.internal.vector.Products;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;

@@ -28,7 +28,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.data.Sine;
 import grapevine.machine.RawMemory;
-import grapevine.machine.internal.kernels.Products;
+import grapevine.machine.internal.vector.Products;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -387,7 +387,7 @@ class DirectNetworkTest {
     void patchResNetHasItsStatedSizeAndSeesEveryPixel() {
         Block cifar = Models.named("patchResNet", List.of(3, 32, 32), 100);
         try (Network network =
-                new Network(manager, cifar, new Shape(1, 3, 32, 32), new Shape(1, 100), "", Classification.LOSS, 0)) {
+                Networks.of(manager, cifar, new Shape(1, 3, 32, 32), new Shape(1, 100), "", Classification.LOSS, 0)) {
             assertEquals(135_972, network.layout().size());
         }
         try (Task task = task(Models.patchResNet(IMAGE, CLASSES))) {

@@ -25,7 +25,7 @@ import ai.djl.training.ParameterStore;
 import ai.djl.util.PairList;
 import grapevine.core.Engines;
 import grapevine.core.Task;
-import grapevine.machine.internal.kernels.Products;
+import grapevine.machine.internal.vector.Products;
 import grapevine.tasks.internal.BlockAdapter.Outputs;
 import java.util.List;
 import java.util.Random;
@@ -121,7 +121,7 @@ class LookalikeBlocksTest {
     }
 
     private Network network(Block block) {
-        return new Network(manager, block, new Shape(1, 2), new Shape(1, 3), "", Classification.LOSS, 0);
+        return Networks.of(manager, block, new Shape(1, 2), new Shape(1, 3), "", Classification.LOSS, 0);
     }
 
     /** No fast path looks into a subclass. */

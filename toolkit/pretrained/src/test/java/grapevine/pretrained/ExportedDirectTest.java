@@ -18,7 +18,7 @@ import grapevine.data.Digits;
 import grapevine.data.Samples;
 import grapevine.inference.internal.safetensors.SafetensorsReader;
 import grapevine.inference.internal.safetensors.Tensor;
-import grapevine.machine.internal.kernels.Products;
+import grapevine.machine.internal.vector.Products;
 import grapevine.privacy.DpSgd;
 import grapevine.tasks.Classification;
 import grapevine.tasks.internal.ModelTask;

@@ -1,7 +1,7 @@
 package grapevine.machine.internal.fusion;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.machine.internal.kernels.Operation;
+import grapevine.machine.internal.vector.Operation;
 import java.util.function.BinaryOperator;
 
 /** An operator with two operands: as the engine computes it, and as nodes. */

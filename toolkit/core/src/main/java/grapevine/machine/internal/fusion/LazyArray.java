@@ -9,7 +9,7 @@ import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.pytorch.engine.PtNDArray;
 import grapevine.machine.Windows;
-import grapevine.machine.internal.kernels.Operation;
+import grapevine.machine.internal.vector.Operation;
 import java.nio.Buffer;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;

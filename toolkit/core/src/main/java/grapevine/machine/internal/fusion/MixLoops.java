@@ -1,10 +1,10 @@
 package grapevine.machine.internal.fusion;
 
-import grapevine.machine.internal.kernels.Loop;
-import grapevine.machine.internal.kernels.LoopBody;
-import grapevine.machine.internal.kernels.LoopBody.Value;
-import grapevine.machine.internal.kernels.Matrix;
-import grapevine.machine.internal.kernels.Scalar;
+import grapevine.machine.internal.vector.Loop;
+import grapevine.machine.internal.vector.LoopBody;
+import grapevine.machine.internal.vector.LoopBody.Value;
+import grapevine.machine.internal.vector.Matrix;
+import grapevine.machine.internal.vector.Scalar;
 import java.util.Arrays;
 
 /** Weighted sums of rows, added in the order of their terms, a few terms in each pass. */

@@ -1,7 +1,7 @@
 package grapevine.machine.internal.fusion;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.machine.internal.kernels.Operation;
+import grapevine.machine.internal.vector.Operation;
 
 /**
  * An array of shape (n, d) in a recorded computation: either its numbers, or how to compute them. What it stands for

@@ -1,8 +1,8 @@
 package grapevine.machine.internal.fusion;
 
-import grapevine.machine.internal.kernels.LoopBody;
-import grapevine.machine.internal.kernels.LoopBody.Value;
-import grapevine.machine.internal.kernels.Scalar;
+import grapevine.machine.internal.vector.LoopBody;
+import grapevine.machine.internal.vector.LoopBody.Value;
+import grapevine.machine.internal.vector.Scalar;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package grapevine.tasks.internal.layers;
 
-import static grapevine.machine.internal.kernels.SigmoidFunctions.normalCdf;
-import static grapevine.machine.internal.kernels.SigmoidFunctions.normalDensity;
-import static grapevine.machine.internal.kernels.SigmoidFunctions.sigmoid;
-import static grapevine.machine.internal.kernels.SigmoidFunctions.tanh;
+import static grapevine.machine.internal.vector.SigmoidFunctions.normalCdf;
+import static grapevine.machine.internal.vector.SigmoidFunctions.normalDensity;
+import static grapevine.machine.internal.vector.SigmoidFunctions.sigmoid;
+import static grapevine.machine.internal.vector.SigmoidFunctions.tanh;
 
-import grapevine.machine.internal.kernels.Loop;
-import grapevine.machine.internal.kernels.LoopBody.Value;
-import grapevine.machine.internal.kernels.Matrix;
-import grapevine.machine.internal.kernels.Scalar;
+import grapevine.machine.internal.vector.Loop;
+import grapevine.machine.internal.vector.LoopBody.Value;
+import grapevine.machine.internal.vector.Matrix;
+import grapevine.machine.internal.vector.Scalar;
 import java.util.function.UnaryOperator;
 
 /**

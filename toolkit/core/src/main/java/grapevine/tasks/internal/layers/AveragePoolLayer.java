@@ -1,9 +1,9 @@
 package grapevine.tasks.internal.layers;
 
-import grapevine.machine.internal.kernels.Arena;
-import grapevine.machine.internal.kernels.Loop;
-import grapevine.machine.internal.kernels.Matrix;
-import grapevine.machine.internal.kernels.Scalar;
+import grapevine.machine.internal.vector.Arena;
+import grapevine.machine.internal.vector.Loop;
+import grapevine.machine.internal.vector.Matrix;
+import grapevine.machine.internal.vector.Scalar;
 
 /**
  * The mean of each window.

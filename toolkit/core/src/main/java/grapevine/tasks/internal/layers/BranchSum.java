@@ -1,7 +1,7 @@
 package grapevine.tasks.internal.layers;
 
-import grapevine.machine.internal.kernels.Loop;
-import grapevine.machine.internal.kernels.Matrix;
+import grapevine.machine.internal.vector.Loop;
+import grapevine.machine.internal.vector.Matrix;
 import java.util.List;
 
 /** The sum of what several layers make of the same input, as in a residual block. */

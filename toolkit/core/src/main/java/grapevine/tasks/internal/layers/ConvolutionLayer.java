@@ -1,11 +1,11 @@
 package grapevine.tasks.internal.layers;
 
-import static grapevine.machine.internal.kernels.Products.multiply;
-import static grapevine.machine.internal.kernels.Products.multiplyAdd;
-import static grapevine.machine.internal.kernels.Products.transpose;
+import static grapevine.machine.internal.vector.Products.multiply;
+import static grapevine.machine.internal.vector.Products.multiplyAdd;
+import static grapevine.machine.internal.vector.Products.transpose;
 
-import grapevine.machine.internal.kernels.Arena;
-import grapevine.machine.internal.kernels.Matrix;
+import grapevine.machine.internal.vector.Arena;
+import grapevine.machine.internal.vector.Matrix;
 
 /**
  * A convolution as a matrix product; a dense layer is one over a single pixel. With the unfolded {@link Patches} U, the

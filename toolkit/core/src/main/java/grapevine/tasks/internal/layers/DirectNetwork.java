@@ -1,6 +1,6 @@
 package grapevine.tasks.internal.layers;
 
-import static grapevine.machine.internal.kernels.Products.transpose;
+import static grapevine.machine.internal.vector.Products.transpose;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
@@ -9,11 +9,11 @@ import grapevine.data.Samples;
 import grapevine.machine.Parallel;
 import grapevine.machine.Workers;
 import grapevine.machine.internal.ProductCache;
-import grapevine.machine.internal.kernels.Arena;
-import grapevine.machine.internal.kernels.Loop;
-import grapevine.machine.internal.kernels.Matrix;
-import grapevine.machine.internal.kernels.Products;
-import grapevine.machine.internal.kernels.Scalar;
+import grapevine.machine.internal.vector.Arena;
+import grapevine.machine.internal.vector.Loop;
+import grapevine.machine.internal.vector.Matrix;
+import grapevine.machine.internal.vector.Products;
+import grapevine.machine.internal.vector.Scalar;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalDouble;

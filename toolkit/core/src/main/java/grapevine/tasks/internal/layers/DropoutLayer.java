@@ -1,8 +1,8 @@
 package grapevine.tasks.internal.layers;
 
-import grapevine.machine.internal.kernels.Loop;
-import grapevine.machine.internal.kernels.Matrix;
-import grapevine.machine.internal.kernels.Products;
+import grapevine.machine.internal.vector.Loop;
+import grapevine.machine.internal.vector.Matrix;
+import grapevine.machine.internal.vector.Products;
 import java.util.SplittableRandom;
 
 /**

@@ -1,13 +1,13 @@
 package grapevine.tasks.internal.layers;
 
-import static grapevine.machine.internal.kernels.Products.multiply;
-import static grapevine.machine.internal.kernels.Products.multiplyAdd;
-import static grapevine.machine.internal.kernels.Products.transpose;
+import static grapevine.machine.internal.vector.Products.multiply;
+import static grapevine.machine.internal.vector.Products.multiplyAdd;
+import static grapevine.machine.internal.vector.Products.transpose;
 
-import grapevine.machine.internal.kernels.Arena;
-import grapevine.machine.internal.kernels.Loop;
-import grapevine.machine.internal.kernels.LoopBody.Value;
-import grapevine.machine.internal.kernels.Matrix;
+import grapevine.machine.internal.vector.Arena;
+import grapevine.machine.internal.vector.Loop;
+import grapevine.machine.internal.vector.LoopBody.Value;
+import grapevine.machine.internal.vector.Matrix;
 import java.util.function.Consumer;
 
 /**

@@ -1,14 +1,14 @@
 package grapevine.tasks.internal.layers;
 
-import static grapevine.machine.internal.kernels.Products.multiply;
-import static grapevine.machine.internal.kernels.Products.multiplyAdd;
+import static grapevine.machine.internal.vector.Products.multiply;
+import static grapevine.machine.internal.vector.Products.multiplyAdd;
 
-import grapevine.machine.internal.kernels.Arena;
-import grapevine.machine.internal.kernels.Loop;
-import grapevine.machine.internal.kernels.LoopBody;
-import grapevine.machine.internal.kernels.LoopBody.Value;
-import grapevine.machine.internal.kernels.Matrix;
-import grapevine.machine.internal.kernels.Scalar;
+import grapevine.machine.internal.vector.Arena;
+import grapevine.machine.internal.vector.Loop;
+import grapevine.machine.internal.vector.LoopBody;
+import grapevine.machine.internal.vector.LoopBody.Value;
+import grapevine.machine.internal.vector.Matrix;
+import grapevine.machine.internal.vector.Scalar;
 
 /**
  * Group normalisation. With means over the channels and pixels of one group and example, and the derivatives D at y,

@@ -1,6 +1,6 @@
 package grapevine.tasks.internal.layers;
 
-import grapevine.machine.internal.kernels.Matrix;
+import grapevine.machine.internal.vector.Matrix;
 
 /** A function of examples and parameters. It keeps nothing, so all threads can use it. */
 public interface Layer {

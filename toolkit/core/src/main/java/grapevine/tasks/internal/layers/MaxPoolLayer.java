@@ -1,8 +1,8 @@
 package grapevine.tasks.internal.layers;
 
-import grapevine.machine.internal.kernels.Loop;
-import grapevine.machine.internal.kernels.LoopBody.Value;
-import grapevine.machine.internal.kernels.Matrix;
+import grapevine.machine.internal.vector.Loop;
+import grapevine.machine.internal.vector.LoopBody.Value;
+import grapevine.machine.internal.vector.Matrix;
 
 /**
  * The maximum of each window. Its derivative goes to the first of the largest pixels, as in PyTorch.

@@ -1,6 +1,6 @@
 package grapevine.tasks.internal.layers;
 
-import grapevine.machine.internal.kernels.Matrix;
+import grapevine.machine.internal.vector.Matrix;
 
 /** Turns one logit z for two classes into the logits (0, z). */
 public record OneLogitLayer() implements Layer {

@@ -1,7 +1,7 @@
 package grapevine.tasks.internal.layers;
 
-import grapevine.machine.internal.kernels.Arena;
-import grapevine.machine.internal.kernels.Matrix;
+import grapevine.machine.internal.vector.Arena;
+import grapevine.machine.internal.vector.Matrix;
 import java.util.SplittableRandom;
 
 /**

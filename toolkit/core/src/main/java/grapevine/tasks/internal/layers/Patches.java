@@ -1,6 +1,6 @@
 package grapevine.tasks.internal.layers;
 
-import grapevine.machine.internal.kernels.Matrix;
+import grapevine.machine.internal.vector.Matrix;
 
 /**
  * The windows that a convolution or a pooling slides over images. They are unfolded into a matrix (im2col) with a row

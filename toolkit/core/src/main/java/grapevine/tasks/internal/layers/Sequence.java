@@ -1,6 +1,6 @@
 package grapevine.tasks.internal.layers;
 
-import grapevine.machine.internal.kernels.Matrix;
+import grapevine.machine.internal.vector.Matrix;
 import java.util.List;
 
 /** Layers one after the other; without any, the identity. */

@@ -1,6 +1,6 @@
 package grapevine.tasks.internal.layers;
 
-import grapevine.machine.internal.kernels.Matrix;
+import grapevine.machine.internal.vector.Matrix;
 
 /** A variational autoencoder, from [pixels | noise] to [logits | m | v], with z = m + exp(v / 2) noise in between. */
 public record VaeLayer(Layer encoder, Layer decoder, int latent) implements Layer {

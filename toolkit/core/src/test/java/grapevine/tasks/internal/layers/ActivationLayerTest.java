@@ -3,8 +3,8 @@ package grapevine.tasks.internal.layers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.machine.internal.kernels.Arena;
-import grapevine.machine.internal.kernels.Matrix;
+import grapevine.machine.internal.vector.Arena;
+import grapevine.machine.internal.vector.Matrix;
 import grapevine.tasks.internal.layers.ActivationLayer.Function;
 import java.util.Arrays;
 import org.apache.commons.math3.special.Erf;

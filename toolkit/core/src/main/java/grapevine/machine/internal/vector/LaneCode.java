@@ -1,4 +1,4 @@
-package grapevine.machine.internal.kernels;
+package grapevine.machine.internal.vector;
 
 import static org.objectweb.asm.Type.FLOAT_TYPE;
 import static org.objectweb.asm.Type.INT_TYPE;

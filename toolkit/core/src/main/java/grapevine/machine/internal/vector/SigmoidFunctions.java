@@ -1,6 +1,6 @@
-package grapevine.machine.internal.kernels;
+package grapevine.machine.internal.vector;
 
-import grapevine.machine.internal.kernels.LoopBody.Value;
+import grapevine.machine.internal.vector.LoopBody.Value;
 
 /**
  * S-shaped functions for a {@link Loop}, with an error below 5e-7. They use only arithmetic, so all processors and both

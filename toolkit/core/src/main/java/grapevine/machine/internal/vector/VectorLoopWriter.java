@@ -1,4 +1,4 @@
-package grapevine.machine.internal.kernels;
+package grapevine.machine.internal.vector;
 
 import static org.objectweb.asm.Opcodes.ACC_FINAL;
 import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
@@ -6,9 +6,9 @@ import static org.objectweb.asm.Opcodes.V17;
 import static org.objectweb.asm.Type.FLOAT_TYPE;
 import static org.objectweb.asm.Type.INT_TYPE;
 
-import grapevine.machine.internal.kernels.Instruction.Compute;
-import grapevine.machine.internal.kernels.Instruction.Load;
-import grapevine.machine.internal.kernels.Instruction.Store;
+import grapevine.machine.internal.vector.Instruction.Compute;
+import grapevine.machine.internal.vector.Instruction.Load;
+import grapevine.machine.internal.vector.Instruction.Store;
 import java.lang.invoke.MethodHandles;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

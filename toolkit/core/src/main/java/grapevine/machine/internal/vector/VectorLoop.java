@@ -1,4 +1,4 @@
-package grapevine.machine.internal.kernels;
+package grapevine.machine.internal.vector;
 
 /** A {@link Loop} as a class that {@link VectorLoopWriter} has generated. */
 interface VectorLoop {

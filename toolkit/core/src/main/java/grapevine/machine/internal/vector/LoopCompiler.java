@@ -1,10 +1,10 @@
-package grapevine.machine.internal.kernels;
+package grapevine.machine.internal.vector;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
-import grapevine.machine.internal.kernels.Instruction.Compute;
-import grapevine.machine.internal.kernels.Instruction.Load;
-import grapevine.machine.internal.kernels.Instruction.Store;
+import grapevine.machine.internal.vector.Instruction.Compute;
+import grapevine.machine.internal.vector.Instruction.Load;
+import grapevine.machine.internal.vector.Instruction.Store;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;

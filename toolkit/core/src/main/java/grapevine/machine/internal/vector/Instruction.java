@@ -1,4 +1,4 @@
-package grapevine.machine.internal.kernels;
+package grapevine.machine.internal.vector;
 
 /** A line of a {@link Loop}'s body. Its value is named by its position in the body. */
 sealed interface Instruction {

@@ -1,4 +1,4 @@
-package grapevine.machine.internal.kernels;
+package grapevine.machine.internal.vector;
 
 /**
  * A number that is the same for a whole row of a {@link Loop}: a constant, or an argument with a number for each row.

@@ -1,4 +1,4 @@
-package grapevine.machine.internal.kernels;
+package grapevine.machine.internal.vector;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;

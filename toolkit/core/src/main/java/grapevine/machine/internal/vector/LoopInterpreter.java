@@ -1,10 +1,10 @@
-package grapevine.machine.internal.kernels;
+package grapevine.machine.internal.vector;
 
-import static grapevine.machine.internal.kernels.Instruction.NONE;
+import static grapevine.machine.internal.vector.Instruction.NONE;
 
-import grapevine.machine.internal.kernels.Instruction.Compute;
-import grapevine.machine.internal.kernels.Instruction.Load;
-import grapevine.machine.internal.kernels.Instruction.Store;
+import grapevine.machine.internal.vector.Instruction.Compute;
+import grapevine.machine.internal.vector.Instruction.Load;
+import grapevine.machine.internal.vector.Instruction.Store;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;

@@ -1,4 +1,4 @@
-package grapevine.machine.internal.kernels;
+package grapevine.machine.internal.vector;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.machine.Workers;
-import grapevine.machine.internal.kernels.LoopBody.Value;
+import grapevine.machine.internal.vector.LoopBody.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
