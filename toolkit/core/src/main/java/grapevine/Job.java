@@ -24,10 +24,6 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
         SavedRuns.Whole run();
     }
 
-    Job(String name, Experiment experiment, String data, int rounds) {
-        this(name, experiment, data, rounds, UNLIMITED);
-    }
-
     /** A sentence if a run that sent something ended with more than a tenth of its budget left. */
     static Optional<String> unspent(double bytes, long budget, int rounds) {
         if (budget == UNLIMITED || !(bytes > 0 && bytes < 0.9 * budget)) return Optional.empty();

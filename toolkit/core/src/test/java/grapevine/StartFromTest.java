@@ -93,7 +93,7 @@ class StartFromTest {
     @Test
     void jobsCarryTheStart() {
         Experiment experiment = RING.startFrom(file);
-        var answer = Job.read(Job.answer(new Job("", experiment, "", 1).bytes()));
+        var answer = Job.read(Job.answer(new Job("", experiment, "", 1, Job.UNLIMITED).bytes()));
         assertEquals(experiment.run(1).value("loss"), answer.history().last().mean("loss"));
     }
 

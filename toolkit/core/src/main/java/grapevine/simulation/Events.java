@@ -215,11 +215,6 @@ final class Events {
         return time;
     }
 
-    /** How often a clock rang for a client that was busy or absent. */
-    long skipped() {
-        return skipped;
-    }
-
     RunState.Upcoming save() {
         return new RunState.Upcoming(time, skipped, rings.clone(), meetings.clone(), List.copyOf(queue));
     }

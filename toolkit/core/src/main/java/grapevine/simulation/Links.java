@@ -309,7 +309,7 @@ final class Links implements Averages {
                 .toList();
     }
 
-    private static NDList rows(NDList parts, int client, NDManager scope) {
+    static NDList rows(NDList parts, int client, NDManager scope) {
         return new NDList(
                 parts.stream().map(part -> Rows.window(part, client, scope)).toList());
     }

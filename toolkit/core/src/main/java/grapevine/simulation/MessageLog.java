@@ -110,7 +110,7 @@ final class MessageLog {
                 for (Arrival one : arrivals(call, client)) {
                     NDList changed = one.odd() == null ? null : damaged.heard(one.odd(), rows);
                     if (changed == null && one.is(Delivery.Kind.EXTRA)) continue;
-                    NDList parts = changed != null ? changed : row(rows, one.row(), scope);
+                    NDList parts = changed != null ? changed : Links.rows(rows, one.row(), scope);
                     int sender = call.clients()[one.row()];
                     boolean late = changed != null && one.late();
                     int earlier =
@@ -192,10 +192,5 @@ final class MessageLog {
         return parts == null
                 ? null
                 : new NDList(parts.stream().map(part -> Rows.view(part, scope)).toList());
-    }
-
-    private static NDList row(NDList parts, int row, NDManager scope) {
-        return new NDList(
-                parts.stream().map(part -> Rows.window(part, row, scope)).toList());
     }
 }

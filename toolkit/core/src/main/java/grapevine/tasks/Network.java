@@ -17,7 +17,6 @@ import grapevine.core.Layout;
 import grapevine.machine.Parallel;
 import grapevine.machine.TorchScript;
 import grapevine.tasks.internal.BlockAdapter;
-import grapevine.tasks.internal.BlockAdapter.Outputs;
 import grapevine.tasks.internal.EngineLock;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.NamedBlock;
@@ -34,7 +33,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BinaryOperator;
@@ -73,14 +71,8 @@ final class Network implements AutoCloseable {
      * Creates a network with random parameters.
      *
      * @param input the shape of one batch; the batch size does not matter
-     * @param output the output shape that the task needs
-     * @param needed the same in words, for the error message
+     * @param needed the outputs that the task takes
      */
-    Network(NDManager parent, Block block, Shape input, Shape output, String needed, Loss loss, long seed) {
-        this(parent, block, input, new NeededOutputs(Outputs.EXACT, output.slice(1), needed), loss, seed);
-    }
-
-    /** The same for a task that takes outputs in several forms. */
     Network(NDManager parent, Block block, Shape input, NeededOutputs needed, Loss loss, long seed) {
         if (block == null || block.isInitialized())
             throw new IllegalArgumentException("model(() -> block) needs a new block at each call, got "
@@ -327,16 +319,6 @@ final class Network implements AutoCloseable {
     /** The same with at most this many examples in one pass. */
     Learning learn(int atOnce) {
         return new Learning(this, atOnce);
-    }
-
-    /** One client's gradient, shape (1, d), in the manager of the examples. */
-    NDArray gradient(NDArray row, NDArray examples, NDArray targets, long seed) {
-        try (Learning learning = learn()) {
-            Learning.Lessons one = (from, to) -> new Lesson(learning.scope(), row, examples, targets, seed);
-            NDArray gradient = learning.rows(row, 1, one, OptionalDouble.empty());
-            gradient.attach(examples.getManager());
-            return gradient;
-        }
     }
 
     /** The shape of a parameter for k clients; for k > 1 the clients are its first dimension. */

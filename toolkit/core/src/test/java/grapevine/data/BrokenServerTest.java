@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.data.internal.io.Connections;
 import grapevine.data.internal.io.Download;
+import grapevine.data.internal.io.EnvironmentProxies;
 import grapevine.data.internal.io.Remote;
 import grapevine.fixtures.RawServer;
 import grapevine.fixtures.TestSize;
@@ -159,6 +161,10 @@ class BrokenServerTest {
 
     private static Download download(String address, String checksum) {
         return new Download(
-                new Remote("Test data", "none", checksum, 10, address), Duration.ofSeconds(3), Duration.ofMillis(1));
+                new Remote("Test data", "none", checksum, 10, address),
+                Duration.ofSeconds(3),
+                Duration.ofMillis(1),
+                new Connections(new EnvironmentProxies()),
+                true);
     }
 }

@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import grapevine.data.internal.io.Archive;
+import grapevine.data.internal.io.Connections;
 import grapevine.data.internal.io.Download;
+import grapevine.data.internal.io.EnvironmentProxies;
 import grapevine.data.internal.io.Remote;
 import grapevine.fixtures.NoRetryPauses;
 import grapevine.fixtures.SmallDataFiles;
@@ -140,7 +142,12 @@ class DownloadTest {
             exchange.sendResponseHeaders(status, -1);
             exchange.close();
         });
-        return new Download(remote("busy.bin", sum(content)), Duration.ofSeconds(60), Duration.ZERO);
+        return new Download(
+                remote("busy.bin", sum(content)),
+                Duration.ofSeconds(60),
+                Duration.ZERO,
+                new Connections(new EnvironmentProxies()),
+                true);
     }
 
     @Test

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.data.internal.io.Connections;
 import grapevine.data.internal.io.Download;
+import grapevine.data.internal.io.EnvironmentProxies;
 import grapevine.data.internal.io.Remote;
 import grapevine.fixtures.NoRetryPauses;
 import grapevine.fixtures.RawServer;
@@ -170,6 +172,11 @@ class HopelessServerTest {
     }
 
     private Download download(String address) {
-        return new Download(new Remote("Test data", "none", SUM, 2, address), patience, Duration.ofMillis(1));
+        return new Download(
+                new Remote("Test data", "none", SUM, 2, address),
+                patience,
+                Duration.ofMillis(1),
+                new Connections(new EnvironmentProxies()),
+                true);
     }
 }

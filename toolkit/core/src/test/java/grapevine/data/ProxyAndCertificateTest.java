@@ -12,6 +12,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import grapevine.data.internal.io.Connections;
 import grapevine.data.internal.io.Download;
 import grapevine.data.internal.io.EnvironmentProxies;
 import grapevine.data.internal.io.IntermediateCertificates;
@@ -182,7 +183,12 @@ class ProxyAndCertificateTest {
     }
 
     private byte[] download(String host, Map<String, String> environment) throws IOException {
-        new Download(remote(address(host)), Duration.ofSeconds(60), Duration.ZERO, new EnvironmentProxies(environment))
+        new Download(
+                        remote(address(host)),
+                        Duration.ofSeconds(60),
+                        Duration.ZERO,
+                        new Connections(new EnvironmentProxies(environment)),
+                        true)
                 .to(folder.resolve("data.bin"));
         return Files.readAllBytes(folder.resolve("data.bin"));
     }

@@ -77,7 +77,7 @@ class EventsTest {
         assertTrue(chiSquare < 16.27, "chi-square with 3 degrees of freedom, 0.1 %: " + chiSquare);
         // 10 rings per unit of time; the sum of 40,000 waits deviates by 1/200
         assertEquals(count / 10.0, events.time(), 4 * count / 10.0 / 200);
-        assertEquals(0, events.skipped(), "nobody is ever engaged where nothing takes time");
+        assertEquals(0, events.save().skipped(), "nobody is ever engaged where nothing takes time");
     }
 
     @Test
@@ -124,7 +124,9 @@ class EventsTest {
                 free[client] = event.time();
             }
         }
-        assertTrue(events.skipped() > 1000, "a ring of engaged clients skips often: " + events.skipped());
+        assertTrue(
+                events.save().skipped() > 1000,
+                "a ring of engaged clients skips often: " + events.save().skipped());
     }
 
     @Test
@@ -135,7 +137,7 @@ class EventsTest {
         first(events, count);
         assertEquals(1.25 * count, events.time(), 4 * 0.5 * Math.sqrt(count));
         // rings while engaged: rate 2 for 0.75 each time
-        assertEquals(1.5 * count, events.skipped(), 4 * Math.sqrt(1.5 * count));
+        assertEquals(1.5 * count, events.save().skipped(), 4 * Math.sqrt(1.5 * count));
     }
 
     @Test

@@ -97,14 +97,14 @@ class ClassificationTest {
         Shape images = new Shape(2, 3, 8, 8);
         try (NDManager parent = Engines.manager(engine);
                 Network network =
-                        new Network(parent, block, images, new Shape(2, 3), "", Loss.softmaxCrossEntropyLoss(), 1)) {
+                        Networks.of(parent, block, images, new Shape(2, 3), "", Loss.softmaxCrossEntropyLoss(), 1)) {
             int[] kept = new int[4];
             for (int k = 0; k < kept.length; k++) {
                 try (NDManager scope = parent.newSubManager()) {
                     NDArray examples = scope.ones(images), labels = scope.create(new int[] {0, 1});
                     NDArray row = network.row(scope);
                     assertFalse(row.hasGradient());
-                    network.gradient(row, examples, labels, k);
+                    Networks.gradient(network, row, examples, labels, k);
                 }
                 kept[k] = network.arrays();
             }

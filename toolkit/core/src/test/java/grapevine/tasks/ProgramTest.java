@@ -115,7 +115,7 @@ class ProgramTest {
 
     private static Network network(NDManager manager, Block block, int outputs, Loss loss) {
         Shape input = new Shape(1, IMAGE.get(0), IMAGE.get(1), IMAGE.get(2)), answer = new Shape(1, outputs);
-        return new Network(manager, block, input, answer, "answers", loss, 3);
+        return Networks.of(manager, block, input, answer, "answers", loss, 3);
     }
 
     private static Network network(NDManager manager, Block block) {
@@ -278,7 +278,7 @@ class ProgramTest {
     void onlyChainsOfKnownLayersHaveOne(String model, boolean known) {
         List<Integer> image = List.of(2, 16, 16);
         try (NDManager manager = Engines.manager("PyTorch");
-                Network network = new Network(
+                Network network = Networks.of(
                         manager,
                         Models.named(model, image, CLASSES),
                         new Shape(1, 2, 16, 16),

@@ -45,7 +45,7 @@ class ResNetTest {
 
     private static Network network(NDManager parent, Block block, List<Integer> image, int classes) {
         Shape shape = new Shape(1, image.get(0), image.get(1), image.get(2));
-        return new Network(parent, block, shape, new Shape(1, classes), "", Loss.softmaxCrossEntropyLoss(), 5);
+        return Networks.of(parent, block, shape, new Shape(1, classes), "", Loss.softmaxCrossEntropyLoss(), 5);
     }
 
     private static NDArray noise(NDManager manager, int... shape) {
@@ -169,7 +169,7 @@ class ResNetTest {
                 Network network = network(m, narrow(blocks), List.of(3, 8, 8), 3)) {
             NDArray examples = noise(m, 4, 3, 8, 8), labels = m.create(new int[] {0, 1, 2, 0});
             float[] x = network.row(m).toFloatArray();
-            float[] g = network.gradient(m.create(x, new Shape(1, x.length)), examples, labels, 1)
+            float[] g = Networks.gradient(network, m.create(x, new Shape(1, x.length)), examples, labels, 1)
                     .toFloatArray();
             for (Layout.Slice slice : network.layout().slices()) {
                 double norm = 0, h = 5e-3;
@@ -202,8 +202,8 @@ class ResNetTest {
                 if (x == null) x = network.row(m).toFloatArray();
                 NDArray row = m.create(x, new Shape(1, x.length));
                 NDArray labels = m.create(new int[] {0, 1, 2, 0});
-                gradients[e] =
-                        network.gradient(row, noise(m, 4, 3, 8, 8), labels, 1).toFloatArray();
+                gradients[e] = Networks.gradient(network, row, noise(m, 4, 3, 8, 8), labels, 1)
+                        .toFloatArray();
             }
         assertArrayEquals(gradients[0], gradients[1], 1e-4f);
     }

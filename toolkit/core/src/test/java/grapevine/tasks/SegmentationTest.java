@@ -190,7 +190,7 @@ class SegmentationTest {
     void aUNetAnswersFromWhatItSawBesideWhatComesUp(String engine) {
         Shape image = new Shape(1, 3, 16, 16);
         try (NDManager m = Engines.manager(engine);
-                Network network = new Network(
+                Network network = Networks.of(
                         m, UNet.of(List.of(3, 16, 16), 4, 6), image, new Shape(1, 1, 16, 16), "", new MaskLoss(), 3)) {
             NDArray row = network.row(m), silent = row.duplicate();
             Layout.Slice up = network.layout().slices().stream()

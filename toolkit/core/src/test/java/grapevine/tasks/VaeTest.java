@@ -32,7 +32,7 @@ class VaeTest {
     private static Network network(NDManager m, Vae vae, int batch) {
         long pixels = vae.pixels(), latent = vae.latent();
         Shape input = new Shape(batch, pixels + latent), output = new Shape(batch, pixels + 2 * latent);
-        return new Network(m, vae, input, output, "", new VaeLoss(), 3);
+        return Networks.of(m, vae, input, output, "", new VaeLoss(), 3);
     }
 
     /** Rows of pixels in [0, 1] and of noise. */
@@ -60,7 +60,7 @@ class VaeTest {
         try (NDManager m = Engines.manager(engine);
                 Network network = network(m, vae, 5)) {
             NDArray input = input(m, vae, 5), pixels = input.get(":, :96"), row = network.row(m);
-            NDArray g = network.gradient(row, input, pixels, 1);
+            NDArray g = Networks.gradient(network, row, input, pixels, 1);
             float norm = g.norm().getFloat(), h = 1e-3f / norm;
             ToDoubleFunction<NDArray> loss = x -> {
                 return network.loss(network.answer(x, input), pixels).getFloat();
@@ -210,7 +210,7 @@ class VaeTest {
                 try (NDManager scope = parent.newSubManager()) {
                     NDArray input = input(scope, vae, 2), pixels = input.get(":, :16");
                     NDArray row = network.row(scope);
-                    network.gradient(row, input, pixels, k);
+                    Networks.gradient(network, row, input, pixels, k);
                     network.loss(network.answer(row, input), pixels);
                     vae.decode(network.parameters(row, scope), scope.ones(new Shape(1, vae.latent())), false);
                 }

@@ -46,7 +46,7 @@ class EncodersTest {
     void aResNetGivesThemWithoutOneDnnToo() {
         try (ModelFiles files = TinyModels.model("timm-basic").open();
                 NDManager manager = Engines.manager("PyTorch")) {
-            float[] got = new ResNetEncoder(new ResNetTensors(files), manager, COLOUR.shape(), 48, false)
+            float[] got = new ResNetEncoder(new ResNetTensors(files), manager, COLOUR.shape(), 48, false, false)
                     .encode(COLOUR.load().train().features(), 1, 2);
             assertArrayEquals(
                     expected("features.json", "timm-basic", "enlarged")[1],

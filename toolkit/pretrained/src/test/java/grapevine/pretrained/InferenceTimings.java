@@ -104,7 +104,8 @@ final class InferenceTimings {
                 for (boolean oneDnn : new boolean[] {true, false})
                     kernels.put(
                             oneDnn ? "weights in oneDNN's layout" : "channels last",
-                            new ResNetEncoder(new ResNetTensors(files), scope, List.of(3, side, side), side, oneDnn));
+                            new ResNetEncoder(
+                                    new ResNetTensors(files), scope, List.of(3, side, side), side, oneDnn, false));
                 for (int count : new int[] {2, 4, 8}) {
                     float[] pixels = new float[count * 3 * side * side];
                     for (int k = 0; k < pixels.length; k++) pixels[k] = random.nextFloat();

@@ -222,13 +222,14 @@ class StoredStudyModelsTest {
         assertTrue(message.endsWith(": it is for GbrlPolicy; call GbrlPolicy.load(path)"), message);
         Path file = folder.resolve("other");
         refuses(POLICY_NEEDS + file + ": there is no such file", () -> GbrlPolicy.load(file));
-        SafetensorsWriter.write(file, Map.of("w", new Tensor(List.of(1L), 1f)), Map.of());
+        SafetensorsWriter.write(file, Map.of("w", new Tensor(List.of(1L), 1f)), Map.of(), Map.of());
         refuses(POLICY_NEEDS + file + ": another program wrote it", () -> GbrlPolicy.load(file));
-        SafetensorsWriter.write(file, Map.of(), Map.of("grapevine.version", "1"));
+        SafetensorsWriter.write(file, Map.of(), Map.of(), Map.of("grapevine.version", "1"));
         refuses(
                 POLICY_NEEDS + file + ": it is for TrainedModel; call TrainedModel.load(path)",
                 () -> GbrlPolicy.load(file));
-        SafetensorsWriter.write(file, Map.of(), Map.of("grapevine.version", "2", "grapevine.kind", "GbrlPolicy"));
+        SafetensorsWriter.write(
+                file, Map.of(), Map.of(), Map.of("grapevine.version", "2", "grapevine.kind", "GbrlPolicy"));
         refuses(
                 POLICY_NEEDS + file + ": it has the format 2, and this version of Grapevine reads 1",
                 () -> GbrlPolicy.load(file));

@@ -34,28 +34,6 @@ public record ModelDescription(
         @Added SpentPrivacy privacy) {
     private static final int MAX_NAME = 1000; // characters
 
-    /** Describes a model that has all its weights. */
-    public ModelDescription(String architecture, InputEncoding input, OutputEncoding output) {
-        this(architecture, input, output, null, null);
-    }
-
-    /** Describes a model without a frozen encoder. */
-    public ModelDescription(
-            String architecture, InputEncoding input, OutputEncoding output, String base, Integer imageSize) {
-        this(architecture, input, output, base, imageSize, null);
-    }
-
-    /** Describes a model that records no privacy. */
-    public ModelDescription(
-            String architecture,
-            InputEncoding input,
-            OutputEncoding output,
-            String base,
-            Integer imageSize,
-            String encoder) {
-        this(architecture, input, output, base, imageSize, encoder, null);
-    }
-
     public ModelDescription {
         require(input != null && output != null, "a model needs inputs and outputs");
         require(
@@ -75,7 +53,13 @@ public record ModelDescription(
             Block block = own != null ? own.get() : Models.named(architecture, data);
             if (block instanceof LanguageModel language)
                 return new ModelDescription(
-                        null, input.get(), OutputEncoding.tokens(language.vocabulary()), language.base(), null);
+                        null,
+                        input.get(),
+                        OutputEncoding.tokens(language.vocabulary()),
+                        language.base(),
+                        null,
+                        null,
+                        null);
             Integer size = block instanceof ResizingBlock resizing ? resizing.imageSize() : null;
             return new ModelDescription(
                     architecture,
@@ -83,7 +67,8 @@ public record ModelDescription(
                     OutputEncoding.of(data, block instanceof Vae),
                     null,
                     size,
-                    encoder(block));
+                    encoder(block),
+                    null);
         };
     }
 

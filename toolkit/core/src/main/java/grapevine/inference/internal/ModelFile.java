@@ -52,16 +52,7 @@ public record ModelFile(
     /** Writes a model file, completely or not at all. */
     public static void write(Path path, Map<String, Tensor> weights, ModelDescription description) throws IOException {
         Map<String, String> more = usesFeatures(description) ? Map.of(FEATURES_KEY, "2") : Map.of();
-        write(path, weights, GSON.toJson(description), more);
-    }
-
-    static void write(Path path, Map<String, Tensor> weights, String json) throws IOException {
-        write(path, weights, json, Map.of());
-    }
-
-    private static void write(Path path, Map<String, Tensor> weights, String json, Map<String, String> more)
-            throws IOException {
-        write(path, weights, Map.of(), json, more);
+        write(path, weights, Map.of(), GSON.toJson(description), more);
     }
 
     static void write(

@@ -85,8 +85,7 @@ class ModelFileTest {
             String value = trial % 3 == 0
                     ? parts.get(random.nextInt(parts.size())).group()
                     : values.get(random.nextInt(values.size()));
-            ModelFile.write(
-                    file, weights, description.substring(0, part.start()) + value + description.substring(part.end()));
+            write(description.substring(0, part.start()) + value + description.substring(part.end()));
             try {
                 assertEquals(1, Arrays.stream(probabilities(file)).sum(), 1e-9);
             } catch (IllegalArgumentException e) {
@@ -97,18 +96,18 @@ class ModelFileTest {
 
     @Test
     void hugeModelsInSmallFilesAreRefusedBeforeMemoryIsTaken() throws IOException {
-        ModelFile.write(file, weights, description.replace("mlp(3, 3)", "mlp(999999, 999999)"));
+        write(description.replace("mlp(3, 3)", "mlp(999999, 999999)"));
         assertReason("instead of (999999, ");
-        ModelFile.write(file, weights, description.replace("mlp(3, 3)", "mlp(" + "1,".repeat(100_000) + "1)"));
+        write(description.replace("mlp(3, 3)", "mlp(" + "1,".repeat(100_000) + "1)"));
         assertReason("its description of the model is invalid");
-        ModelFile.write(file, weights, description.replace("\"table\":{", "\"table\":{\"x\":" + "[".repeat(100_000)));
+        write(description.replace("\"table\":{", "\"table\":{\"x\":" + "[".repeat(100_000)));
         assertReason("its description of the model is invalid");
         var input = new InputEncoding(InputEncoding.Kind.IMAGE, List.of(1, 4096, 4096), null, 1, List.of());
         var output = ModelFile.read("", STORED, stored -> stored.description().output());
         ModelFile.write(
                 file,
                 Map.of("0.0.weight", new Tensor(List.of(999L, 1L, 3L, 3L), new float[8991])),
-                new ModelDescription("uNet(999)", input, output));
+                new ModelDescription("uNet(999)", input, output, null, null, null, null));
         assertReason("its convolutions have more than 32 channels");
     }
 
@@ -119,13 +118,17 @@ class ModelFileTest {
         assertReason("instead of torch.save");
         Files.writeString(file, "grams,colour\n1,red\n");
         assertReason("it is not in the safetensors format");
-        SafetensorsWriter.write(file, weights, Map.of());
+        SafetensorsWriter.write(file, weights, Map.of(), Map.of());
         assertReason("it has weights but no encoding; call experiment.startFrom(path).run(0).model()");
-        SafetensorsWriter.write(file, weights, Map.of("grapevine.version", "2"));
+        SafetensorsWriter.write(file, weights, Map.of(), Map.of("grapevine.version", "2"));
         assertReason("it has the format 2, and this version of Grapevine reads 1");
         weights.get("1.bias").values()[0] = Float.NaN;
-        ModelFile.write(file, weights, description);
+        write(description);
         assertReason("1.bias contains NaN");
+    }
+
+    private void write(String json) throws IOException {
+        ModelFile.write(file, weights, Map.of(), json, Map.of());
     }
 
     private void assertReason(String reason) {

@@ -52,22 +52,8 @@ public final class Download {
         this(remote, patience, Retries.firstPause(), connections, announced);
     }
 
-    /**
-     * A download with other waiting times.
-     *
-     * @param patience how long a server may send nothing
-     * @param pause before the second attempt; each further one waits twice as long
-     */
-    public Download(Remote remote, Duration patience, Duration pause) {
-        this(remote, patience, pause, new EnvironmentProxies());
-    }
-
-    /** The same with other proxies. */
-    public Download(Remote remote, Duration patience, Duration pause, EnvironmentProxies proxies) {
-        this(remote, patience, pause, new Connections(proxies), true);
-    }
-
-    private Download(Remote remote, Duration patience, Duration pause, Connections connections, boolean announced) {
+    /** The same with this pause before the second attempt; each further one waits twice as long. */
+    public Download(Remote remote, Duration patience, Duration pause, Connections connections, boolean announced) {
         this.connections = connections;
         this.announced = announced;
         this.remote = remote;

@@ -20,12 +20,7 @@ public final class SafetensorsWriter {
 
     private SafetensorsWriter() {}
 
-    /** Writes the file completely or not at all. */
-    public static void write(Path path, Map<String, Tensor> tensors, Map<String, String> metadata) throws IOException {
-        write(path, tensors, Map.of(), metadata);
-    }
-
-    /** The same with vectors of float64, which come first so that they are aligned. */
+    /** Writes the file completely or not at all. The vectors of float64 come first, so that they are aligned. */
     public static void write(
             Path path, Map<String, Tensor> tensors, Map<String, double[]> vectors, Map<String, String> metadata)
             throws IOException {

@@ -50,7 +50,7 @@ class SafetensorsTest {
             tensors.put("größe \"" + k, new Tensor(shape, values));
         }
         Path file = folder.resolve("random");
-        SafetensorsWriter.write(file, tensors, Map.of("note", "é\n"));
+        SafetensorsWriter.write(file, tensors, Map.of(), Map.of("note", "é\n"));
         try (var reader = new SafetensorsReader(file)) {
             assertEquals(List.copyOf(tensors.keySet()), reader.names());
             assertEquals(Map.of("note", "é\n"), reader.metadata());

@@ -51,13 +51,9 @@ public final class ResNetEncoder {
      * @param shape of an image: 1 or 3 channels, height, width
      * @param size the height and width to which images are resized, bilinearly
      * @param oneDnn whether images and kernels stay in oneDNN's layout, which saves reordering them in every layer
+     * @param spatial whether it gives feature maps
      */
-    public ResNetEncoder(ResNetTensors tensors, NDManager manager, List<Integer> shape, int size, boolean oneDnn) {
-        this(tensors, manager, shape, size, oneDnn, false);
-    }
-
-    /** The same, which gives feature maps if {@code spatial}. */
-    ResNetEncoder(
+    public ResNetEncoder(
             ResNetTensors tensors, NDManager manager, List<Integer> shape, int size, boolean oneDnn, boolean spatial) {
         this.manager = manager;
         this.shape = shape;

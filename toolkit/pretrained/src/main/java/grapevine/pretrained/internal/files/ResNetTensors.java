@@ -73,10 +73,6 @@ public final class ResNetTensors {
         return List.copyOf(stored.keySet());
     }
 
-    public boolean has(String name) {
-        return stored.containsKey(name);
-    }
-
     public List<Long> shape(String name) {
         return files.shape(stored.getOrDefault(name, name));
     }

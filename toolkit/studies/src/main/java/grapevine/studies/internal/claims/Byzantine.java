@@ -26,7 +26,6 @@ import grapevine.data.Mnist;
 import grapevine.data.Source;
 import grapevine.graph.Topology;
 import grapevine.pretrained.Features;
-import grapevine.pretrained.PretrainedModel;
 import grapevine.schedules.InverseDecay;
 import grapevine.training.GradientClipping;
 import grapevine.training.WeightDecay;
@@ -204,11 +203,7 @@ final class Byzantine {
     }
 
     private static Source features() {
-        PretrainedModel resNet = new PretrainedModel(
-                "timm/resnet18.a1_in1k",
-                "491b427b45c94c7fb0e78b5474cc919aff584bbf",
-                null,
-                "ffb20a9a52cdb72ec6226f74cc1a9e0b3be9083d59c8e7226461c54b2f350973");
-        return new Features(new FirstExamples(new Mnist(), 1_000, 1_000), resNet).imageSize(64);
+
+        return new Features(new FirstExamples(new Mnist(), 1_000, 1_000), Federated.resNet18()).imageSize(64);
     }
 }

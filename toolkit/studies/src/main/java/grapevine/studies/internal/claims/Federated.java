@@ -334,14 +334,18 @@ final class Federated {
         return scale == Scale.QUICK ? DIGITS : new HalfSize(mnist(scale));
     }
 
-    private static Source cifar(Scale scale) {
-        if (scale == Scale.QUICK) return DIGITS;
-        PretrainedModel resNet = new PretrainedModel(
+    static PretrainedModel resNet18() {
+        return new PretrainedModel(
                 "timm/resnet18.a1_in1k",
                 "491b427b45c94c7fb0e78b5474cc919aff584bbf",
                 null,
                 "ffb20a9a52cdb72ec6226f74cc1a9e0b3be9083d59c8e7226461c54b2f350973");
-        return new Features(new FirstExamples(new Cifar100(true), 10_000, 2_000), resNet);
+    }
+
+    private static Source cifar(Scale scale) {
+        if (scale == Scale.QUICK) return DIGITS;
+
+        return new Features(new FirstExamples(new Cifar100(true), 10_000, 2_000), resNet18());
     }
 
     static String model(Scale scale) {

@@ -9,7 +9,6 @@ import grapevine.data.Dataset;
 import grapevine.data.FirstExamples;
 import grapevine.data.Source;
 import grapevine.pretrained.Features;
-import grapevine.pretrained.PretrainedModel;
 import grapevine.studies.FewShotClustering;
 import grapevine.studies.internal.DoubleVectors;
 import grapevine.studies.internal.experts.Rows;
@@ -99,13 +98,7 @@ final class FewShot {
     }
 
     private static Source features() {
-        return new Features(
-                new FirstExamples(new Cifar100(), 10_000, 10_000),
-                new PretrainedModel(
-                        "timm/resnet18.a1_in1k",
-                        "491b427b45c94c7fb0e78b5474cc919aff584bbf",
-                        null,
-                        "ffb20a9a52cdb72ec6226f74cc1a9e0b3be9083d59c8e7226461c54b2f350973"));
+        return new Features(new FirstExamples(new Cifar100(), 10_000, 10_000), Federated.resNet18());
     }
 
     private static ToDoubleFunction<Episode> accuracy(FewShotClustering method) {

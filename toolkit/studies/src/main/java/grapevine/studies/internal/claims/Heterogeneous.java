@@ -26,7 +26,6 @@ import grapevine.graph.Topology;
 import grapevine.metrics.AdjustedRandIndex;
 import grapevine.metrics.PersonalAccuracy;
 import grapevine.pretrained.Features;
-import grapevine.pretrained.PretrainedModel;
 import grapevine.tasks.NormalisedMlp;
 import grapevine.training.GradientClipping;
 import grapevine.training.LocalEpochs;
@@ -46,12 +45,8 @@ final class Heterogeneous {
     }
 
     private static Source cifar() {
-        PretrainedModel resNet = new PretrainedModel(
-                "timm/resnet18.a1_in1k",
-                "491b427b45c94c7fb0e78b5474cc919aff584bbf",
-                null,
-                "ffb20a9a52cdb72ec6226f74cc1a9e0b3be9083d59c8e7226461c54b2f350973");
-        return new Features(new FirstExamples(new Cifar100(true), 10_000, 2_000), resNet);
+
+        return new Features(new FirstExamples(new Cifar100(true), 10_000, 2_000), Federated.resNet18());
     }
 
     private static Contender alone(Experiment experiment, int rounds) {

@@ -22,7 +22,6 @@ import grapevine.graph.SingleMerging;
 import grapevine.graph.Topology;
 import grapevine.graph.UniformWeights;
 import grapevine.pretrained.Features;
-import grapevine.pretrained.PretrainedModel;
 import grapevine.tasks.Experts;
 import grapevine.training.GradientClipping;
 import java.util.List;
@@ -150,13 +149,9 @@ final class Merging {
 
     private static Source features(Scale scale) {
         if (scale == Scale.QUICK) return DIGITS;
-        PretrainedModel resNet = new PretrainedModel(
-                "timm/resnet18.a1_in1k",
-                "491b427b45c94c7fb0e78b5474cc919aff584bbf",
-                null,
-                "ffb20a9a52cdb72ec6226f74cc1a9e0b3be9083d59c8e7226461c54b2f350973");
+
         return new FirstExamples(
-                new Features(new FirstExamples(new Cifar100(), 10_000, 10_000), resNet), 10_000, 2_000);
+                new Features(new FirstExamples(new Cifar100(), 10_000, 10_000), Federated.resNet18()), 10_000, 2_000);
     }
 
     private static Source mnist(Scale scale, int train, int test) {

@@ -132,8 +132,8 @@ public final class LoraPolicy extends CheckedPolicy {
     @Override
     public TrainedModel model() {
         var input = new InputEncoding(InputEncoding.Kind.NUMBERS, List.of(lora.context() + 1), null, 1, List.of());
-        var description =
-                new ModelDescription(null, input, OutputEncoding.tokens(block.vocabulary()), block.base(), null);
+        var description = new ModelDescription(
+                null, input, OutputEncoding.tokens(block.vocabulary()), block.base(), null, null, null);
         return new TrainedModel(Predictor.of(description, lora, next.whole(adapters), NextToken.ENGINE));
     }
 
