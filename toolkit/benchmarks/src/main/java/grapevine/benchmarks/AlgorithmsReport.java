@@ -13,15 +13,13 @@ import java.util.stream.IntStream;
 import org.openjdk.jmh.runner.options.Options;
 
 /** The round of every algorithm and consensus operator over that of gossip SGD, so that an outlier shows. */
-final class AlgorithmsReport implements Report {
+final class AlgorithmsReport extends Report {
     static final String NAME = "Algorithms";
     private static final double ALL_WARMUPS = 60, FULL_WARMUP = 12; // seconds
     private static final double ALL_BLOCKS = 8, FULL_BLOCK = 1; // seconds for one block of each trial, and of one
 
-    private final List<Trial> trials = new ArrayList<>();
-    private final Budget budget;
-
     AlgorithmsReport(Options line) {
+        super(NAME);
         Parameters parameters = new Parameters(line);
         List<Object> subjects = subjects(parameters);
         List<String> graphs = Graphs.chosen(parameters, "ring");
@@ -57,12 +55,7 @@ final class AlgorithmsReport implements Report {
     }
 
     @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public String caption() {
+    String caption() {
         return """
                 One round without measurements: default hyperparameters, synthetic digits, batches of 32, one local step.
                 Each row is timed in turn with gossip SGD in the same setting. Consensus operators replace its average.
@@ -70,17 +63,7 @@ final class AlgorithmsReport implements Report {
     }
 
     @Override
-    public List<Trial> trials() {
-        return List.copyOf(trials);
-    }
-
-    @Override
-    public Budget budget() {
-        return budget;
-    }
-
-    @Override
-    public TextTable measure(TrialProcesses processes) throws IOException, InterruptedException {
+    TextTable measure(TrialProcesses processes) throws IOException, InterruptedException {
         return table(trials, processes.together());
     }
 

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.openjdk.jmh.runner.options.Options;
 
 /** The rounds that users run most, each beside the same round in several forms of PyTorch and JAX, or of Opacus. */
-final class HeadlineReport implements Report {
+final class HeadlineReport extends Report {
     static final String NAME = "Headline";
     static final List<String> COLUMNS =
             List.of("row", "form", "ms per round", "+- %", "peak MiB", "ours / peer", "note");
@@ -35,13 +35,12 @@ final class HeadlineReport implements Report {
             trial("dpMlp", "ring(8) with DpSgd, mlp(64)", () -> privately("mlp(64)"), false),
             trial("dpLeNet", "ring(8) with DpSgd, leNet", () -> privately("leNet"), false));
 
-    private final List<Trial> trials;
-    private final Budget budget;
     private final Budget peerBudget;
 
     HeadlineReport(Options line) {
-        trials = new Parameters(line)
-                .words("row", names()).stream().map(HeadlineReport::named).toList();
+        super(NAME);
+        new Parameters(line)
+                .words("row", names()).stream().map(HeadlineReport::named).forEach(trials::add);
         budget = new Budget(0, 15, 7, 1, 60, 0.75).with(line);
         peerBudget = new Budget(0, 0.5, 5, 0.3, 60, 0.75).with(line); // they compile before their first round
     }
@@ -83,12 +82,7 @@ final class HeadlineReport implements Report {
     }
 
     @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public String caption() {
+    String caption() {
         return "klAdam, gossipSgd: dirichlet(0.1), mlp(64), batches of 32, no measurements; the peers learn from noise.\n"
                 + "federated: FedAvg, " + FederatedSetting.DESCRIPTION + ", no measurements.\n"
                 + "readme: the README's first line, which tests all models and their mean after every tenth round.\n"
@@ -97,17 +91,7 @@ final class HeadlineReport implements Report {
     }
 
     @Override
-    public List<Trial> trials() {
-        return trials;
-    }
-
-    @Override
-    public Budget budget() {
-        return budget;
-    }
-
-    @Override
-    public TextTable measure(TrialProcesses processes) throws IOException, InterruptedException {
+    TextTable measure(TrialProcesses processes) throws IOException, InterruptedException {
         List<Peer> plain = Peer.installed(), opacus = Peer.find("Opacus", "opacus");
         List<List<Object>> rows = new ArrayList<>();
         for (int k = 0; k < trials.size(); k++) {

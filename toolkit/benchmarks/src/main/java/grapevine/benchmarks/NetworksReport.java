@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 import org.openjdk.jmh.runner.options.Options;
 
 /** Convolutional networks that users bring, each beside the same round in PyTorch, or in Opacus if it is private. */
-final class NetworksReport implements Report {
+final class NetworksReport extends Report {
     static final String NAME = "Networks";
 
     private static final String EXPORTED = "Exported", PRIVATE = "Private";
@@ -44,13 +44,12 @@ final class NetworksReport implements Report {
             "resNet20BatchNormExported",
             "resNet18");
 
-    private final List<Trial> trials;
-    private final Budget budget;
     private final Budget peerBudget;
 
     NetworksReport(Options line) {
-        trials = new Parameters(line)
-                .words("row", ROWS).stream().map(NetworksReport::trial).toList();
+        super(NAME);
+        new Parameters(line)
+                .words("row", ROWS).stream().map(NetworksReport::trial).forEach(trials::add);
         budget = new Budget(0, 8, 3, 3, 120, 0.75).with(line); // several rounds in a block, which ends in a measurement
         peerBudget = new Budget(0, 0.5, 3, 2, 120, 0.75).with(line);
     }
@@ -106,12 +105,7 @@ final class NetworksReport implements Report {
     }
 
     @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public String caption() {
+    String caption() {
         return """
                 Noise in the shape of CIFAR-10, batches of 32, no measurements.
                 relu, tanh, gelu: two 5x5 convolutions with max-pooling, and two dense layers, with this activation.
@@ -120,17 +114,7 @@ final class NetworksReport implements Report {
     }
 
     @Override
-    public List<Trial> trials() {
-        return trials;
-    }
-
-    @Override
-    public Budget budget() {
-        return budget;
-    }
-
-    @Override
-    public TextTable measure(TrialProcesses processes) throws IOException, InterruptedException {
+    TextTable measure(TrialProcesses processes) throws IOException, InterruptedException {
         List<Peer> torch = Peer.find("PyTorch", "torch"), opacus = Peer.find("Opacus", "opacus");
         Map<String, List<Peer.Form>> theirs = new HashMap<>();
         List<List<Object>> rows = new ArrayList<>();

@@ -11,15 +11,13 @@ import java.util.function.IntFunction;
 import org.openjdk.jmh.runner.options.Options;
 
 /** A round in which 10 of many clients work, over one with 10 of 10, which needs the same gradients. */
-final class ParticipationReport implements Report {
+final class ParticipationReport extends Report {
     static final String NAME = "Participation";
     private static final int UNDER_CHURN = 100; // clients
     private static final List<String> SMALL_MODELS = List.of("softmax", "mlp(64)");
 
-    private final List<Trial> trials = new ArrayList<>();
-    private final Budget budget;
-
     ParticipationReport(Options line) {
+        super(NAME);
         Parameters parameters = new Parameters(line);
         List<String> graphs = Graphs.chosen(parameters, "ring", Graphs.COMPLETE);
         List<Algorithm<?>> algorithms = parameters.words("algorithm", List.of("GossipSgd", "Scaffold")).stream()
@@ -67,12 +65,7 @@ final class ParticipationReport implements Report {
     }
 
     @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public String caption() {
+    String caption() {
         return "One round without measurements: " + FederatedSetting.DESCRIPTION + ".\n"
                 + "Rows that name a model have synthetic digits, batches of 32 and one local step instead.\n"
                 + "Each row is timed in turn with 10 of 10 clients on the same kind of graph; the peak memory is that of both.\n"
@@ -80,17 +73,7 @@ final class ParticipationReport implements Report {
     }
 
     @Override
-    public List<Trial> trials() {
-        return List.copyOf(trials);
-    }
-
-    @Override
-    public Budget budget() {
-        return budget;
-    }
-
-    @Override
-    public TextTable measure(TrialProcesses processes) throws IOException, InterruptedException {
+    TextTable measure(TrialProcesses processes) throws IOException, InterruptedException {
         List<List<Object>> rows = new ArrayList<>();
         for (int k = 0; k < trials.size(); k++) rows.add(row(trials.get(k), processes.alone(k)));
         return new TextTable(

@@ -1,6 +1,7 @@
 package grapevine.benchmarks;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -9,20 +10,23 @@ import java.util.List;
  * <p>Reports read JMH's options, but time the rounds themselves. JMH cannot alternate between two experiments, leave out
  * the measurement that ends each {@code run(rounds)}, or stop a process that takes too much memory.
  */
-interface Report {
-
+abstract class Report {
     /** The name on the command line. */
-    String name();
-
-    /** What is measured, in a few lines above the table. */
-    String caption();
+    final String name;
 
     /** The experiments; equal options give the same list in every process. */
-    List<Trial> trials();
+    final List<Trial> trials = new ArrayList<>();
 
-    /** The time and memory for each trial. */
-    Budget budget();
+    /** The time and memory for each trial; the constructor of each report sets it. */
+    Budget budget;
+
+    Report(String name) {
+        this.name = name;
+    }
+
+    /** What is measured, in a few lines above the table. */
+    abstract String caption();
 
     /** Measures the trials and makes the table. */
-    TextTable measure(TrialProcesses processes) throws IOException, InterruptedException;
+    abstract TextTable measure(TrialProcesses processes) throws IOException, InterruptedException;
 }

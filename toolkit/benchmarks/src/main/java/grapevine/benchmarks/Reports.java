@@ -61,11 +61,11 @@ final class Reports {
 
     /** Measures a report, prints it, and saves it beside the file of the system property {@code bench.csv}. */
     static void print(Report report, List<String> options) throws IOException, InterruptedException {
-        System.out.println("\n# " + report.name());
+        System.out.println("\n# " + report.name);
         TextTable table = report.measure(new TrialProcesses(report, options));
         System.out.print("\n" + report.caption() + "\n" + table.text());
         Path csv = Path.of(System.getProperty("bench.csv", "bench.csv"))
-                .resolveSibling("bench-" + report.name().toLowerCase(Locale.ROOT) + ".csv");
+                .resolveSibling("bench-" + report.name.toLowerCase(Locale.ROOT) + ".csv");
         try (Writer out = Files.newBufferedWriter(csv)) {
             table.csv(out);
         }

@@ -28,7 +28,7 @@ record TrialProcesses(Report report, List<String> options) {
     /** Times all trials in one process, which has to warm up only once. If it ends early, another one goes on. */
     List<TrialResult> together() throws IOException, InterruptedException {
         List<TrialResult> results = new ArrayList<>();
-        int all = report.trials().size();
+        int all = report.trials.size();
         while (results.size() < all) results.addAll(worker(results.size(), all));
         return results;
     }
@@ -60,7 +60,7 @@ record TrialProcesses(Report report, List<String> options) {
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(line().getJvmArgsAppend().orElse(List.of()));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), TrialWorker.class.getName()));
-        command.addAll(List.of(report.name(), String.valueOf(from), String.valueOf(to)));
+        command.addAll(List.of(report.name, String.valueOf(from), String.valueOf(to)));
         command.addAll(options);
         return command;
     }
@@ -74,7 +74,7 @@ record TrialProcesses(Report report, List<String> options) {
     }
 
     private TrialResult shown(int trial, TrialResult result) {
-        List<Trial> trials = report.trials();
+        List<Trial> trials = report.trials;
         String outcome =
                 result.measured() ? String.format(Locale.ROOT, "%.2f ms", result.milliseconds()) : result.note();
         System.out.printf(

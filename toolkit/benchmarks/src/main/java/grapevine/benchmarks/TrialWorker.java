@@ -25,10 +25,10 @@ public final class TrialWorker {
     public static void main(String[] arguments) throws CommandLineOptionException {
         Report report =
                 Reports.named(arguments[0], new CommandLineOptions(Arrays.copyOfRange(arguments, 3, arguments.length)));
-        List<Trial> trials = report.trials().subList(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
+        List<Trial> trials = report.trials.subList(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
 
-        try (Watchdog watchdog = new Watchdog(report.budget(), TrialWorker::stop)) {
-            TrialWorker worker = new TrialWorker(report.budget(), watchdog);
+        try (Watchdog watchdog = new Watchdog(report.budget, TrialWorker::stop)) {
+            TrialWorker worker = new TrialWorker(report.budget, watchdog);
             for (Trial trial : trials) print(worker.measure(trial));
         }
     }

@@ -27,11 +27,11 @@ class ReportsTest {
     }
 
     private static List<String> names(String words) throws CommandLineOptionException {
-        return Reports.chosen(line(words)).stream().map(Report::name).toList();
+        return Reports.chosen(line(words)).stream().map(report -> report.name).toList();
     }
 
     private static List<Trial> trials(String words) throws CommandLineOptionException {
-        return Reports.chosen(line(words)).get(0).trials();
+        return Reports.chosen(line(words)).get(0).trials;
     }
 
     private static List<String> labels(String words) throws CommandLineOptionException {
