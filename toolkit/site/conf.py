@@ -21,7 +21,7 @@ html_theme_options = {
     "light_css_variables": {"color-brand-primary": "#6b3fa0", "color-brand-content": "#6b3fa0", "color-brand-visited": "#6b3fa0"},
     "dark_css_variables": {"color-brand-primary": "#c5a6ee", "color-brand-content": "#c5a6ee", "color-brand-visited": "#c5a6ee"},
 }
-html_favicon = "../../wheel/kernelspec/logo-svg.svg"
+html_favicon = "../kernel/src/wheel/kernelspec/logo-svg.svg"
 html_static_path = ["static"]
 html_css_files = ["site.css"]
 templates_path = ["templates"]
