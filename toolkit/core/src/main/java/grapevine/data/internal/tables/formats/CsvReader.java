@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.commons.csv.CSVException;
 
-/** Reads the cells of a delimited file in one pass.  */
+/** Reads the cells of a delimited file in one pass. */
 final class CsvReader {
 
     private static final long LARGE = 20_000_000; // bytes from which progress is shown
