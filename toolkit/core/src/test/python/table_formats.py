@@ -130,9 +130,19 @@ def refused():
         file.with_suffix("").write_bytes(content if content.startswith(b"PK") else content[:160])
 
 
+def durations():
+    """The same durations in each of Arrow's units, without the metadata of pandas."""
+    (OUT / "durations").mkdir(exist_ok=True)
+    for k, unit in enumerate(["s", "ms", "us", "ns"]):
+        stay = pa.array([dt.timedelta(seconds=s) for s in (1, 90, 3600, 7)], pa.duration(unit))
+        table = pa.table({"label": list("abab"), "stay": stay})
+        pq.write_table(table, OUT / f"durations/part-0000{k}.parquet")
+
+
 if __name__ == "__main__":
     OUT.mkdir(exist_ok=True)
     same_table()
     workbooks()
     parquet_types()
     refused()
+    durations()

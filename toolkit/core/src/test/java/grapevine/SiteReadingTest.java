@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.Csv;
+import grapevine.data.internal.tables.loading.NewRows;
 import grapevine.internal.peers.PeerSetup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,24 +112,41 @@ class SiteReadingTest {
         List<String> quoted = rows("\t", k -> '"' + words.apply(k) + '"');
         assertCovered(plan, quoted);
         assertRefused("the meaning of quotes", plan, write(folder, with(quoted, 9, "\"ost\t30\till")));
-        assertNotCovered(
-                "the meaning of quotes", plan, with(with(rows(",", words), 20, "ost\",30,ill"), 9, "\"ost,30,ill"));
+        assertRefused(
+                "the meaning of quotes",
+                plan,
+                write(folder, with(with(rows(",", words), 20, "ost\",30,ill"), 9, "\"ost,30,ill")));
+    }
+
+    private int examples(Csv sample, List<String> rows) {
+        assertCovered(planOf(study(sample), folder), rows);
+        return NewRows.labelled(
+                        sample.load().metadata().encoding(), write(folder, rows), List.of("ill", "well"), true, true)
+                .labels
+                .length;
     }
 
     @Test
-    void examplesThatPassForTotalsOrUnitsAreReported() {
-        String skipped = "the choice of rows that are skipped";
-        IntFunction<String> grades = k -> k % 3 == 2 ? "average" : "good";
-        PeerSetup plan = plan(grades);
+    void whetherARowIsAnExampleDoesNotDependOnItsPlace() {
+        Csv plan = sample(k -> k % 3 == 2 ? "average" : "good");
         List<String> good = rows(",", k -> "good");
-        assertCovered(plan, rows(",", grades));
-        assertCovered(plan, with(with(good, 61, "Total,2100,"), 1, "-,[years],-"));
-        assertNotCovered(skipped, plan, with(good, 61, "average,30,ill"));
-        assertNotCovered(skipped, plan, with(good, 60, "average,30,ill"));
-
+        assertEquals(60, examples(plan, with(with(good, 61, "Total,2100,60"), 1, "-,[years],-")));
         IntFunction<String> doses = k -> k == 30 ? "(low)" : k % 9 + ".5";
-        PeerSetup edited = planOf(study(sample(doses).replace("x", "(low)", "0").fillMissing(true)), folder);
-        assertCovered(edited, with(rows(",", doses), 1, "mg,years,class"));
-        assertNotCovered(skipped, edited, with(rows(",", doses), 2, "(low),,ill"));
+        Csv edited = sample(doses).replace("x", "(low)", "0").fillMissing(true);
+        assertEquals(60, examples(edited, with(rows(",", doses), 1, "mg,years,class")));
+        for (int place : List.of(61, 60, 2, 1)) {
+            assertEquals(61, examples(plan, with(good, place, "average,30,ill")));
+            assertEquals(61, examples(edited, with(rows(",", doses), place, "(low),,ill")));
+            assertEquals(60, examples(plan, with(good, place, "-,[years],-")));
+        }
+    }
+
+    @Test
+    void aFileWithoutAHeaderMayHaveNoTitle() {
+        List<String> rows = rows(",", k -> k % 9 + ".5").subList(1, 61);
+        Csv sample = new Csv(write(folder, rows), "outcome").columns("x", "age", "outcome");
+        PeerSetup plan = planOf(study(sample.fillMissing(true)), folder);
+        assertCovered(plan, rows);
+        assertRefused("the choice of rows that are skipped as titles", plan, write(folder, with(rows, 0, ",,ill")));
     }
 }

@@ -119,7 +119,11 @@ class SiteSensitivityTest {
         assertEquals("6067daea", plan.atSite(0, SIZES, rows, null, null, true).checksum());
         assertEquals("6067daea", site(open, ROWS, null).checksum());
         assertEquals("5f0bd0da", site(plan, ROWS, test).checksum());
-        assertEquals(List.of(), plan.atSite(0, SIZES, rows, test, null, true).notCovered());
+        assertEquals(
+                List.of(
+                        "Epsilon does not cover the choice of rows that are skipped as units or totals, which depends on"
+                                + " their places as in Grapevine 0.4.0; start a new study to have it covered."),
+                plan.atSite(0, SIZES, rows, test, null, true).notCovered());
         assertEquals(List.of(), open.atSite(0, SIZES, rows, null, null, true).notCovered());
     }
 

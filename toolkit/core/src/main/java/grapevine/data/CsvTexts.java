@@ -19,7 +19,7 @@ import java.util.List;
  * }</pre>
  *
  * <p>The file is read and split as {@link Csv} does it, and copies of a text stay on one side of the split. An empty
- * text is refused unless the table has {@code fillMissing(true)}.
+ * text is refused unless the table has {@code fillMissing(true)}. A row with a label is never skipped as a total.
  *
  * @param table the file with its label, clients, test file and format
  * @param column the name of the column of texts
@@ -87,6 +87,6 @@ public record CsvTexts(Csv table, String column, @Added("false") boolean legacy)
 
     @CouplesRows
     List<Coupling> couplings() {
-        return table.testSplit(legacy);
+        return legacy ? TableSources.plus(table.testSplit(true), Coupling.EARLIER_TOTALS) : table.testSplit(false);
     }
 }

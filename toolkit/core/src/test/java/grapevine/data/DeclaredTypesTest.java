@@ -8,6 +8,7 @@ import static grapevine.data.TableWriters.sheet;
 import static grapevine.data.TableWriters.stored;
 import static grapevine.data.TableWriters.values;
 import static grapevine.data.TableWriters.workbook;
+import static grapevine.data.TableWriters.written;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -230,5 +231,67 @@ class DeclaredTypesTest {
                 .test(mixed)
                 .read();
         assertTrue(tested.notes().toString().contains("warning: day has both dates and times without a date"));
+    }
+
+    @Test
+    void durationsAreSecondsWhateverTheirUnit() {
+        Csv shards = written("durations");
+        double[] seconds = {1, 90, 3600, 7};
+        assertArrayEquals(
+                IntStream.range(0, 16).mapToDouble(i -> seconds[i % 4]).toArray(), values(shards, "stay"));
+        Csv nanos = written("durations/part-00003.parquet");
+        Path millis = shards.file().resolve("part-00001.parquet");
+        for (Csv csv : List.of(nanos, nanos.rescale("stay", 0.5))) {
+            Dataset data = csv.test(millis).read();
+            assertArrayEquals(data.train().features(), data.test().features());
+            assertArrayEquals(
+                    data.train().features(), NewRows.of(data.metadata().encoding(), millis).features);
+        }
+        Dataset earlier = new EarlierTable(nanos.test(nanos.file())).load();
+        assertEquals(
+                924.5e9,
+                earlier.metadata().encoding().columns().get(0).scaling().mean(),
+                1e6);
+        assertArrayEquals(
+                earlier.train().features(), NewRows.of(earlier.metadata().encoding(), nanos.file()).features);
+    }
+
+    @Test
+    void minutesAndSecondsBesideHoursAreRefused() throws IOException {
+        for (String hour : List.of("1:02:10", "01:02:10"))
+            assertEquals(
+                    "t.csv line 2 needs hours, minutes and seconds like other rows in time, got 18:30; write it as 0:18:30 or 18:30:00",
+                    refusal(file("t.csv", "time,label\n18:30,a\n19:45,b\n" + hour + ",a\n21:10,b\n17:55,a\n")));
+        assertArrayEquals(
+                new double[] {.75, .25, .875, .5},
+                values(file("t.csv", "time,label\n18:00,a\n06:00:01,b\n21:00:01,a\n12:00,b\n"), "time"));
+    }
+
+    @Test
+    void theSchemaOfPandasDeclaresCategories() throws IOException {
+        String table =
+                "{'schema':{'fields':[{'name':'x','type':'number'},{'name':'k','constraints':{'enum':[10,20]}}]},"
+                        + "'data':[{'x':1.5,'k':10,'label':'a'},{'x':2.5,'k':20,'label':'b'},{'x':0.5,'k':20,'label':'a'}]}";
+        Csv csv = file("t.json", table.replace('\'', '"'));
+        assertEquals(List.of("x", "k=10", "k=20"), features(csv));
+        assertEquals(
+                List.of("x", "k"),
+                new EarlierTable(csv.test(csv.file()))
+                        .load()
+                        .metadata()
+                        .encoding()
+                        .featureNames());
+    }
+
+    @Test
+    void wordsThatDifferOnlyInSurroundingSpacesAreNamed() throws IOException {
+        String head = "@relation r\n@attribute x real\n@attribute label {a,'a ',b}\n@data\n";
+        String warning = "warning: \"a\" and \"a \" in label are read as one, since spaces around a text do not count";
+        assertTrue(file("t.arff", head + "1,a\n2,'a '\n3,b\n".repeat(4) + "4,b\n5,a\n")
+                .read()
+                .notes()
+                .contains(warning));
+        assertTrue(json(i -> "'x':" + i * 7 % 30 + ".5,'label':'" + cycle(i, "a ", "b ") + "'").read().notes().stream()
+                .noneMatch(note -> note.contains("warning")));
     }
 }

@@ -3,13 +3,16 @@ package grapevine.data;
 import static grapevine.data.CsvCasesTest.refusal;
 import static grapevine.data.TableWriters.parquet;
 import static grapevine.data.TableWriters.stored;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.data.internal.tables.loading.NewRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -68,7 +71,15 @@ class ShardedTablesTest {
                 "wine-train-00000-of-00002.csv wine-train-00001-of-00002.csv wine-test-00000-of-00001.csv",
                 "train/part-00000-a1-c000.csv train/part-00001-a1-c000.csv test/part-00000-b2-c000.csv",
                 "split=train/part-00000.csv split=train/part-00001.csv split=test/part-00000.csv",
-                "site=a/train.csv site=b/train.csv site=a/test.csv"
+                "site=a/train.csv site=b/train.csv site=a/test.csv",
+                "train-00000-of-00002.csv train-00001-of-00002.csv dev-00000-of-00001.csv",
+                "train-00000-of-00002.csv train-00001-of-00002.csv test_matched-00000-of-00001.csv validation_matched-00000-of-00001.csv",
+                "dataset=train/a.csv dataset=train/b.csv dataset=test/a.csv",
+                "fold=train/a.csv fold=train/b.csv fold=dev/a.csv",
+                "train/0000.parquet train/0001.parquet test/0000.parquet",
+                "train-00000-of-00002.parquet train-00001-of-00002.parquet test.csv",
+                "train/part-00000.csv train/part-00001.csv test.csv",
+                "0123456789abcdef0123456789abcdef-0.parquet fedcba9876543210fedcba9876543210-0.parquet test.parquet"
             })
     void otherLayoutsAreToo(String names) throws IOException {
         assertTable(files(names.split(" ", -1)), 20, 10);
@@ -145,5 +156,91 @@ class ShardedTablesTest {
     void theFolderOfNullsGivesAMissingValue() throws IOException {
         assertTrue(refusal(files("site=a/0.csv", "site=__HIVE_DEFAULT_PARTITION__/0.csv"))
                 .contains("needs a value in site, got none"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"train.csv dev.csv", "train.csv eval.csv", "train.csv dev.csv test.csv", "train.csv test1.csv"})
+    void otherNamesOfTestRowsAreNotTrainedOn(String names) throws IOException {
+        assertTable(files(names.split(" ", -1)), 10, 10);
+    }
+
+    @Test
+    void numberedPairsAreClientsWithTheirTestRows() throws IOException {
+        Csv table = files("train1.csv", "train2.csv", "test1.csv", "test2.csv");
+        assertTable(table, 20, 20, "1", "2");
+        assertEquals(4, new EarlierTable(table).load().clients().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dev.csv prod.csv", "dev/part-00000.csv prod/part-00000.csv"})
+    void aSiteMayBeCalledDev(String names) throws IOException {
+        assertTable(files(names.split(" ", -1)), 16, 4, "dev", "prod");
+    }
+
+    @Test
+    void aSiteCalledDevMayHaveTestRows() throws IOException {
+        assertTable(files("dev/train.csv", "dev/test.csv", "prod/train.csv", "prod/test.csv"), 20, 20, "dev", "prod");
+    }
+
+    @Test
+    void aTrainAmongOtherValuesIsAWord() throws IOException {
+        assertTable(files("mode=train/0.csv", "mode=bus/0.csv"), 16, 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"is_test=true/0.csv is_test=false/0.csv", "kind=train/0.csv kind=test/0.csv kind=extra/0.csv"})
+    void foldersThatMayMarkTestRowsAreNamed(String names) throws IOException {
+        assertTrue(files(names.split(" ", -1)).read().notes().toString().contains("may mark test rows"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "train-00000-of-00001.csv train-00001-of-00002.csv",
+                "train-00000-of-00001-1a.csv train-00000-of-00001-2b.csv"
+            })
+    void twoGenerationsOfShardsAreRefused(String names) throws IOException {
+        assertEquals(
+                folder.getFileName() + " needs the shards of one export, got " + names.replace(" ", " beside ")
+                        + "; remove the older ones, or choose the files with files(patterns)",
+                refusal(files(names.split(" ", -1))));
+    }
+
+    @Test
+    void hiddenTestLabelsLeadToTheValidationFiles() throws IOException {
+        Files.writeString(folder.resolve("test.csv"), "x,label\n1,-1\n2,-1\n");
+        Csv table = files("train.csv", "val-00000-of-00002.csv", "val-00001-of-00002.csv");
+        for (Csv csv : List.of(table, table.dropUnlabelled(true)))
+            assertTrue(
+                    refusal(csv).endsWith("call files(\"train.csv\", \"val*\") to test on the validation rows"),
+                    refusal(csv));
+        assertTable(table.files("train.csv", "val*"), 10, 20);
+    }
+
+    @Test
+    void filesWithAnUnknownExtensionAreNamed() throws IOException {
+        Csv table = files("train/0.part", "train/1.part", "test/0.part");
+        assertTrue(
+                refusal(table).endsWith("got none; if files such as test/0.part are tables, call files(\"*/*.part\")"),
+                refusal(table));
+        assertTable(table.files("*/*.part"), 20, 10);
+    }
+
+    @Test
+    void theValuesOfFoldersStayAsWritten() throws IOException {
+        Csv table = files("a=1/site=hid/0.csv", "a=2/site=hId/0.csv");
+        assertEquals(
+                List.of("x", "a", "site=hid", "site=hId"),
+                table.read().metadata().encoding().featureNames());
+    }
+
+    @Test
+    void aFileToPredictTakesTheColumnsThatItLacksFromItsFolders() throws IOException {
+        var encoding = files("site=a/0.csv", "site=b/0.csv").read().metadata().encoding();
+        assertArrayEquals(
+                new float[] {0, 1},
+                Arrays.copyOfRange(NewRows.of(encoding, folder.resolve("site=b/0.csv")).features, 1, 3));
     }
 }

@@ -2,14 +2,19 @@ package grapevine.data;
 
 import static grapevine.data.TableWriters.stored;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.tables.loading.NewRows;
 import grapevine.fixtures.StandardError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +64,11 @@ class SummaryRowsTest {
                 EAST + WEST + "Total,99,999\nAverage,9,99\n", // which were not updated
                 EAST + WEST + "Std. Dev.,3.6,25.5\nTotal,78,630\n",
                 "Total,78,630\n" + EAST + WEST,
+                EAST + WEST
+                        + "count,12,12\nmean,6.5,52.5\nmin,1,10\n25%,3.75,37.5\n50%,6.5,52.5\n75%,9.25,67.5\nmax,12,95\n",
+                EAST + WEST + "Mean,6.5,52.5\nSEM,1.04,7.37\nCV %,55.5,48.6\n",
+                EAST + "East Count,6,6\n" + WEST + "West Count,6,6\n",
+                EAST + "East Ergebnis,21,210\n" + WEST + "West Ergebnis,57,420\nGesamtergebnis,78,630\n",
                 EAST + "Subtotal,21,210\n" + WEST + "Subtotal,57,420\n",
                 "Total East,21,210\n" + EAST + "Total West,57,420\n" + WEST,
                 EAST + "East Average,3.5,35\n" + WEST + "West Average,9.5,70\nGrand Average,6.5,52.5\n")) {
@@ -119,8 +129,112 @@ class SummaryRowsTest {
         Path other = Files.writeString(folder.resolve("other.csv"), HEAD + EAST + "Total,21,210\n" + WEST);
         Dataset data = csv(HEAD + EAST + WEST).test(other).read();
         assertEquals(12, data.test().size());
-        List<String> told = StandardError.linesOf(() ->
-                assertEquals(13, NewRows.labelled(data.metadata().encoding(), other, List.of(), false).labels.length));
+        List<String> told = StandardError.linesOf(() -> assertEquals(
+                13, NewRows.labelled(data.metadata().encoding(), other, List.of(), false, false).labels.length));
         assertTrue(told.toString().contains("what looks like a summary in line 8"), told.toString());
+    }
+
+    @Test
+    void theNameMayFollowColumnsOfNumbers() throws IOException {
+        String rows = HEAD + EAST + "East Total,21,210\n" + WEST + "West Total,57,420\n";
+        String moved = rows.replaceAll("(?m)^(.*),(.*),(.*)", "$2,$3,$2,$1").replaceFirst("area", "size");
+        assertEquals(12, rows(csv(moved).read()));
+        Dataset average =
+                csv(moved.replaceAll(".*Total\n", "") + "3,40,3,Average\n").read();
+        assertEquals(List.of(13, List.of()), List.of(rows(average), about(average)));
+    }
+
+    @Test
+    void theSummariesOfParquetAndJsonAreNamed() throws IOException, SQLException {
+        String rows = EAST + "East Total,21,210\n" + WEST;
+        Path parquet = TableWriters.parquet(
+                folder.resolve("t.parquet"), "FROM '" + csv(HEAD + rows).file() + "'");
+        Path json = Files.writeString(
+                folder.resolve("t.jsonl"),
+                rows.replaceAll("(.*),(.*),(.*)", "{\"plot\":\"$1\",\"area\":$2,\"label\":$3}"));
+        for (Path file : List.of(parquet, json))
+            assertTrue(about(new Csv(file, "label").read())
+                    .toString()
+                    .contains(" 7 is read as an example, such as East Total"));
+    }
+
+    @Test
+    void subtotalsWithoutANameAreNamed() throws IOException {
+        assertEquals(
+                List.of(
+                        "warning: what looks like a summary in line 8, 15 is read as an example, such as a sum of the rows"
+                                + " above it; remove it if it is none"),
+                about(csv(HEAD + EAST + ",21,210\n" + WEST + ",57,420\n")
+                        .leaveOut("plot")
+                        .read()));
+    }
+
+    @Test
+    void smallNumbersThatAddUpByChanceAreExamples() throws IOException {
+        Random random = new Random(0);
+        for (int table = 0; table < 200; table++) {
+            StringBuilder text = new StringBuilder("a,b,c,label\n");
+            for (int cell = 1; cell <= 120; cell++)
+                text.append(random.nextInt(2 + table % 10) - table % 3).append(cell % 4 == 0 ? '\n' : ',');
+            assertEquals(List.of(), about(csv(text.toString()).read()), text.toString());
+        }
+    }
+
+    private CsvTexts texts(List<String> lines) throws IOException {
+        Path file = Files.write(Files.createTempFile(folder, "t", ".csv"), lines);
+        Path test = Files.write(Files.createTempFile(folder, "t", ".csv"), notes(1));
+        return new Csv(file, "label").clients("site").test(test).texts("text");
+    }
+
+    private static List<String> notes(int place, String... more) {
+        List<String> lines = new ArrayList<>(List.of("text,site,label"));
+        for (int k = 0; k < 20; k++) lines.add("note " + k + ",s" + k % 2 + ",c" + k / 2 % 2);
+        lines.addAll(place, List.of(more));
+        return lines;
+    }
+
+    @Test
+    void whetherATextIsAnExampleDoesNotDependOnItsPlace() throws IOException {
+        for (int place : List.of(21, 20, 1)) {
+            assertEquals(
+                    22,
+                    texts(notes(place, "Total,s0,c1", "Mean,s1,c0"))
+                            .texts()
+                            .train()
+                            .size());
+            assertEquals(
+                    20,
+                    texts(notes(place, "---,---,---", "[words],-,-"))
+                            .texts()
+                            .train()
+                            .size());
+        }
+        assertEquals(
+                20,
+                texts(notes(21, "Total,,", "Source: a survey")).texts().train().size());
+        assertEquals(List.of(), texts(notes(1)).couplings());
+        assertEquals(
+                List.of(Coupling.Kind.SELECTION),
+                texts(notes(1)).legacy(true).couplings().stream()
+                        .map(Coupling::kind)
+                        .toList());
+    }
+
+    @Test
+    void textsWithoutAHeaderMayHaveNoTitle() throws IOException {
+        Csv table = texts(notes(1, "A title").subList(1, 22)).table().columns("text", "site", "label");
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> table.texts("text")
+                        .texts())
+                .getMessage()
+                .contains("skipLines(lines)"));
+    }
+
+    @Test
+    void totalsAmongTextsAreNamedButNoSentenceIs() throws IOException {
+        List<String> lines = notes(11, "sum of these,Total,c0");
+        lines.add("sum of those,Total,c1");
+        CsvTexts totals = texts(lines), sentence = texts(notes(21, "what is my total,s0,c1"));
+        assertTrue(StandardError.linesOf(totals::texts).toString().contains("summary in line 12, 23"));
+        assertEquals(List.of(), StandardError.linesOf(sentence::texts));
     }
 }

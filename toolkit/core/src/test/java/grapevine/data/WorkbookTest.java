@@ -46,7 +46,7 @@ class WorkbookTest {
         List<String> classes = data.numeric() ? List.of() : data.classes();
         assertEquals(
                 "the values of merged cells",
-                NewRows.labelled(data.metadata().encoding(), harvest.file(), classes, true)
+                NewRows.labelled(data.metadata().encoding(), harvest.file(), classes, true, false)
                         .dependences
                         .get(0)
                         .what());

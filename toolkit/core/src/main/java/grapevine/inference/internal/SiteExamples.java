@@ -57,17 +57,21 @@ public record SiteExamples(Dataset data, String summary, List<String> notCovered
                 "data(file) needs a plan for the rows of a table, got one for " + input
                         + "; in a cell, data(source) takes other examples");
         String name = String.valueOf(file.getFileName());
-        NewRows rows = rows(model, file, privacy != Privacy.NONE);
+        NewRows rows = rows(model, file, privacy);
         List<String> notCovered = new ArrayList<>();
         for (RowDependence dependence : rows.dependences) notCovered.add(notCovered(name, dependence, privacy));
         Samples all = samples(model, rows);
         Parts parts;
-        if (test != null) parts = new Parts(all, samples(model, rows(model, test, false)), false);
+        if (test != null) parts = new Parts(all, samples(model, rows(model, test, Privacy.NONE)), false);
         else {
             require(all.size() >= LEAST_ROWS, name + " needs at least " + LEAST_ROWS + " rows, got " + all.size());
             parts = privacy == Privacy.ENFORCED ? Parts.byContent(name, all, seed) : Parts.byPosition(all, seed);
             if (privacy == Privacy.REPORTED) notCovered.add(splitByPosition("row"));
         }
+        if (privacy == Privacy.REPORTED)
+            notCovered.add(
+                    "Epsilon does not cover the choice of rows that are skipped as units or totals, which depends on"
+                            + " their places as in Grapevine 0.4.0; start a new study to have it covered.");
         return new SiteExamples(dataset(model, name, parts.train, parts.test), parts.summary(name, "row"), notCovered);
     }
 
@@ -149,9 +153,10 @@ public record SiteExamples(Dataset data, String summary, List<String> notCovered
                 : model.output().classes();
     }
 
-    private static NewRows rows(ModelDescription model, Path file, boolean dependences) {
+    private static NewRows rows(ModelDescription model, Path file, Privacy privacy) {
         require(Files.isRegularFile(file), "data(file) needs a file, got " + file);
-        return NewRows.labelled(model.input().table(), file, classes(model), dependences);
+        return NewRows.labelled(
+                model.input().table(), file, classes(model), privacy != Privacy.NONE, privacy == Privacy.ENFORCED);
     }
 
     private static Samples samples(ModelDescription model, NewRows rows) {

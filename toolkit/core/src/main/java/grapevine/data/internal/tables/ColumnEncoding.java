@@ -140,6 +140,13 @@ public record ColumnEncoding(
                 type == Type.DATE ? ParsedColumn.dates(text, format, this) : ParsedColumn.numbers(text, format, this);
         if (!parsed.times.isEmpty() && parsed.times.cardinality() < parsed.valid)
             report.note("warning: {} has both dates and times without a date, which count as 1 January 1970", name);
+        if (parsed.unclearTime(parsed.fullTimes()) >= 0)
+            report.note("warning: {} has times with and without seconds; 18:30 counts as 18.5 hours", name);
+        if (text.duration != null)
+            report.note(
+                    "warning: read {} in " + text.duration.name().toLowerCase(Locale.ROOT)
+                            + "; the unit of the training rows is unknown",
+                    name);
         boolean bare = parsed.bare == parsed.valid;
         if (bare && !unit.isEmpty() && (!text.typed || unit.equals("%")))
             report.note("read {} in " + unit + ", like the training rows", name);

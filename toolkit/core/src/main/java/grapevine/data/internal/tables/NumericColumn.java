@@ -73,7 +73,8 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
     /** The message about the first of the rarer kind, if there are both dates and times without a date. */
     Optional<String> mixedScales() {
         int times = parts.stream().mapToInt(part -> part.times.cardinality()).sum();
-        if (times == 0 || times == valid()) return Optional.empty();
+        if (times == 0) return Optional.empty();
+        if (times == valid()) return unclearTime();
         boolean dates = 2 * times <= valid();
         return parts.stream()
                 .flatMap(part -> IntStream.range(0, part.values.length)
@@ -85,6 +86,20 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
                                 "correct it, or call " + Cells.call("missingIn", part.text.name(), part.text.cell(row))
                                         + " if it marks a gap")))
                 .findFirst();
+    }
+
+    private Optional<String> unclearTime() {
+        List<String> full =
+                parts.stream().flatMap(part -> part.fullTimes().stream()).toList();
+        for (ParsedColumn part : parts) {
+            int row = part.unclearTime(full);
+            if (row >= 0)
+                return Optional.of(part.text.problem(
+                        row,
+                        "hours, minutes and seconds like other rows",
+                        "write it as 0:" + part.text.cell(row) + " or " + part.text.cell(row) + ":00"));
+        }
+        return Optional.empty();
     }
 
     public void report(Report report, String remedy) {

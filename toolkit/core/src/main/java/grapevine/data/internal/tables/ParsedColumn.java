@@ -3,9 +3,11 @@ package grapevine.data.internal.tables;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** An attempt to read all cells of a column as numbers or as dates, with the cells that did not fit. */
@@ -13,7 +15,8 @@ public final class ParsedColumn {
     /** A cell of Excel that is shown as a time and has more days is a date, from the year 1927 on. */
     public static final int LONGEST_TIME = 10_000;
 
-    private static final int SUMMARY_ROWS = 3; // at the end, among which a sum without a name is looked for
+    /** So many rows at the end are searched for a sum without a name. */
+    public static final int SUMMARY_ROWS = 3;
 
     final TextColumn text;
 
@@ -179,6 +182,32 @@ public final class ParsedColumn {
                 values[row] -= (double) zero;
                 times.set(row);
             } else if (Math.abs(values[row]) <= 2 && DateParser.isTime(cell.text())) times.set(row);
+    }
+
+    /** The times that have hours, minutes and seconds. */
+    List<String> fullTimes() {
+        return timesLike("\\d\\d?:\\d\\d:[\\d.]+");
+    }
+
+    /**
+     * The first row like 18:30 if it may be minutes and seconds beside these {@link #fullTimes}; else -1. A clock that omits
+     * zero seconds writes two digits for all hours, and the same hours in both forms.
+     */
+    int unclearTime(List<String> full) {
+        List<String> brief = timesLike("\\d\\d?:\\d\\d");
+        if (full.isEmpty() || brief.isEmpty()) return -1;
+        String latest = Collections.max(full);
+        boolean clock = full.stream().allMatch(time -> time.charAt(2) == ':')
+                && 2 * brief.stream().filter(time -> time.compareTo(latest) < 0).count() >= brief.size();
+        return clock ? -1 : text.rowsWith(brief.get(0)::equals).nextSetBit(0);
+    }
+
+    private List<String> timesLike(String form) {
+        return times.isEmpty()
+                ? List.of()
+                : text.cells().stream()
+                        .filter(Pattern.compile(form).asMatchPredicate())
+                        .toList();
     }
 
     private static ParsedColumn inBestOrder(TextColumn text, CellFormat format, ColumnEncoding like) {

@@ -11,11 +11,10 @@ package grapevine.data.internal.tables;
 public record RowDependence(String what, String remedy, boolean unusual) {
     public static final RowDependence
             MERGED_CELLS = new RowDependence("the values of merged cells", "give each row its own values", false),
-            QUOTES =
-                    new RowDependence("the meaning of quotes", "remove the quotes that do not enclose one cell", false),
-            SKIPPED_ROWS =
+            QUOTES = new RowDependence("the meaning of quotes", "remove the quotes that do not enclose one cell", true),
+            TITLES =
                     new RowDependence(
-                            "the choice of rows that are skipped as titles, units or totals",
-                            "remove such rows, and move examples that look like them to the middle of the file",
-                            false);
+                            "the choice of rows that are skipped as titles",
+                            "remove the titles, or begin the file with a full row",
+                            true);
 }

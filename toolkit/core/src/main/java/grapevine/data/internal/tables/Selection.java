@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param earlier whether the cells are read as release 0.4.0 did
  * @param elsewhere the columns that the file need not have, since its folders give them
  * @param advice which messages may name options
+ * @param labels if no row may decide whether another is read, the cells that may be an example's label; otherwise null
  */
 public record Selection(
         String label,
@@ -29,24 +31,26 @@ public record Selection(
         Totals totals,
         boolean earlier,
         List<String> elsewhere,
-        Advice advice) {
+        Advice advice,
+        Predicate<String> labels) {
 
     /** Which summary rows are skipped. */
     public enum Totals {
         NONE,
-        /** Only a last one. Others get a warning, so that no row decides whether another is read. */
+        /** Only a last one. Others get a warning. */
         LAST,
         ALL
     }
 
     /** Some columns of rows to which no options apply. */
     public Selection(String label, List<String> needed, List<String> optional, Totals totals) {
-        this(label, needed, optional, null, totals, false, List.of(), Advice.NONE);
+        this(label, needed, optional, null, totals, false, List.of(), Advice.NONE, null);
     }
 
     /** Some columns of the table that has these options. */
     public static Selection of(TableOptions options, List<String> needed, List<String> optional, Advice advice) {
-        return new Selection(options.label(), needed, optional, null, Totals.ALL, options.earlier(), List.of(), advice);
+        return new Selection(
+                options.label(), needed, optional, null, Totals.ALL, options.earlier(), List.of(), advice, null);
     }
 
     /** The columns for training. One of several files need not have those that are left out. */
@@ -67,12 +71,18 @@ public record Selection(
                 Totals.ALL,
                 options.earlier(),
                 List.of(),
-                Advice.ALL);
+                Advice.ALL,
+                null);
     }
 
     /** The same for a file whose folders give these columns. */
     public Selection besides(List<String> columns) {
-        return new Selection(label, needed, optional, leaveOut, totals, earlier, columns, advice);
+        return new Selection(label, needed, optional, leaveOut, totals, earlier, columns, advice, labels);
+    }
+
+    /** The same if each row is read or skipped by its own cells, as differential privacy needs it. */
+    public Selection rowByRow(Predicate<String> mayBeLabel) {
+        return new Selection(label, needed, optional, leaveOut, Totals.LAST, earlier, elsewhere, advice, mayBeLabel);
     }
 
     /** Whether the cells of a column with this name are wanted. */

@@ -1,12 +1,14 @@
 package grapevine.data.internal.tables;
 
 import grapevine.core.Quoted;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -39,6 +41,12 @@ public final class TextColumn {
 
     /** The day, counted from 1970, at which its times of 24 hours or more begin; 0 if it has none. */
     public long timeZero;
+
+    /** What its cells count if they are durations that are not yet written in seconds; otherwise null. */
+    public TimeUnit duration;
+
+    /** Whether its cells are durations that {@link #toSeconds} has written. */
+    public boolean inSeconds;
 
     /** The separator of its file; empty for a table in memory. */
     public String separator = "";
@@ -80,6 +88,18 @@ public final class TextColumn {
         chunks.addAll(next.chunks);
         size = next.size;
         characters = next.characters;
+    }
+
+    /** Writes durations as 1.5 s, so that files agree whatever they count. */
+    public void toSeconds() {
+        if (duration == null) return;
+        BigDecimal step = BigDecimal.valueOf(duration.toNanos(1), 9);
+        rewrite((cell, row) -> cell.isEmpty()
+                ? cell
+                : new BigDecimal(cell).multiply(step).stripTrailingZeros().toPlainString() + " s");
+        duration = null;
+        inSeconds = typed = true;
+        tableDecimal = '.';
     }
 
     void add(String cell) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The cells of one file or table as text, by column. */
 public final class TextTable {
@@ -36,9 +37,6 @@ public final class TextTable {
 
     /** How its reader let rows depend on each other. */
     public final List<RowDependence> dependences = new ArrayList<>();
-
-    /** The labels of the rows that are skipped or kept depending on the rows around them. */
-    public final List<String> doubtfulLabels = new ArrayList<>();
 
     /** The encoding in which its file was read since it is not UTF-8; otherwise null. */
     public Charset guessedCharset;
@@ -73,10 +71,11 @@ public final class TextTable {
         }
     }
 
-    /** Appends a column that has this cell in all rows so far. */
+    /** Appends a column that has the name of a folder in all rows so far. Its writer kept the words apart. */
     public void addColumn(String column, String cell, boolean stored) {
         int c = names.size();
         widen(List.of(column));
+        columns[c].declared = Declared.LOOSE_TEXT;
         if (!stored) skip(c);
         for (int row = 0; row < (stored ? rows : Math.min(rows, sampledRows[c])); row++)
             (stored ? columns[c] : samples[c]).add(cell);
@@ -184,6 +183,11 @@ public final class TextTable {
         }
     }
 
+    /** See {@link TextColumn#toSeconds}. */
+    public void durationsToSeconds() {
+        for (TextColumn column : columns) column.toSeconds();
+    }
+
     /** The position of a column, or -1. The empty name means the first column without a name. */
     public int find(String column) {
         if (positions.containsKey(column)) return positions.get(column);
@@ -206,6 +210,11 @@ public final class TextTable {
     /** The line of a row in its file. */
     public long line(int row) {
         return lines[row];
+    }
+
+    /** Such as "line 3, 8". */
+    public String listed(Stream<Long> some) {
+        return unit + " " + Cells.listed(some.sorted().map(String::valueOf).toList());
     }
 
     public String name() {

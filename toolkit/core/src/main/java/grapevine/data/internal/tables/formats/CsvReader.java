@@ -128,7 +128,7 @@ final class CsvReader {
         }
         table.finish(layout.separator());
         List<String> titles = sniffer.titles(layout);
-        if (!titles.isEmpty() && named.isEmpty()) table.dependences.add(RowDependence.SKIPPED_ROWS);
+        if (!titles.isEmpty() && (named.isEmpty() || !dialect.hasHeader())) table.dependences.add(RowDependence.TITLES);
         if (!titles.isEmpty())
             input.guess(
                     "skipped " + Cells.count(titles.size(), "line") + " above the table, from \""

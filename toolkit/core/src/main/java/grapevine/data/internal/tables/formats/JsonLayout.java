@@ -41,6 +41,21 @@ record JsonLayout(Shape shape, String key, List<String> columns) {
         return json.nextToken() == null ? outline.layout(name) : new JsonLayout(Shape.LINES, null, null);
     }
 
+    /** The columns that list their values in a leading schema, as in pandas' orient "table". */
+    static Set<String> categories(JsonParser json) throws IOException {
+        Set<String> columns = new HashSet<>();
+        if (!"schema".equals(json.nextFieldName())) return columns;
+        String column = null;
+        while (json.nextToken() != null && json.getParsingContext().getNestingDepth() > 1) {
+            if (json.currentToken() == JsonToken.END_OBJECT) column = null;
+            else if (json.currentToken() == JsonToken.VALUE_STRING && "name".equals(json.currentName()))
+                column = Cells.strip(json.getText());
+            else if (column != null && "enum".equals(json.currentName())) columns.add(column);
+            TypedRows.requireWidth("a schema", columns.size());
+        }
+        return columns;
+    }
+
     /** What the values of the outer object are. */
     private static final class Outline {
         private final Set<String> needed = new HashSet<>();

@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables.formats;
 
 import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.Declared;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.TextTable;
 import java.io.IOException;
@@ -36,14 +37,19 @@ final class JsonTableReader {
             JsonParsers parsers = new JsonParsers(input, charset);
             JsonLayout layout =
                     parsers.read(false, (json, text) -> JsonLayout.of(json, input.name(), input.selection()));
-            TextTable table = new JsonTableReader(input, new JsonRows(parsers, layout)).read(layout.columns());
+            Set<String> categories =
+                    "data".equals(layout.key()) && !input.selection().earlier()
+                            ? parsers.read(false, (json, text) -> JsonLayout.categories(json))
+                            : Set.of();
+            TextTable table =
+                    new JsonTableReader(input, new JsonRows(parsers, layout)).read(layout.columns(), categories);
             if (layout.key() != null && layout.columns() == null)
                 input.note("read the rows under the key " + Cells.shown(layout.key()));
             return table;
         });
     }
 
-    private TextTable read(List<String> given) throws IOException {
+    private TextTable read(List<String> given, Set<String> categories) throws IOException {
         Dialect dialect = input.dialect();
         rows.forEach(this::survey);
         if (count == 0) throw new IllegalArgumentException(name + " needs at least 1 row, got none");
@@ -70,6 +76,8 @@ final class JsonTableReader {
                 typed.add(number, row, (double) added / (double) count);
             });
             typed.declareTexts();
+            for (int c = 0; c < names.size(); c++)
+                if (categories.contains(names.get(c))) typed.declare(c, Declared.CATEGORIES);
             return typed.finish("give each value a key of its own");
         }
     }

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** Finds the columns of a Parquet file, named and ordered as pandas would write them into a CSV file. */
 final class ParquetColumns {
@@ -23,8 +24,9 @@ final class ParquetColumns {
      * @param name empty for an index without a name
      * @param position in the file, from 1
      * @param type as DuckDB calls it
+     * @param duration what its integers count if they are durations; otherwise null
      */
-    record Column(String name, int position, String type, boolean index, boolean categorical) {
+    record Column(String name, int position, String type, boolean index, boolean categorical, TimeUnit duration) {
 
         boolean isNumber() {
             return type.matches("U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL\\([\\d, ]*\\)");
@@ -61,6 +63,11 @@ final class ParquetColumns {
                 "SELECT decode(value) FROM parquet_kv_metadata(" + path + ") WHERE key = 'pandas'::BLOB")) {
             if (pandas.next()) describe(pandas.getString(1), described, index);
         }
+        Map<Integer, TimeUnit> durations;
+        try (ResultSet arrow = sql.executeQuery(
+                "SELECT decode(value) FROM parquet_kv_metadata(" + path + ") WHERE key = 'ARROW:schema'::BLOB")) {
+            durations = arrow.next() ? ArrowSchema.durations(arrow.getString(1)) : Map.of();
+        }
         List<Column> columns = new ArrayList<>();
         try (ResultSet types = sql.executeQuery("DESCRIBE SELECT * FROM " + rows(path))) {
             while (types.next()) {
@@ -71,7 +78,8 @@ final class ParquetColumns {
                         columns.size() + 1,
                         types.getString("column_type"),
                         index.contains(name),
-                        String.valueOf(about.get("pandas_type")).equals("\"categorical\"")));
+                        String.valueOf(about.get("pandas_type")).equals("\"categorical\""),
+                        types.getString("column_type").equals("BIGINT") ? durations.get(columns.size()) : null));
             }
         }
         columns.sort(

@@ -79,6 +79,7 @@ record ParquetReader(TableInput input) {
             Report report = new Report();
             for (int c : stored) {
                 Column column = columns.get(c);
+                table.column(c).duration = column.duration();
                 if (column.categorical()) rows.declare(c, Declared.CATEGORIES);
                 else if (column.isText()) rows.declare(c, Declared.TEXT);
                 if (column.unusable() != null)

@@ -1,7 +1,9 @@
 package grapevine.data.internal.tables.formats;
 
 import grapevine.data.internal.tables.CellFormat;
+import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ParsedColumn;
+import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextColumn;
 import grapevine.data.internal.tables.TextTable;
 import java.math.BigDecimal;
@@ -9,10 +11,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 
@@ -21,32 +25,56 @@ import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
  * too, so a row is a sure summary only if its numbers bear the name out, in all rows of that name.
  */
 final class SummaryRows {
-    private static final int NAMING_COLUMNS = 3, CHECKED_COLUMNS = 5, MAX_REMEMBERED = 10_000, MIN_ROWS = 10;
+    private static final int NAMING_COLUMNS = 3,
+            CHECKED_COLUMNS = 5,
+            MAX_REMEMBERED = 10_000,
+            MIN_ROWS = 10,
+            HEAD = 20,
+            SAMPLE = 2000;
 
     /** These names are rarely values, so they count for something without their numbers. */
-    private static final Pattern TELLING = Pattern.compile("(.* )?(sub)?totals?|sum|mean|average");
+    private static final Pattern
+            TELLING = Pattern.compile("(\\S+ )?(sub)?totals?|sum|mean|average|(gesamt|zwischen)(summe|ergebnis)"),
+            LONG_TOTAL = Pattern.compile(".* (Subt|T)otals?:?|.* (SUB)?TOTALS?:?");
 
     /** The rows that are summaries, and those that may be. */
-    record Found(BitSet sure, BitSet doubtful) {}
+    private record Found(BitSet sure, BitSet doubtful) {}
 
     /** Examples from one row up to another, which is not included. */
     private record Block(int from, int to, int column, Statistic statistic) {}
 
     private final TextTable table;
+    private final TableInput input;
     private final Map<String, Optional<Statistic>> statistics = new HashMap<>();
     private final Map<String, List<Integer>> rowsByName = new LinkedHashMap<>();
     private final BitSet named = new BitSet();
+
+    /** The names beyond the first columns, where they are more likely values. */
+    private final Set<String> far = new HashSet<>();
+
     private final List<double[]> numbers = new ArrayList<>();
     private final Map<Block, double[]> ofAllRows = new HashMap<>();
 
-    SummaryRows(TextTable table) {
+    private SummaryRows(TextTable table, TableInput input) {
         this.table = table;
+        this.input = input;
+    }
+
+    /** Null unless the table has labels, and may have summaries. */
+    static SummaryRows of(TextTable table, TableInput input) {
+        Selection selection = input.selection();
+        boolean labelled = (selection.needed().contains(selection.label()) && table.find(selection.label()) >= 0)
+                || Cells.find(selection.elsewhere(), selection.label()) >= 0;
+        boolean searched = selection.totals() != Selection.Totals.NONE
+                && !selection.earlier()
+                && input.dialect().skipLines() == null;
+        return labelled && searched ? new SummaryRows(table, input) : null;
     }
 
     /** Sees the next row of the table, for the names in columns that are not stored. */
     void watch(String[] row) {
         for (int c = 0; c < Math.min(namingColumns(), row.length); c++)
-            if (!table.stores(c)) look(row[c], table.rows());
+            if (!table.stores(c) && !row[c].endsWith("%")) look(row[c], table.rows());
     }
 
     private int namingColumns() {
@@ -65,24 +93,56 @@ final class SummaryRows {
                 .orElse(null);
     }
 
-    /** Searches the complete table, below which a total may have been skipped already. */
-    Found find(boolean totalBelow) {
-        for (int c = 0; c < namingColumns(); c++) {
-            int row = 0;
-            for (TextColumn.Cursor cell = table.column(c).cursor(); cell.advance(); row++)
-                if (mayBeName(cell)) look(cell.text(), row);
+    /**
+     * Searches the complete table, below which a total may have been skipped already. Returns the sure summaries if the
+     * caller {@code skips} them, and warns of all others.
+     */
+    BitSet sift(boolean totalBelow, boolean skips) {
+        Found found = find(totalBelow);
+        BitSet doubtful = found.doubtful();
+        if (!skips) doubtful.or(found.sure());
+        doubtful.or(unnamedSums());
+        if (!doubtful.isEmpty())
+            input.note("warning: what looks like a summary in "
+                    + table.listed(doubtful.stream().mapToObj(table::line)) + " is read as an example, such as "
+                    + name(doubtful.nextSetBit(0)) + "; remove it if it is none");
+        return skips ? found.sure() : new BitSet();
+    }
+
+    /** Looks at the first columns, and at further ones until as many had words. */
+    private void findNames() {
+        for (int c = 0, words = 0; c < table.names().size() && words < NAMING_COLUMNS; c++) {
+            boolean hasWords = table.stores(c) && !isNumbers(c, HEAD);
+            if (hasWords) words++;
+            if (!hasWords && c >= NAMING_COLUMNS) continue;
+            int row = 0, last = -2;
+            for (TextColumn.Cursor cell = table.column(c).cursor(); cell.advance(); row++) {
+                if (!mayBeName(cell, last == row - 1) || statistic(cell.text()) == null) continue;
+                if (c >= NAMING_COLUMNS && !rowsByName.containsKey(cell.text())) far.add(cell.text());
+                look(cell.text(), row);
+                last = row;
+            }
         }
+        rowsByName.replaceAll((name, rows) -> rows.stream().distinct().sorted().toList());
+    }
+
+    private Found find(boolean totalBelow) {
+        findNames();
         rowsByName.values().removeIf(rows -> rows.size() > 1 && (3L * rows.size() > table.rows() || adjoin(rows)));
         Found found = new Found(new BitSet(), new BitSet());
         if (rowsByName.isEmpty()) return found;
         rowsByName.values().forEach(rows -> rows.forEach(named::set));
         if (2 * named.cardinality() > table.rows() && named.cardinality() > MIN_ROWS) return found; // names of examples
-        readNumbers();
+        readNumbers(table.rows());
         List<String> fitting = rowsByName.keySet().stream()
                 .filter(name -> rowsByName.get(name).stream().allMatch(row -> bearsOut(row, statistic(name))))
                 .toList();
-        // Max may be the oldest person, so only sums and means stand alone.
-        for (String name : fitting) if (isSumOrMean(name)) rowsByName.get(name).forEach(found.sure()::set);
+        // Max may be the oldest person, so only sums, means and the statistics of several groups stand alone.
+        List<Statistic> alone = Arrays.stream(Statistic.values())
+                .filter(one -> one == Statistic.TOTAL || one == Statistic.MEAN || isOfGroups(one, fitting))
+                .toList();
+        for (String name : fitting)
+            if (alone.contains(statistic(name))) rowsByName.get(name).forEach(found.sure()::set);
         for (String name : fitting)
             if (rowsByName.get(name).stream().allMatch(row -> isBesideSummary(row, found, totalBelow))
                     || (rowsByName.get(name).size() == 1 && isAtEdgeWith(fitting, name)))
@@ -91,8 +151,14 @@ final class SummaryRows {
         return found;
     }
 
-    private boolean isSumOrMean(String name) {
-        return statistic(name) == Statistic.TOTAL || statistic(name) == Statistic.MEAN;
+    /** Whether several names have this statistic, such as "East Count" and "West Count", and all are borne out. */
+    private boolean isOfGroups(Statistic statistic, List<String> fitting) {
+        List<String> names = rowsByName.keySet().stream()
+                .filter(name -> statistic(name) == statistic)
+                .toList();
+        return names.size() > 1
+                && Set.copyOf(fitting).containsAll(names)
+                && (numbers.size() > 1 || statistic == Statistic.COUNT);
     }
 
     /** Whether only named rows lie between this one and a sure summary. */
@@ -110,10 +176,10 @@ final class SummaryRows {
     }
 
     /** Spares the cells of numbers a string each. */
-    private static boolean mayBeName(TextColumn.Cursor cell) {
+    private static boolean mayBeName(TextColumn.Cursor cell, boolean belowName) {
         if (cell.to - cell.from > Statistic.LONGEST_NAME) return false;
         for (int at = cell.from; at < cell.to; at++) if (cell.bytes[at] >= 'A') return true;
-        return false;
+        return belowName;
     }
 
     /** A name that follows itself is a category. */
@@ -126,7 +192,7 @@ final class SummaryRows {
     private void judgeByName(Found found, boolean totalBelow) {
         int footer = named.previousClearBit(table.rows() - 1) + 1;
         rowsByName.forEach((name, rows) -> {
-            if (rows.size() == 1 && rows.get(0) >= footer && isTelling(name))
+            if (rows.size() == 1 && rows.get(0) >= footer && isTelling(name) && !far.contains(name))
                 found.sure().set(rows.get(0));
         });
         rowsByName.forEach((name, rows) -> {
@@ -135,6 +201,7 @@ final class SummaryRows {
                     && isTelling(name)
                     && statistic(name) == Statistic.TOTAL
                     && (Statistic.words(name).get(0).startsWith("sub")
+                            || (numbers.isEmpty() && MIN_ROWS * rows.size() <= table.rows())
                             || 2
                                             * rows.stream()
                                                     .filter(one -> bearsOut(one, Statistic.TOTAL))
@@ -145,17 +212,63 @@ final class SummaryRows {
         found.doubtful().andNot(found.sure());
     }
 
-    private static boolean isTelling(String name) {
-        return TELLING.matcher(String.join(" ", Statistic.words(name))).matches();
+    private boolean isTelling(String name) {
+        return (!far.contains(name) || statistic(name) == Statistic.TOTAL)
+                && (TELLING.matcher(String.join(" ", Statistic.words(name))).matches()
+                        || LONG_TOTAL.matcher(name).matches());
     }
 
-    private void readNumbers() {
-        for (int c = 0; c < table.names().size() && numbers.size() < CHECKED_COLUMNS; c++) {
-            if (!table.stores(c)
-                    || !ParsedColumn.numbers(table.column(c).head(100), CellFormat.AUTO, null)
-                            .isMostlyValid()) continue;
-            numbers.add(ParsedColumn.numbers(table.column(c), CellFormat.AUTO, null).values);
+    private boolean isNumbers(int column, int rows) {
+        return ParsedColumn.numbers(table.column(column).head(rows), CellFormat.AUTO, null)
+                .isMostlyValid();
+    }
+
+    private void readNumbers(int rows) {
+        numbers.clear();
+        for (int c = 0; c < table.names().size() && numbers.size() < CHECKED_COLUMNS; c++)
+            if (table.stores(c) && isNumbers(c, 100))
+                numbers.add(ParsedColumn.numbers(table.column(c).head(rows), CellFormat.AUTO, null).values);
+    }
+
+    /** Subtotals without a name. The first must be among the first rows; the columns themselves warn of a sum at the end. */
+    private BitSet unnamedSums() {
+        int rows = Math.min(SAMPLE, table.rows());
+        if (numbers.isEmpty()) readNumbers(rows);
+        int first = sums(rows).nextSetBit(0);
+        if (first < 0 || first >= table.rows() - ParsedColumn.SUMMARY_ROWS) return new BitSet();
+        readNumbers(table.rows());
+        return sums(table.rows());
+    }
+
+    /** The rows that hold the sums of the rows since the last summary, in most columns and hardly by chance. */
+    private BitSet sums(int rows) {
+        BitSet found = new BitSet();
+        double[] sums = new double[numbers.size()], largest = new double[numbers.size()];
+        for (int row = 0, from = 0; row < rows; row++) {
+            int fitting = 0, other = 0;
+            double odds = 1; // grows with the digits that agree, and with the distance from the group's numbers
+            for (int c = 0; c < sums.length; c++) {
+                double value = numbers.get(c)[row], size = Math.abs(value);
+                if (Double.isNaN(value) || value == 0) continue;
+                if (size > largest[c] && isRounded(value, sums[c])) {
+                    fitting++;
+                    odds *= BigDecimal.valueOf(size)
+                                    .stripTrailingZeros()
+                                    .unscaledValue()
+                                    .doubleValue()
+                            * size
+                            / largest[c];
+                } else other++;
+                sums[c] += value;
+                largest[c] = Math.max(largest[c], size);
+            }
+            found.set(row, !named.get(row) && fitting > Math.max(1, other) && odds > (row - from > 2 ? 5e3 : 1e6));
+            if (!found.get(row) && !named.get(row)) continue;
+            from = row + 1;
+            Arrays.fill(sums, 0);
+            Arrays.fill(largest, 0);
         }
+        return found;
     }
 
     /** Whether the row summarises all examples, the group above it, or the group below it. */
@@ -200,11 +313,11 @@ final class SummaryRows {
     }
 
     /** The name that made a row suspect. */
-    String name(int row) {
+    private String name(int row) {
         return rowsByName.entrySet().stream()
                 .filter(entry -> entry.getValue().contains(row))
                 .findFirst()
-                .orElseThrow()
-                .getKey();
+                .map(entry -> Cells.shown(entry.getKey()))
+                .orElse("a sum of the rows above it");
     }
 }

@@ -5,8 +5,12 @@ import com.fasterxml.jackson.core.io.NumberOutput;
 import grapevine.data.internal.tables.Cells;
 import java.math.BigDecimal;
 
-/** A cell of a format that knows its type, with the text that a CSV file would have for it. */
-record TypedCell(String text, Kind kind) {
+/**
+ * A cell of a format that knows its type, with the text that a CSV file would have for it.
+ *
+ * @param written the same with its surrounding spaces
+ */
+record TypedCell(String text, Kind kind, String written) {
     static final TypedCell EMPTY = new TypedCell("", Kind.TEXT);
 
     /** The text of a number has a decimal point. That of an unusable cell says what it is, such as "a list". */
@@ -18,8 +22,13 @@ record TypedCell(String text, Kind kind) {
         UNUSABLE
     }
 
+    TypedCell(String text, Kind kind) {
+        this(text, kind, text);
+    }
+
     static TypedCell of(String text) {
-        return new TypedCell(Cells.strip(text).replace("\r\n", "\n").replace('\r', '\n'), Kind.TEXT);
+        String written = text.replace("\r\n", "\n").replace('\r', '\n');
+        return new TypedCell(Cells.strip(written), Kind.TEXT, written);
     }
 
     /** Programs write the same class as 1 and as 1.0. */

@@ -50,7 +50,7 @@ record WorkbookReader(TableInput input) {
         String place = input.name() + " row " + first.number();
         List<String> names = header.names(named ? grouped(top, survey, first.number(), columns) : top, place);
         TextTable table = input.table(names, "row");
-        if (titles > 0 && !named) table.dependences.add(RowDependence.SKIPPED_ROWS);
+        if (titles > 0 && (!named || !input.dialect().hasHeader())) table.dependences.add(RowDependence.TITLES);
         if (titles > 0)
             input.guess(
                     "skipped " + Cells.count(titles, "row") + " above the table, from \""

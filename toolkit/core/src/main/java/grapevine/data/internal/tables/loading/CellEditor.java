@@ -128,10 +128,12 @@ final class CellEditor {
                 .toList();
         String unit = like != null
                 ? like.unit()
-                : parts.stream()
-                        .flatMap(Part::unitOfUnchangedNumbers)
-                        .findFirst()
-                        .orElse("");
+                : parts.get(0).text.inSeconds
+                        ? "s"
+                        : parts.stream()
+                                .flatMap(Part::unitOfUnchangedNumbers)
+                                .findFirst()
+                                .orElse("");
         for (Part part : parts) part.text.rewrite((cell, row) -> part.corrected(cell, row, unit));
     }
 

@@ -19,6 +19,7 @@ import grapevine.data.internal.tables.TextTable;
 import grapevine.internal.notes.UserNotes;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,10 +79,19 @@ public final class NewRows {
      *
      * @param classes their names; empty if the labels are numbers to predict
      * @param dependences whether to look for {@link #dependences}
+     * @param rowByRow whether no row may decide if another is read
      */
-    public static NewRows labelled(TableEncoding encoding, Path file, List<String> classes, boolean dependences) {
+    public static NewRows labelled(
+            TableEncoding encoding, Path file, List<String> classes, boolean dependences, boolean rowByRow) {
         Report report = new Report();
-        TextTable table = cells(encoding, file, List.of(encoding.label()), report);
+        Selection selection = selection(encoding, List.of(encoding.label()));
+        Map<String, Boolean> known = new HashMap<>();
+        if (rowByRow)
+            selection = selection.rowByRow(
+                    cell -> known.computeIfAbsent(cell, first -> RowDependences.mayBeLabel(cell, encoding, classes)));
+        TextTable table = cells(encoding, file, selection, report);
+        table.column(encoding.label()).toSeconds(); // which are refused, since a plan does not know its target's unit
+
         CellFormat format = format(encoding);
         NewRows rows = new NewRows(
                 encoding, table, report, dependences ? new RowDependences(table, encoding, classes, format) : null);
@@ -91,13 +101,15 @@ public final class NewRows {
 
     private static NewRows read(TableEncoding encoding, Path file, List<String> more) {
         Report report = new Report();
-        return encoded(encoding, cells(encoding, file, more, report), report);
+        return encoded(encoding, cells(encoding, file, selection(encoding, more), report), report);
     }
 
-    private static TextTable cells(TableEncoding encoding, Path file, List<String> more, Report report) {
+    private static TextTable cells(TableEncoding encoding, Path file, Selection selection, Report report) {
         TextTable table = SiteFile.alone(file)
-                .read(encoding.dialect(), selection(encoding, more), MemoryBudget.ofHeap(Advice.NONE), report::note);
-        skipUnits(table, encoding, report);
+                .read(encoding.dialect(), selection, MemoryBudget.ofHeap(Advice.NONE), report::note);
+        for (ColumnEncoding column : encoding.columns())
+            if (!column.unit().isEmpty()) table.column(column.name()).toSeconds();
+        skipUnits(table, encoding, selection.labels() != null, report);
         return table;
     }
 
@@ -136,23 +148,22 @@ public final class NewRows {
     }
 
     /** Skips a first row of units. Further down, such a row is refused, unless corrections make an example of it. */
-    private static void skipUnits(TextTable table, TableEncoding encoding, Report report) {
+    private static void skipUnits(TextTable table, TableEncoding encoding, boolean rowByRow, Report report) {
         if (table.rows() < 2) return;
         CellEdits edits = Objects.requireNonNullElse(encoding.edits(), CellEdits.NONE);
-        List<String> first = units(table, 0, encoding);
-        if (Stream.concat(first.stream(), units(table, 1, encoding).stream())
-                .anyMatch(cell -> edits.columns().stream().anyMatch(column -> edits.mentions(column, cell))))
-            table.dependences.add(RowDependence.SKIPPED_ROWS);
-        if (first.isEmpty()) return;
+        List<String> first = units(table, encoding);
+        boolean corrected = first.stream()
+                .anyMatch(cell -> edits.columns().stream().anyMatch(column -> edits.mentions(column, cell)));
+        if (first.isEmpty() || (rowByRow && corrected)) return;
         table.remove(BitSet.valueOf(new long[] {1}));
         report.note("skipped the units in the first row: " + Cells.listed(first));
     }
 
     /** A row of units has no digit where numbers belong, and two texts there or one in brackets; others give none. */
-    private static List<String> units(TextTable table, int row, TableEncoding encoding) {
+    private static List<String> units(TextTable table, TableEncoding encoding) {
         List<String> cells = encoding.columns().stream()
                 .filter(column -> column.type() != ColumnEncoding.Type.WORDS)
-                .map(column -> table.column(column.name()).cell(row))
+                .map(column -> table.column(column.name()).cell(0))
                 .filter(cell -> !format(encoding).isMissingNumber(cell))
                 .toList();
         if (cells.stream().anyMatch(cell -> cell.matches("[^\\p{L}(\\[]*\\d.*"))) return List.of();

@@ -9,11 +9,11 @@ import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.DateParser;
 import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.ParsedColumn;
+import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.RowDependence;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.TextColumn;
 import grapevine.data.internal.tables.TextTable;
-import grapevine.data.internal.tables.WordColumn;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -45,11 +45,10 @@ final class RowDependences {
         this.classes = classes;
         this.format = format;
         found.addAll(table.dependences);
-        if (table.doubtfulLabels.stream().anyMatch(this::mayBeLabel)) found.add(RowDependence.SKIPPED_ROWS);
+
         if (table.guessedCharset != null) checkCharset();
         if (table.guessedQuotesAsText
-                && !rowsWith(cell -> cell.matches("\".*\"")).isEmpty())
-            found.add(new RowDependence(RowDependence.QUOTES.what(), RowDependence.QUOTES.remedy(), true));
+                && !rowsWith(cell -> cell.matches("\".*\"")).isEmpty()) found.add(RowDependence.QUOTES);
         if (encoding.edits() == null) return;
         for (CellEdits.Edit edit : encoding.edits().all())
             if (!(edit instanceof CellEdits.Replacement) && table.stores(edit.column()))
@@ -75,10 +74,12 @@ final class RowDependences {
     }
 
     /** A row with any other label is skipped or refused, wherever it stands. */
-    private boolean mayBeLabel(String cell) {
+    static boolean mayBeLabel(String cell, TableEncoding encoding, List<String> classes) {
         if (encoding.edits() != null && encoding.edits().mentions(encoding.label(), cell)) return true;
-        if (classes.isEmpty()) return NumberParser.isNumber(cell);
-        return classes.stream().map(WordColumn::key).anyMatch(WordColumn.key(cell)::equals);
+        if (LabelColumn.areNumbers(classes)) return NumberParser.isNumber(cell);
+        return ColumnEncoding.ofWords("", classes, true)
+                        .read(TextColumn.of(List.of(cell)), CellFormat.AUTO, new Report())[0]
+                >= 0;
     }
 
     private void checkDecimalMark(TextColumn text, ColumnEncoding trained) {

@@ -1,26 +1,76 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.core.Records;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.formats.TableFiles;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The names that Hugging Face, Spark, Arrow and Dask give to the pieces of one table, and to their folders. */
 final class Shards {
     private static final Pattern
-            NUMBERED = Pattern.compile("(?<whole>.*?)[-_.]?\\d{3,6}-of-(?<count>\\d{3,6})(?:-\\p{XDigit}+)?"),
-            PART = Pattern.compile("part-(?:[mr]-)?\\d{5}(?:[-.].*)?|part[-.]\\d+\\.(?:parquet|pq)"),
+            NUMBERED =
+                    Pattern.compile("(?<whole>.*?)[-_.]?(?<number>\\d{3,6})-of-(?<count>\\d{3,6})(?:-\\p{XDigit}+)?"),
+            PART =
+                    Pattern.compile(
+                            "part-(?:[mr]-)?\\d{5}(?:[-.].*)?|(?:part[-.]|\\p{XDigit}{32}-)\\d+\\.(?:parquet|pq)|\\d+\\.part"),
+            COUNTED = Pattern.compile("(?<![^/])\\d{4}(?=\\.parquet$)"),
             COLUMN = Pattern.compile("(?<name>[^=]+)=(?<value>.*)"),
-            SPLIT = Pattern.compile("(?i)(?:split|set|subset)=(train(?:ing)?|test(?:ing)?|val(?:id(?:ation)?)?)");
+            PART_NAME = Pattern.compile("(?i)" + SiteFile.WORDS + "|" + SiteFile.MORE_WORDS),
+            FLAG = Pattern.compile("(is[_-]?)?(test|train(ing)?)");
 
-    private Shards() {}
+    private final Set<String> paths;
+
+    /** The values of each key, in lower case. */
+    private final Map<String, Set<String>> values = new LinkedHashMap<>();
+
+    /** Looks at all paths below a folder, since the meaning of some names depends on the others. */
+    Shards(List<String> paths) {
+        this.paths = Set.copyOf(paths);
+        for (String path : paths)
+            for (String folder : SiteFile.folders(path.toLowerCase(Locale.ROOT))) {
+                Matcher column = COLUMN.matcher(folder);
+                if (column.matches())
+                    values.computeIfAbsent(column.group("name"), first -> new HashSet<>())
+                            .add(column.group("value"));
+            }
+    }
+
+    /** Whether a path is like train/0001.parquet, and the count begins at 0000, as that of years or sites does not. */
+    boolean isCounted(String path) {
+        Matcher number = COUNTED.matcher(path);
+        return number.find() && paths.contains(number.replaceFirst("0000"));
+    }
+
+    /** Whether a folder's key is split, or has only values such as train and test. */
+    private boolean isSplit(Matcher column) {
+        String key = column.group("name").toLowerCase(Locale.ROOT);
+        Set<String> all = values.get(key);
+        if (key.matches("split|set|subset"))
+            return PART_NAME.matcher(column.group("value")).matches();
+        return all.size() > 1
+                && all.stream().allMatch(PART_NAME.asMatchPredicate())
+                && all.stream().anyMatch(value -> value.startsWith("train"));
+    }
+
+    /** Whether a column of folders is like is_test=true, or has train and test among other values. */
+    boolean mayMarkTests(String column) {
+        String key = column.toLowerCase(Locale.ROOT);
+        Set<String> all = values.getOrDefault(key, Set.of());
+        return all.containsAll(List.of("train", "test"))
+                || (FLAG.matcher(key).matches()
+                        && (all.equals(Set.of("true", "false")) || all.equals(Set.of("0", "1"))));
+    }
 
     /** Whether a file is named like train-00000-of-00002.parquet or part-00000.csv. */
     static boolean isShard(String file) {
@@ -40,17 +90,17 @@ final class Shards {
     }
 
     /** What a folder says about the site and the part: test for split=test, and nothing for any other column. */
-    static String plain(String folder) {
-        Matcher split = SPLIT.matcher(folder);
-        return split.matches() ? split.group(1) : isColumn(folder) ? "" : folder;
+    String plain(String folder) {
+        Matcher column = COLUMN.matcher(folder);
+        return !column.matches() ? folder : isSplit(column) ? column.group("value") : "";
     }
 
     /** The columns that these folders give, with their cells. */
-    static Map<String, String> columns(List<String> folders) {
+    Map<String, String> columns(List<String> folders) {
         Map<String, String> columns = new LinkedHashMap<>();
         for (String folder : folders) {
             Matcher column = COLUMN.matcher(folder);
-            if (!column.matches() || SPLIT.matcher(folder).matches()) continue;
+            if (!column.matches() || isSplit(column)) continue;
             String value = column.group("value");
             columns.put(
                     decoded(column.group("name")), value.equals("__HIVE_DEFAULT_PARTITION__") ? "" : decoded(value));
@@ -62,6 +112,25 @@ final class Shards {
     private static String decoded(String text) {
         String escaped = text.replace("+", "%2B").replaceAll("%(?!\\p{XDigit}{2})", "%25");
         return Cells.strip(URLDecoder.decode(escaped, StandardCharsets.UTF_8));
+    }
+
+    /** Refuses shards of one table that count differently, or have the same number. */
+    static void requireOneExport(String folder, List<String> paths) {
+        Map<List<String>, String> seen = new HashMap<>();
+        Map<String, String> counts = new HashMap<>();
+        for (String path : paths) {
+            Matcher numbered = NUMBERED.matcher(TableFiles.stem(path));
+            if (!numbered.matches()) continue;
+            String whole = numbered.group("whole"), count = numbered.group("count");
+            String first = seen.computeIfAbsent(List.of(whole), table -> path),
+                    same = seen.putIfAbsent(List.of(whole, numbered.group("number")), path);
+            Records.require(
+                    same == null
+                            && counts.computeIfAbsent(whole, table -> count).equals(count),
+                    folder + " needs the shards of one export, got " + Cells.shown(same == null ? first : same)
+                            + " beside " + Cells.shown(path)
+                            + "; remove the older ones, or choose the files with files(patterns)");
+        }
     }
 
     /** A warning for each table of which these paths have fewer shards than their names count. */

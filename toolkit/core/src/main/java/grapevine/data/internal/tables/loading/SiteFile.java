@@ -1,13 +1,17 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.data.internal.tables.Advice;
+import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.MemoryBudget;
 import grapevine.data.internal.tables.Report;
+import grapevine.data.internal.tables.RowDependence;
 import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
 import grapevine.data.internal.tables.formats.TableFiles;
 import grapevine.data.internal.tables.formats.TableInput;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,16 +26,23 @@ import java.util.stream.Stream;
  *
  * @param name its path below the folder that the user gave, such as {@code west/train.csv}
  * @param site the first subfolder, or else the file's name without the extension
+ * @param bare the same without the words that tell the part
  * @param part what the name says about its rows
  * @param shard whether it is a piece of a table, whose number or folders such as {@code year=2024} name no site
+ * @param columns the columns that its folders give, with their cells
  */
-record SiteFile(Path file, String name, String site, Part part, boolean shard) {
+record SiteFile(
+        Path file, String name, String site, String bare, Part part, boolean shard, Map<String, String> columns) {
 
-    private static final String WORD = "(?<part>train(?:ing)?|test(?:ing)?|hold-?out|val(?:id(?:ation)?)?)";
-    private static final List<Pattern> FORMS = List.of(
-            Pattern.compile("(?i)(?<site>)" + WORD + "(?:[ _-]?(?:data|set))?"),
-            Pattern.compile("(?i)(?<site>.+?)[ _.-]+" + WORD),
-            Pattern.compile("(?i)" + WORD + "[ _.-]+(?<site>.+)"));
+    static final String WORDS = "train(?:ing)?|test(?:ing)?|hold-?out|val(?:id(?:ation)?)?",
+            MORE_WORDS = "dev|eval(?:uation)?";
+    private static final List<Pattern> FORMS = forms(WORDS, "");
+
+    /** These could name sites too, such as dev or test1, so they count only beside training files. */
+    private static final List<Pattern> MORE_FORMS = Stream.concat(
+                    forms(WORDS + "|" + MORE_WORDS, "\\d*").stream(),
+                    Stream.of(Pattern.compile("(?i)(?<part>" + WORDS + "|" + MORE_WORDS + ")(?<site>\\d+)")))
+            .toList();
 
     enum Part {
         NONE,
@@ -40,42 +51,82 @@ record SiteFile(Path file, String name, String site, Part part, boolean shard) {
         VALIDATION
     }
 
-    /** A file that the user named. */
-    static SiteFile alone(Path file) {
-        String name = String.valueOf(file.getFileName());
-        return new SiteFile(file, name, TableFiles.stem(name), Part.NONE, false).withoutPart();
+    private static List<Pattern> forms(String words, String number) {
+        String word = "(?<part>" + words + ")";
+        return List.of(
+                Pattern.compile("(?i)(?<site>)" + word + "(?:[ _-]?(?:data|set))?"),
+                Pattern.compile("(?i)(?<site>.+?)[ _.-]+" + word + number),
+                Pattern.compile("(?i)" + word + "[ _.-]+(?<site>.+)"));
     }
 
-    /** A file below a folder. Without {@code shards}, all names are taken as they are. */
-    static SiteFile in(Path folder, String name, boolean shards) {
-        boolean shard =
-                shards && (Shards.isShard(last(name)) || folders(name).stream().anyMatch(Shards::isColumn));
-        List<String> steps = steps(name, shard);
-        Part part = steps.stream()
-                .map(SiteFile::part)
-                .filter(found -> found != Part.NONE)
-                .findFirst()
-                .orElse(Part.NONE);
-        return new SiteFile(folder.resolve(name), name, steps.isEmpty() ? "" : steps.get(0), part, shard);
+    /** A file that the user named. */
+    static SiteFile alone(Path file) {
+        String name = String.valueOf(file.getFileName()), site = of(file, name, null, FORMS).bare;
+        return new SiteFile(file, name, site, site, Part.NONE, false, Map.of());
+    }
+
+    /** The files below a folder. Unless {@code today}, there are no shards, and only the words that release 0.4.0 knew. */
+    static List<SiteFile> in(Path folder, List<String> names, boolean today) {
+        Shards shards = today ? new Shards(names) : null;
+        List<SiteFile> files = names.stream()
+                .map(name -> of(folder.resolve(name), name, shards, FORMS))
+                .toList();
+        if (!today) return files;
+        List<SiteFile> more = files.stream()
+                .map(file -> file.part == Part.NONE ? of(file.file, file.name, shards, MORE_FORMS) : file)
+                .toList();
+        return more.stream().anyMatch(file -> file.part == Part.TRAIN) ? more : files;
+    }
+
+    private static SiteFile of(Path file, String name, Shards shards, List<Pattern> forms) {
+        boolean shard = shards != null
+                && (Shards.isShard(last(name))
+                        || shards.isCounted(name)
+                        || folders(name).stream().anyMatch(Shards::isColumn));
+        List<String> steps = shard
+                ? steps(name, shards, forms)
+                : List.of(TableFiles.stem(name).split("/", -1));
+        String bare = "";
+        Part part = Part.NONE;
+        for (String step : steps) {
+            Matcher form = form(step, forms);
+            if (bare.isEmpty()) bare = form == null ? step : form.group("site");
+            if (part == Part.NONE && form != null)
+                part = part(form.group("part").toLowerCase(Locale.ROOT));
+        }
+        return new SiteFile(
+                file,
+                name,
+                steps.isEmpty() ? "" : steps.get(0),
+                bare,
+                part,
+                shard,
+                shard ? shards.columns(folders(name)) : Map.of());
     }
 
     /** The same file under the site's name alone: east for east_test.csv and test/east.csv, none for test.csv. */
     SiteFile withoutPart() {
-        String bare = steps(name, shard).stream()
-                .map(step -> form(step) == null ? step : form(step).group("site"))
-                .filter(step -> !step.isEmpty())
-                .findFirst()
-                .orElse("");
-        return new SiteFile(file, name, bare, part, shard);
+        return new SiteFile(file, name, bare, bare, part, shard, columns);
     }
 
-    /** The names along its path that may tell the site or the part. */
-    private static List<String> steps(String name, boolean shard) {
-        if (!shard) return List.of(TableFiles.stem(name).split("/", -1));
-        String file = last(name), whole = Shards.isShard(file) ? Shards.whole(file) : TableFiles.stem(file);
+    boolean isHeldOut() {
+        return part == Part.TEST || part == Part.VALIDATION;
+    }
+
+    /** A pattern for this file and the other shards beside it. */
+    String glob() {
+        return Shards.isShard(last(name)) || (shard && last(name).matches("\\d+\\.parquet"))
+                ? name.substring(0, name.lastIndexOf('/') + 1) + Shards.whole(last(name)) + "*"
+                : name;
+    }
+
+    /** The names along a shard's path that may tell the site or the part. */
+    private static List<String> steps(String name, Shards shards, List<Pattern> forms) {
+        String file = last(name),
+                whole = Shards.isShard(file) || shards.isCounted(name) ? Shards.whole(file) : TableFiles.stem(file);
         if (folders(name).stream().anyMatch(Shards::isColumn))
-            whole = form(whole) == null ? "" : form(whole).group("part");
-        return Stream.concat(folders(name).stream().map(Shards::plain), Stream.of(whole))
+            whole = form(whole, forms) == null ? "" : form(whole, forms).group("part");
+        return Stream.concat(folders(name).stream().map(shards::plain), Stream.of(whole))
                 .filter(step -> !step.isEmpty())
                 .toList();
     }
@@ -84,41 +135,48 @@ record SiteFile(Path file, String name, String site, Part part, boolean shard) {
         return name.substring(name.lastIndexOf('/') + 1);
     }
 
-    private static List<String> folders(String name) {
+    static List<String> folders(String name) {
         List<String> all = List.of(name.split("/", -1));
         return all.subList(0, all.size() - 1);
     }
 
-    /** The columns that its folders give, with their cells. */
-    Map<String, String> columns() {
-        return shard ? Shards.columns(folders(name)) : Map.of();
-    }
-
-    private static Matcher form(String step) {
-        return FORMS.stream()
+    private static Matcher form(String step, List<Pattern> forms) {
+        return forms.stream()
                 .map(form -> form.matcher(step))
                 .filter(Matcher::matches)
                 .findFirst()
                 .orElse(null);
     }
 
-    private static Part part(String step) {
-        Matcher form = form(step);
-        if (form == null) return Part.NONE;
-        String word = form.group("part").toLowerCase(Locale.ROOT);
-        return word.startsWith("train") ? Part.TRAIN : word.startsWith("val") ? Part.VALIDATION : Part.TEST;
+    private static Part part(String word) {
+        return word.startsWith("train") ? Part.TRAIN : word.matches("(val|dev|eval).*") ? Part.VALIDATION : Part.TEST;
     }
 
     /** Reads its cells. Messages name the subfolder too, since the files of all sites may have one name. */
     TextTable read(Dialect dialect, Selection selection, MemoryBudget budget, Consumer<String> notes) {
-        Selection own = selection.besides(List.copyOf(columns().keySet()));
+        Map<String, String> given = new LinkedHashMap<>(columns);
+        if (!shard && selection.advice() != Advice.ALL) given.putAll(neededAbove(selection));
+        Selection own = selection.besides(List.copyOf(given.keySet()));
         TextTable table =
                 withHint(dialect, form -> TableFiles.read(new TableInput(file, name, form, own, budget, notes)));
-        columns().forEach((column, cell) -> {
-            if (table.find(column) < 0) table.addColumn(column, cell, selection.stores(column));
+        given.forEach((column, cell) -> {
+            if (table.find(column) >= 0) return;
+            table.addColumn(column, cell, selection.stores(column));
+            if (!shard) notes.accept("read " + Cells.shown(column) + " from the name of its folder");
         });
         table.site = site;
         return table;
+    }
+
+    /** The needed columns that folders such as site=a give to a file of test rows or new rows. */
+    private Map<String, String> neededAbove(Selection selection) {
+        String path = file.toAbsolutePath()
+                .normalize()
+                .toString()
+                .replace(file.getFileSystem().getSeparator(), "/");
+        Map<String, String> found = new Shards(List.of(path)).columns(folders(path));
+        found.keySet().removeIf(column -> Cells.find(selection.needed(), column) < 0);
+        return found;
     }
 
     /** The lines that another file skips count only if this one cannot be read otherwise. */
@@ -127,7 +185,9 @@ record SiteFile(Path file, String name, String site, Part part, boolean shard) {
         try {
             return read.apply(dialect.with(null, dialect.quotes()));
         } catch (IllegalArgumentException refused) {
-            return Report.orThrow(refused, () -> read.apply(dialect));
+            TextTable table = Report.orThrow(refused, () -> read.apply(dialect));
+            if (!dialect.hasHeader() && dialect.skipLines() > 0) table.dependences.add(RowDependence.TITLES);
+            return table;
         }
     }
 }

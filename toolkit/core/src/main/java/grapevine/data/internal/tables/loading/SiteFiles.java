@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the training and test files of a table: single files, or the files of each site in a folder. */
@@ -32,6 +33,9 @@ public final class SiteFiles {
     final List<String> notes = new ArrayList<>();
     final Path path;
     final boolean folder;
+
+    /** The call that tests on the validation files that were left out; null if there are none. */
+    String validationCall;
 
     private final List<String> patterns;
     private final boolean shards;
@@ -54,7 +58,7 @@ public final class SiteFiles {
         else divide(chosen(path, tests), pairs, tests != null, testFolder);
         if (testFolder) chosen(tests, path).forEach(file -> test.add(file.withoutPart()));
         else if (tests != null) test.add(SiteFile.alone(tests));
-        if (testFolder) Records.require(!test.isEmpty(), none(tests));
+        if (testFolder && test.isEmpty()) throw none(tests);
         Comparator<SiteFile> order = Comparator.comparing(SiteFile::site, NaturalOrder.comparator())
                 .thenComparing(SiteFile::name, NaturalOrder.comparator());
         train.sort(order);
@@ -74,6 +78,11 @@ public final class SiteFiles {
             notes.add(
                     "read the names of folders as " + Cells.listed(columns) + "; clients(column) makes clients of one");
         else if (pieces.size() > 1) notes.add("joined the shards " + names(pieces) + "; pairs(false) overrules");
+        for (String column : columns.stream()
+                .filter(new Shards(pieces.stream().map(SiteFile::name).toList())::mayMarkTests)
+                .toList())
+            notes.add("warning: the folders of " + Cells.shown(column)
+                    + " may mark test rows, but all are trained on; if so, name them split=train and split=test");
         if (patterns.isEmpty())
             notes.addAll(Shards.incomplete(Stream.concat(train.stream(), test.stream())
                     .filter(file -> file.shard() && file.columns().isEmpty())
@@ -133,11 +142,15 @@ public final class SiteFiles {
 
     /** Refuses a folder without tables, with the same table in two formats, or with test shards that would be trained on. */
     void requireTables() {
-        Records.require(!train.isEmpty(), none(path));
-        List<SiteFile> lone = train.stream()
-                .filter(file ->
-                        file.shard() && (file.part() == SiteFile.Part.TEST || file.part() == SiteFile.Part.VALIDATION))
-                .toList();
+        if (train.isEmpty()) throw none(path);
+        Shards.requireOneExport(
+                name(),
+                Stream.concat(train.stream(), test.stream())
+                        .filter(SiteFile::shard)
+                        .map(SiteFile::name)
+                        .toList());
+        List<SiteFile> lone =
+                train.stream().filter(file -> file.shard() && file.isHeldOut()).toList();
         Records.require(
                 lone.isEmpty(),
                 name() + " needs training files beside " + names(lone) + ", got none of the same site;"
@@ -158,10 +171,18 @@ public final class SiteFiles {
                 name() + " needs one file for each client, got " + names(train));
     }
 
-    private String none(Path place) {
-        return "the folder " + name(place) + " needs "
+    private IllegalArgumentException none(Path place) {
+        String remedy = below(place, null).stream()
+                .filter(entry -> patterns.isEmpty() && Files.isRegularFile(place.resolve(entry)) && !isTable(entry))
+                .filter(entry ->
+                        !PROSE.matcher(String.valueOf(entry.getFileName())).matches())
+                .findFirst()
+                .map(entry -> "; if files such as " + Cells.shown(slashed(entry)) + " are tables, call "
+                        + Cells.call("files", glob(entry)))
+                .orElse("");
+        return new IllegalArgumentException("the folder " + name(place) + " needs "
                 + (patterns.isEmpty() ? "a .csv, .tsv or .data file" : "a file like " + Cells.listed(patterns))
-                + " for each client, got none";
+                + " for each client, got none" + remedy);
     }
 
     /** By default, the delimited files in the folder; else its other tables; else those in its subfolders. */
@@ -180,6 +201,12 @@ public final class SiteFiles {
                 files = below(place, other).stream()
                         .filter(isFile.and(SiteFiles::isTable))
                         .toList();
+            if (shards && place.equals(path) && named(place, files).stream().allMatch(SiteFile::isHeldOut))
+                files = withTrainingFiles(
+                        files,
+                        below(place, other).stream()
+                                .filter(isFile.and(SiteFiles::isTable))
+                                .toList());
         } else {
             List<PathMatcher> matchers =
                     patterns.stream().map(SiteFiles::matcher).toList();
@@ -191,8 +218,21 @@ public final class SiteFiles {
                     .toList();
         }
         nameTheRest(place, other, files);
-        return files.stream()
-                .map(file -> SiteFile.in(place, slashed(file), shards))
+        return named(place, files);
+    }
+
+    private List<SiteFile> named(Path place, List<Path> files) {
+        return SiteFile.in(place, files.stream().map(SiteFiles::slashed).toList(), shards);
+    }
+
+    /** The training files for a test.csv may have another format, or lie in a subfolder. */
+    private List<Path> withTrainingFiles(List<Path> tests, List<Path> tables) {
+        List<SiteFile> all = named(path, tables);
+        return IntStream.range(0, all.size())
+                .filter(k -> tests.contains(tables.get(k))
+                        || all.get(k).shard()
+                        || all.get(k).part() == SiteFile.Part.TRAIN)
+                .mapToObj(tables::get)
                 .toList();
     }
 
@@ -282,16 +322,20 @@ public final class SiteFiles {
     private static String glob(Path file) {
         String name = String.valueOf(file.getFileName());
         return "*/".repeat(file.getNameCount() - 1) + "*"
-                + name.substring(TableFiles.stem(name).length());
+                + (TableFiles.isTable(name)
+                        ? name.substring(TableFiles.stem(name).length())
+                        : name.replaceFirst("^.*?(\\.\\p{Alpha}+)?$", "$1"));
     }
 
     /** Takes a file for test rows if its name says so, and its site has training rows. */
     private void divide(List<SiteFile> files, boolean pairs, boolean testsGiven, boolean testFolder) {
         Set<String> trained = sites(files, SiteFile.Part.TRAIN), plain = sites(files, SiteFile.Part.NONE);
+        boolean oneTable = shards && trained.equals(Set.of("")) && plain.isEmpty();
         List<SiteFile> tests = new ArrayList<>(), validation = new ArrayList<>(), rest = new ArrayList<>();
         for (SiteFile file : files) {
             String site = file.withoutPart().site();
-            boolean paired = trained.contains(site) || (site.isEmpty() ? !trained.isEmpty() : plain.contains(site));
+            boolean paired =
+                    oneTable || trained.contains(site) || (site.isEmpty() ? !trained.isEmpty() : plain.contains(site));
             if (pairs && file.part() == SiteFile.Part.TEST && (paired || (site.isEmpty() && !plain.isEmpty())))
                 tests.add(file.withoutPart());
             else if (pairs
@@ -311,6 +355,13 @@ public final class SiteFiles {
             notes.add("warning: trains on " + names(lone) + ", for which there is no training file of the same site;"
                     + " choose the files with files(patterns), or call pairs(false) if this is right");
         if (!testsGiven) test.addAll(tests.isEmpty() ? validation : tests);
+        if (!testsGiven && !tests.isEmpty() && !validation.isEmpty())
+            validationCall = Cells.call(
+                    "files",
+                    Stream.concat(rest.stream(), validation.stream())
+                            .map(SiteFile::glob)
+                            .distinct()
+                            .toArray(String[]::new));
         if (!test.isEmpty()) notes.add("tests on " + names(test) + "; pairs(false) overrules");
         List<SiteFile> unused = Stream.concat(tests.stream(), validation.stream())
                 .filter(file -> !test.contains(file))

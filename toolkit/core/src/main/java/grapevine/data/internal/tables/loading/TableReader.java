@@ -12,6 +12,7 @@ import grapevine.data.internal.tables.MemoryTable;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.RowChoices;
+import grapevine.data.internal.tables.RowDependence;
 import grapevine.data.internal.tables.Schema;
 import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TableEncoding;
@@ -60,7 +61,7 @@ public final class TableReader {
         return encode(
                 table.toString(),
                 List.of(table.read(Selection.of(options, false))),
-                new TestRows(tests, options, report));
+                new TestRows(tests, null, options, report));
     }
 
     private List<TextTable> tables(SiteFiles files, Selection selection) {
@@ -80,6 +81,7 @@ public final class TableReader {
             if (file.shard() && table.rows() == 0) continue; // Spark writes such parts
             Records.require(!files.folder || table.rows() > 0, table.name() + " needs at least 1 row, got none");
             if (!sites) table.site = "";
+            if (!options.earlier()) table.durationsToSeconds();
             tables.add(table);
             left = left.minus(table);
         }
@@ -97,6 +99,7 @@ public final class TableReader {
                 files.test.stream()
                         .<TestRows.Input>map(file -> (selection, notes) -> file.read(hint, selection, rest, notes))
                         .toList(),
+                files.validationCall,
                 options,
                 report);
     }
@@ -117,7 +120,16 @@ public final class TableReader {
         List<String> all = Stream.of(List.of(options.label(), column), options.otherColumns())
                 .flatMap(List::stream)
                 .toList();
-        List<TextTable> tables = tables(files, Selection.of(options, all, List.of(), Advice.ALL));
+        Selection selection = Selection.of(options, all, List.of(), Advice.ALL);
+        if (!options.earlier())
+            selection = selection.rowByRow(
+                    cell -> !cell.isEmpty() || options.edits().mentions(options.label(), cell));
+        List<TextTable> tables = tables(files, selection);
+        for (TextTable table : tables)
+            Records.require(
+                    options.earlier() || !table.dependences.contains(RowDependence.TITLES),
+                    table.name()
+                            + " needs a header, or a full row of texts first, got what may be a title; call skipLines(lines)");
         TestRows tests = testRows(files, tables);
         correct(tables);
         ExampleRows examples = new ExampleRows(name, tables, options, tests.areGiven(), report);

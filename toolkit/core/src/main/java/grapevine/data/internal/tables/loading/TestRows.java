@@ -34,13 +34,18 @@ final class TestRows {
     }
 
     private final List<Input> inputs;
+
+    /** The call that tests on validation files instead; null if there are none. */
+    private final String validationCall;
+
     private final TableOptions options;
     private final Report report;
 
     /** Whether every row so far belongs to a client of the training rows. */
     private boolean placed = true;
 
-    TestRows(List<Input> inputs, TableOptions options, Report report) {
+    TestRows(List<Input> inputs, String validationCall, TableOptions options, Report report) {
+        this.validationCall = validationCall;
         this.inputs = inputs;
         this.options = options;
         this.report = report;
@@ -125,6 +130,7 @@ final class TestRows {
             Report notes = new Report();
             TextTable table = input.read(selection, notes::note);
             Records.require(table.rows() > 0, table.name() + " needs at least 1 row, got none");
+            if (!options.earlier()) table.durationsToSeconds();
             new CellEditor(options.edits(), options.clients(), options.format(), notes).correctLike(table, trained);
             results.add(use.apply(table, notes));
             notes.requireNoProblems();
@@ -146,11 +152,14 @@ final class TestRows {
                             || Double.isNaN(labels[row])
                             || (label.isWords() && labels[row] == ColumnEncoding.UNKNOWN));
         if (unusable.isEmpty()) return labels;
-        if (!options.dropUnlabelled()) {
+        boolean hidden = validationCall != null && unusable.cardinality() == labels.length;
+        if (hidden || !options.dropUnlabelled()) {
             notes.problem(text.problem(
                     unusable.nextSetBit(0),
                     label.isWords() ? "a label of the training rows" : "a number to predict",
-                    "correct it, or " + UnlabelledRows.remedy(unusable.cardinality())));
+                    hidden
+                            ? "if its labels are hidden, call " + validationCall + " to test on the validation rows"
+                            : "correct it, or " + UnlabelledRows.remedy(unusable.cardinality())));
             return labels;
         }
         UnlabelledRows.note(missing.cardinality(), notes);
