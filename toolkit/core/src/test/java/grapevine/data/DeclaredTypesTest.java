@@ -274,6 +274,9 @@ class DeclaredTypesTest {
                         + "'data':[{'x':1.5,'k':10,'label':'a'},{'x':2.5,'k':20,'label':'b'},{'x':0.5,'k':20,'label':'a'}]}";
         Csv csv = file("t.json", table.replace('\'', '"'));
         assertEquals(List.of("x", "k=10", "k=20"), features(csv));
+        String sorted = "{" + table.substring(table.indexOf("'data'"), table.length() - 1)
+                + ",'schema':{'fields':[{'constraints':{'enum':[10,20]},'name':'k'},{'name':'x'}]}}";
+        assertEquals(features(csv), features(file("sorted.json", sorted.replace('\'', '"'))));
         assertEquals(
                 List.of("x", "k"),
                 new EarlierTable(csv.test(csv.file()))

@@ -135,6 +135,15 @@ class SummaryRowsTest {
     }
 
     @Test
+    void aMissingValueIsNoCount() throws IOException {
+        assertEquals(
+                12,
+                rows(csv(HEAD + EAST.replace(",6,", ",n/a,") + "Total,15,210\n" + WEST)
+                        .fillMissing(true)
+                        .read()));
+    }
+
+    @Test
     void theNameMayFollowColumnsOfNumbers() throws IOException {
         String rows = HEAD + EAST + "East Total,21,210\n" + WEST + "West Total,57,420\n";
         String moved = rows.replaceAll("(?m)^(.*),(.*),(.*)", "$2,$3,$2,$1").replaceFirst("area", "size");

@@ -18,6 +18,8 @@ import java.util.Set;
  */
 record JsonLayout(Shape shape, String key, List<String> columns) {
 
+    private static final int FIELD_DEPTH = 4; // the outer object, its schema, the list of fields, and one of them
+
     enum Shape {
         /** One value after another, as in JSON Lines. */
         LINES,
@@ -41,17 +43,20 @@ record JsonLayout(Shape shape, String key, List<String> columns) {
         return json.nextToken() == null ? outline.layout(name) : new JsonLayout(Shape.LINES, null, null);
     }
 
-    /** The columns that list their values in a leading schema, as in pandas' orient "table". */
+    /** The columns that list their values in a schema beside the rows, as in pandas' orient "table". */
     static Set<String> categories(JsonParser json) throws IOException {
+        while (!json.nextValue().isStructEnd() && !json.currentName().equals("schema")) json.skipChildren();
         Set<String> columns = new HashSet<>();
-        if (!"schema".equals(json.nextFieldName())) return columns;
-        String column = null;
-        while (json.nextToken() != null && json.getParsingContext().getNestingDepth() > 1) {
-            if (json.currentToken() == JsonToken.END_OBJECT) column = null;
-            else if (json.currentToken() == JsonToken.VALUE_STRING && "name".equals(json.currentName()))
-                column = Cells.strip(json.getText());
-            else if (column != null && "enum".equals(json.currentName())) columns.add(column);
-            TypedRows.requireWidth("a schema", columns.size());
+        String column = "";
+        boolean listed = false;
+        for (int depth; (depth = json.getParsingContext().getNestingDepth()) > 1; json.nextToken()) {
+            if (depth == FIELD_DEPTH
+                    && json.currentToken() == JsonToken.VALUE_STRING
+                    && "name".equals(json.currentName())) column = Cells.strip(json.getText());
+            listed |= depth > FIELD_DEPTH && "enum".equals(json.currentName());
+            if (depth >= FIELD_DEPTH) continue;
+            if (listed && columns.size() < TypedRows.MAX_COLUMNS) columns.add(column);
+            listed = false;
         }
         return columns;
     }

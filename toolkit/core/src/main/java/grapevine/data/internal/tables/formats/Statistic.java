@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.data.internal.tables.CellFormat;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -55,7 +56,7 @@ enum Statistic {
     static Statistic named(String cell) {
         if (PERCENT.matcher(cell).matches()) return QUARTILE;
         List<String> words = cell.length() > LONGEST_NAME ? List.of() : words(cell);
-        if (words.isEmpty()) return null;
+        if (words.isEmpty() || CellFormat.AUTO.isMissingNumber(cell)) return null; // n/a is no count
         return BY_WORD.getOrDefault(words.get(words.size() - 1), BY_WORD.get(words.get(0)));
     }
 
