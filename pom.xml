@@ -39,6 +39,11 @@
     <!-- Most tests are over before Java's second compiler pays off. -->
     <test.jvm>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</test.jvm>
     <forkCount>2</forkCount>
+    <excludedGroups>long,download</excludedGroups> <!-- tags of tests; the profile "long" runs these too -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <test.cache>${project.basedir}/../../target/test-cache</test.cache> <!-- instead of the user's; all modules share it -->
+    <!-- Files from other artifacts that go into a module's jar. As a folder of resources, they survive an IDE's rebuild. -->
+    <generated.resources>${project.build.directory}/generated-resources</generated.resources>
   </properties>
 
   <dependencyManagement>
@@ -162,6 +167,7 @@
             <argLine>${test.jvm} --add-exports=java.base/jdk.internal.module=ALL-UNNAMED</argLine>
             <environmentVariables>
               <no_proxy>localhost,127.0.0.1,::1</no_proxy> <!-- the tests' own servers -->
+              <XDG_CACHE_HOME>${test.cache}</XDG_CACHE_HOME>
             </environmentVariables>
           </configuration>
         </plugin>
@@ -235,7 +241,7 @@
               <goals>
                 <goal>check</goal>
               </goals>
-              <phase>process-sources</phase>
+              <phase>verify</phase>
             </execution>
           </executions>
         </plugin>
@@ -251,6 +257,7 @@
           </configuration>
           <executions>
             <execution>
+              <?m2e ignore?>
               <goals>
                 <goal>check</goal>
               </goals>
@@ -263,6 +270,44 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>long</id> <!-- all Java tests, at full length -->
+      <properties>
+        <excludedGroups/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <LAB_LONG>yes</LAB_LONG>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>without-mxnet</id> <!-- the tests get the engines of a machine with an ARM processor -->
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <classpathDependencyExcludes>
+                <classpathDependencyExclude>ai.djl.mxnet:mxnet-native-mkl</classpathDependencyExclude>
+              </classpathDependencyExcludes>
+              <systemPropertyVariables>
+                <test.withoutMxnet>true</test.withoutMxnet>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>release</id> <!-- see RELEASING.md -->
       <build>
@@ -293,6 +338,9 @@
     </profile>
     <profile>
       <id>site</id> <!-- for ./lab site, which sets site.parts to a folder of its own -->
+      <properties>
+        <site.parts>${project.build.directory}/site-parts</site.parts>
+      </properties>
       <build>
         <plugins>
           <plugin>

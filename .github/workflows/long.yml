@@ -29,3 +29,22 @@ jobs:
         with:
           name: test-logs
           path: build/test-logs
+
+  maven:
+    name: mvn verify ${{ matrix.options }}
+    strategy:
+      fail-fast: false
+      matrix:
+        options: ["", "-Pwithout-mxnet"]
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+          cache: maven
+      - run: mvn --batch-mode --no-transfer-progress verify ${{ matrix.options }}

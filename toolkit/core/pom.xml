@@ -12,7 +12,8 @@
   <name>Grapevine toolkit</name>
 
   <properties>
-    <maven.test.skip>${skip.core.tests}</maven.test.skip> <!-- ./lab test sets it when it needs only the classes -->
+    <skip.core.tests>false</skip.core.tests> <!-- ./lab test sets it when it needs only the classes -->
+    <maven.test.skip>${skip.core.tests}</maven.test.skip>
   </properties>
 
   <dependencies>
@@ -203,6 +204,9 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
+        <directory>${generated.resources}</directory>
+      </resource>
+      <resource>
         <directory>../..</directory>
         <includes>
           <include>LICENSE</include>
@@ -219,8 +223,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <markersDirectory>${generated.resources}-markers</markersDirectory>
+        </configuration>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>libraries-for-lab</id>
             <goals>
               <goal>copy-dependencies</goal>
@@ -233,6 +241,7 @@
           </execution>
           <execution>
             <!-- One file of plotly's webjar goes beside grapevine.charts, so that pages work without a network. -->
+            <?m2e execute onConfiguration?>
             <id>plotly</id>
             <goals>
               <goal>unpack</goal>
@@ -244,7 +253,7 @@
                   <groupId>org.webjars.bower</groupId>
                   <artifactId>plotly.js</artifactId>
                   <version>1.54.1</version>
-                  <outputDirectory>${project.build.outputDirectory}/grapevine/charts</outputDirectory>
+                  <outputDirectory>${generated.resources}/grapevine/charts</outputDirectory>
                   <includes>**/dist/plotly-cartesian.min.js,**/1.54.1/LICENSE</includes>
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
@@ -259,13 +268,14 @@
           </execution>
           <execution>
             <!-- The two fonts of charts, with their licences, and nothing else of these jars. -->
+            <?m2e execute onConfiguration?>
             <id>fonts</id>
             <goals>
               <goal>unpack</goal>
             </goals>
             <phase>generate-resources</phase>
             <configuration>
-              <outputDirectory>${project.build.outputDirectory}/grapevine/charts/fonts</outputDirectory>
+              <outputDirectory>${generated.resources}/grapevine/charts/fonts</outputDirectory>
               <artifactItems>
                 <artifactItem>
                   <groupId>net.sf.jasperreports</groupId>

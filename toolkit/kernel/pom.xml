@@ -15,7 +15,8 @@
   <properties>
     <mima.version>2.4.45</mima.version>
     <forkCount>1</forkCount> <!-- test classes share a kernel -->
-    <maven.test.skip>${skip.kernel.tests}</maven.test.skip> <!-- ./lab test sets it when it needs only the classes -->
+    <skip.kernel.tests>false</skip.kernel.tests> <!-- ./lab test sets it when it needs only the classes -->
+    <maven.test.skip>${skip.kernel.tests}</maven.test.skip>
   </properties>
 
   <dependencies>
@@ -64,6 +65,9 @@
         <filtering>true</filtering>
       </resource>
       <resource>
+        <directory>${generated.resources}</directory>
+      </resource>
+      <resource>
         <directory>../..</directory>
         <includes>
           <include>LICENSE</include>
@@ -89,6 +93,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>kernel-lib</id>
             <phase>process-classes</phase>
             <goals>
@@ -101,14 +106,15 @@
           </execution>
           <execution>
             <!-- Maven's resolver, of scope provided, is packed inside the jar: the class path of cells is free of it. -->
+            <?m2e execute onConfiguration?>
             <id>resolver</id>
-            <phase>process-resources</phase>
+            <phase>generate-resources</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
               <includeScope>provided</includeScope>
-              <outputDirectory>${project.build.outputDirectory}/META-INF/grapevine/resolver</outputDirectory>
+              <outputDirectory>${generated.resources}/META-INF/grapevine/resolver</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -13,7 +13,8 @@
   <description>Clients as real processes, on one machine or several</description>
 
   <properties>
-    <maven.test.skip>${skip.peers.tests}</maven.test.skip> <!-- ./lab test sets it when it needs only the classes -->
+    <skip.peers.tests>false</skip.peers.tests> <!-- ./lab test sets it when it needs only the classes -->
+    <maven.test.skip>${skip.peers.tests}</maven.test.skip>
   </properties>
 
   <dependencies>

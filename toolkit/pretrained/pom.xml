@@ -13,7 +13,8 @@
   <description>Pretrained models, language models, and models exported from PyTorch</description>
 
   <properties>
-    <maven.test.skip>${skip.pretrained.tests}</maven.test.skip> <!-- ./lab test sets it when it needs only the classes -->
+    <skip.pretrained.tests>false</skip.pretrained.tests> <!-- ./lab test sets it when it needs only the classes -->
+    <maven.test.skip>${skip.pretrained.tests}</maven.test.skip>
   </properties>
 
   <dependencies>
@@ -65,6 +66,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>libraries-for-lab</id> <!-- those that the core does not have -->
             <goals>
               <goal>copy-dependencies</goal>

@@ -53,7 +53,7 @@ class JarsHook(BuildHookInterface):  # type: ignore[type-arg]
         shutil.copytree(root / "toolkit", copy / "toolkit", ignore=shutil.ignore_patterns("target"))
         for name in "pom.xml", "LICENSE", "NOTICE":
             shutil.copy(root / name, copy)
-        skipped = [f"-D{step}.skip=true" for step in ("maven.test", "spotless.check", "forbiddenapis")]
+        skipped = [f"-D{step}.skip=true" for step in ("maven.test", "forbiddenapis")]
         maven.run(copy, "package", "-pl", "!toolkit/benchmarks", *skipped)
         jars = sorted(copy.glob("toolkit/*/target/*.jar"))
         for module in "core", "pretrained", "kernel":

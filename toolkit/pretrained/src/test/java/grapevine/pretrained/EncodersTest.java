@@ -65,6 +65,7 @@ class EncodersTest {
     }
 
     @Test
+    @Tag("download")
     void miniLmGivesPythonsFeatures() {
         assertTexts("sentence-transformers/all-MiniLM-L6-v2", 384);
     }
