@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import grapevine.charts.internal.BundledFiles;
 import grapevine.charts.internal.figure.Html;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -87,9 +88,7 @@ final class Page {
 
     /** The text of a file in the jar, from this package or, with a slash, from its root. */
     static String resource(String name) {
-        URL file = Page.class.getResource(name);
-        if (file == null) throw new IllegalStateException("Bug: " + name + " is not in the jar");
-        return text(file);
+        return text(BundledFiles.find(Page.class, name));
     }
 
     /** The text of a file in any jar. */

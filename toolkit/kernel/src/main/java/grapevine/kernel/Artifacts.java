@@ -77,8 +77,12 @@ final class Artifacts {
         }
     }
 
-    private static List<URL> unpacked(Path own) throws IOException {
-        if (Files.isDirectory(own)) return copied(own.resolve(PACKED), false);
+    static List<URL> unpacked(Path own) throws IOException {
+        if (Files.isDirectory(own)) {
+            if (Files.isDirectory(own.resolve(PACKED))) return copied(own.resolve(PACKED), false);
+            throw new IllegalStateException("%maven needs Maven's resolver in " + own.resolve(PACKED) + ", got none;"
+                    + " run mvn generate-resources in Grapevine's folder, and build again");
+        }
         try (FileSystem jar = FileSystems.newFileSystem(own)) {
             return copied(jar.getPath(PACKED), true);
         }

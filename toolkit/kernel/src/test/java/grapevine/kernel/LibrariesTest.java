@@ -1,6 +1,7 @@
 package grapevine.kernel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Looks at the libraries that notebooks have, and at those inside the kernel's jar. */
 class LibrariesTest {
@@ -29,6 +31,15 @@ class LibrariesTest {
             }
         versions.values().removeIf(jars -> jars.size() == 1);
         assertEquals(Map.of(), versions);
+    }
+
+    @Test
+    void aBuildWithoutTheResolverNamesTheCommandThatBringsIt(@TempDir Path classes) {
+        assertEquals(
+                "%maven needs Maven's resolver in " + classes.resolve(Artifacts.PACKED) + ", got none;"
+                        + " run mvn generate-resources in Grapevine's folder, and build again",
+                assertThrows(IllegalStateException.class, () -> Artifacts.unpacked(classes))
+                        .getMessage());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package grapevine.charts.internal.text;
 
+import grapevine.charts.internal.BundledFiles;
 import java.awt.Shape;
 import java.awt.geom.AffineTransform;
 import java.awt.geom.Path2D;
@@ -113,15 +114,10 @@ public enum Typeface {
         }
     }
 
-    private InputStream open() {
-        InputStream bytes = Typeface.class.getResourceAsStream("/grapevine/charts/fonts/" + file);
-        if (bytes == null) throw new IllegalStateException("Bug: " + file + " is not in the jar");
-        return bytes;
-    }
-
     /** The font, without ligatures, which a search in a PDF may miss. */
     public TrueTypeFont parse() throws IOException {
-        try (InputStream bytes = open()) {
+        try (InputStream bytes = BundledFiles.find(Typeface.class, "/grapevine/charts/fonts/" + file)
+                .openStream()) {
             TrueTypeFont font = new TTFParser().parse(new RandomAccessReadBuffer(bytes.readAllBytes()));
             font.setEnableGsub(false);
             return font;

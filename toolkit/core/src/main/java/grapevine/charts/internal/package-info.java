@@ -1,0 +1,2 @@
+/** What the parts of charts share. */
+package grapevine.charts.internal;
