@@ -36,7 +36,7 @@ import grapevine.core.Engines;
 import grapevine.core.Promise;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
-import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.Topology;
 import java.util.ArrayList;
@@ -133,7 +133,7 @@ class ByzantineLawTest {
 
     static Stream<Arguments> operators() {
         return TestSize.oneForEach(Stream.concat(OPERATORS.stream(), Stream.of(BUCKETS))
-                .flatMap(operator -> SmallTasks.ENGINES.stream().map(engine -> Arguments.of(operator, engine))));
+                .flatMap(operator -> TestEngines.ALL.stream().map(engine -> Arguments.of(operator, engine))));
     }
 
     @ParameterizedTest

@@ -18,6 +18,7 @@ import grapevine.data.Csv;
 import grapevine.data.Dataset;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.Refusals;
+import grapevine.fixtures.TestEngines;
 import grapevine.tasks.Agreement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +27,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class CheckpointEveryTest {
@@ -205,6 +208,7 @@ class CheckpointEveryTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs POSIX permissions")
     void whoMayReadOtherFilesMayReadWhatIsSaved() throws IOException {
         Path usual = Files.createFile(folder.resolve("usual"));
         Path saved = folder.resolve("run"), table = folder.resolve("run.csv"), chart = folder.resolve("run.json");
@@ -276,7 +280,7 @@ class CheckpointEveryTest {
 
     @Test
     void aResumeThatIsRefusedLeavesNoRunOpen() throws IOException {
-        for (String engine : List.of("Java", "PyTorch", "MXNet")) {
+        for (String engine : TestEngines.ALL) {
             Path file = folder.resolve("run");
             Experiment watched = FOUR.algorithm(new Watching()).engine(engine);
             watched.run(2).save(file).close();

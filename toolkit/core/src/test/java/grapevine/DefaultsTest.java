@@ -137,7 +137,8 @@ class DefaultsTest {
     }
 
     private static Mnist mnist() {
-        assumeTrue(DataFolder.has("mnist"), "the data folder has no MNIST");
+        assumeTrue(
+                DataFolder.has("mnist"), "real data are missing from the folder that GRAPEVINE_DATASETS names: MNIST");
         return new Mnist();
     }
 

@@ -15,6 +15,8 @@ import grapevine.algorithms.KlAdam;
 import grapevine.consensus.Geometry;
 import grapevine.core.Engines;
 import grapevine.data.Digits;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.graph.Topology;
 import grapevine.machine.Blas;
 import grapevine.machine.Finite;
@@ -29,7 +31,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The paths that a GPU takes, taken on the CPU. */
 @Tag("slow")
@@ -51,7 +52,7 @@ class DeviceNeutralTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Java", "MXNet", "PyTorch"})
+    @EngineSource({"Java", "MXNet", "PyTorch"})
     void theSwitchClosesEveryWayToAnArraysMemory(String engine) {
         try (NDManager manager = Engines.manager(engine)) {
             NDArray A = manager.ones(new Shape(2, 3), DataType.FLOAT64);
@@ -87,7 +88,7 @@ class DeviceNeutralTest {
                 ring.model("mlp(16)").algorithm(new KlAdam().geometry(Geometry.FORWARD_KL)),
                 ring.model("lenet").gossipSgd(),
                 ring.model("softmax").gossipSgd().asynchronous(),
-                ring.model("softmax").gossipSgd().engine("MXNet"),
+                ring.model("softmax").gossipSgd().engine(TestEngines.ANY_NATIVE),
                 ring.task(new MixInPlaceTest.Numbers(70_000))
                         .topology(Topology.ring(16))
                         .algorithm(new MixInPlaceTest.Steps(0.1, true))

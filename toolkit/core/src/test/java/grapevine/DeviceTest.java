@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.core.Engines;
 import grapevine.data.Digits;
+import grapevine.fixtures.TestEngines;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -39,8 +40,9 @@ class DeviceTest {
         System.setProperty("grapevine.device", "gpu:999");
         fails("the device gpu:999 needs a usable NVIDIA GPU, got ", () -> MODEL.engine("PyTorch")
                 .run(1));
-        fails("the device gpu:999 needs an engine that finds it, got MXNet", () -> MODEL.engine("MXNet")
-                .run(1));
+        if (TestEngines.has("MXNet"))
+            fails("the device gpu:999 needs an engine that finds it, got MXNet", () -> MODEL.engine("MXNet")
+                    .run(1));
     }
 
     @Test

@@ -16,6 +16,7 @@ import grapevine.data.Digits;
 import grapevine.data.LeastSquares;
 import grapevine.data.Polyps;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestEngines;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Classification;
 import grapevine.tasks.GaussianMean;
@@ -75,7 +76,7 @@ class EngineDefaultsTest {
         Samples samples = new Samples(new float[] {0, 1, 2, 3}, new int[] {0, 1, 0, 1});
         var data = new grapevine.data.Dataset("four", List.of(1), List.of("a", "b"), samples, samples);
         List<int[]> shares = IntStream.range(0, 4).mapToObj(i -> new int[] {i}).toList();
-        for (String own : List.of("MXNet", "PyTorch"))
+        for (String own : TestEngines.NATIVE)
             try (Task task = new Classification(data, shares, Models.softmax(2), own, 0);
                     Run run = RING.task(task).run(1)) {
                 assertEquals(own, engine(RING.task(task)));
@@ -85,6 +86,7 @@ class EngineDefaultsTest {
 
     @Test
     void theOneThatIsNamedIsUsedAndTheOrderOfCallsDoesNotMatter() {
+        TestEngines.assumeMxnet();
         assertEquals("MXNet", engine(RING.engine("mxnet").model("mlp(8)")));
         assertEquals("PyTorch", engine(RING.model("leNet").engine("PyTorch")));
         assertEquals("MXNet", engine(RING.engine("MXNet").consensusOnly()));
@@ -92,6 +94,7 @@ class EngineDefaultsTest {
 
     @Test
     void thePropertyIsTheDefaultForAll() {
+        TestEngines.assumeMxnet();
         System.setProperty(PROPERTY, "MXNet");
         assertEquals("MXNet", engine(RING.model("leNet")));
         assertEquals("MXNet", engine(RING.consensusOnly()));
@@ -107,6 +110,7 @@ class EngineDefaultsTest {
     /** On another machine, or in another version, another engine may be the default. */
     @Test
     void aSavedRunGoesOnOnItsEngine(@TempDir Path folder) {
+        TestEngines.assumeMxnet();
         Path file = folder.resolve("run");
         double[][] uninterrupted;
         try (Run run = RING.run(1).save(file)) {

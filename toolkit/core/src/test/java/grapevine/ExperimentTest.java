@@ -21,6 +21,7 @@ import grapevine.consensus.Geometry;
 import grapevine.core.Metric;
 import grapevine.core.Task;
 import grapevine.data.Digits;
+import grapevine.fixtures.TestEngines;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.DataScaledWeights;
 import grapevine.graph.LazyWeights;
@@ -146,10 +147,11 @@ class ExperimentTest {
                 Arguments.of(
                         "Experiment.torus(3, 3).mixing(new DataScaledWeights()).data(new Digits(400, 100, 2)).shards(2).imbalance(0.5)"
                                 + ".model(\"softmax\").euclideanAdam(0.02).batch(16).localSteps(5)"
-                                + ".schedule(new CosineDecay(100)).evaluateEvery(5).seed(7).engine(\"MXNet\")",
+                                + ".schedule(new CosineDecay(100)).evaluateEvery(5).seed(7).engine(\""
+                                + TestEngines.ANY_NATIVE + "\")",
                         Experiment.torus(3, 3)
                                 .seed(7)
-                                .engine("MXNet")
+                                .engine(TestEngines.ANY_NATIVE)
                                 .schedule(new CosineDecay(100))
                                 .evaluateEvery(5)
                                 .localSteps(5)

@@ -18,6 +18,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Measurement;
 import grapevine.core.Round;
 import grapevine.data.Digits;
+import grapevine.fixtures.TestEngines;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
@@ -210,7 +211,7 @@ class FederatedTest {
 
     @Test
     void clientsMayStartApart() {
-        for (String engine : List.of("PyTorch", "MXNet")) {
+        for (String engine : TestEngines.among("PyTorch", "MXNet")) {
             Experiment experiment = Experiment.ring(3)
                     .data(new Digits(60, 20, 0))
                     .model("mlp(8)")

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Where the disk is full, an error says so, and what was whole before stays whole: files and runs. */
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the file limits and error messages of Linux")
 class FullDiskTest {
     private static final String WHOLE = "the file before";
 

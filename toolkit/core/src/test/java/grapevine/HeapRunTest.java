@@ -10,6 +10,7 @@ import grapevine.algorithms.KlAdamLiteral;
 import grapevine.algorithms.NonlinearGossip;
 import grapevine.algorithms.PushSum;
 import grapevine.algorithms.QuasiGlobalMomentum;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.RandomEdges;
@@ -50,16 +51,16 @@ class HeapRunTest {
     void allEnginesAgreeUpToRounding() {
         int rounds = TestSize.LONG ? 30 : 6;
         for (Experiment experiment : experiments())
-            try (Run java = experiment.engine("java").run(rounds);
-                    Run torch = experiment.engine("PyTorch").run(rounds);
-                    Run mxnet = experiment.engine("MXNet").run(rounds)) {
-                for (int i = 0; i < 4; i++) {
-                    assertArrayEquals(torch.models()[i], java.models()[i], 1e-9, experiment.toString());
-                    assertArrayEquals(mxnet.models()[i], java.models()[i], 1e-9, experiment.toString());
-                }
-                assertEquals(
-                        torch.history().last().bytes(), java.history().last().bytes());
-                assertEquals(torch.value("V"), java.value("V"), 1e-9);
+            try (Run java = experiment.engine("java").run(rounds)) {
+                for (String engine : TestEngines.NATIVE)
+                    try (Run other = experiment.engine(engine).run(rounds)) {
+                        for (int i = 0; i < 4; i++)
+                            assertArrayEquals(other.models()[i], java.models()[i], 1e-9, engine + ": " + experiment);
+                        assertEquals(
+                                other.history().last().bytes(),
+                                java.history().last().bytes());
+                        assertEquals(other.value("V"), java.value("V"), 1e-9);
+                    }
             }
     }
 
@@ -78,8 +79,8 @@ class HeapRunTest {
     @Test
     void theEngineIsPartOfTheSentence() {
         assertEquals(
-                "Experiment.ring(4).consensusOnly().gossipSgd().engine(\"MXNet\")",
-                Experiment.ring(4).consensusOnly().engine("mxnet").toString());
+                "Experiment.ring(4).consensusOnly().gossipSgd().engine(\"PyTorch\")",
+                Experiment.ring(4).consensusOnly().engine("pytorch").toString());
     }
 
     @Test

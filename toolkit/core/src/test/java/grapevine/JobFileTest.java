@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A sweep in a job file, done by the commands that it prints. */
@@ -61,6 +63,7 @@ class JobFileTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs a POSIX shell")
     void thePrintedCommandsWorkAsPrintedAndAFailedJobExitsWithOne() throws Exception {
         Sweep sweep = BOWL.algorithm("wild", e -> e.gossipSgd(1e200))
                 .algorithm("broken", e -> e.algorithm(new SweepTest.Broken(1)))

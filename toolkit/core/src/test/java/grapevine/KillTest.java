@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.GradientTracking;
 import grapevine.data.Digits;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.tasks.Agreement;
 import java.io.File;
@@ -76,8 +77,7 @@ class KillTest {
         kill("together", TestSize.LONG ? 10 : 2, random);
         kill("meetings", TestSize.LONG ? 10 : 2, random);
         if (!TestSize.LONG) return;
-        kill("PyTorch", 2, random);
-        kill("MXNet", 2, random);
+        for (String engine : TestEngines.among("PyTorch", "MXNet")) kill(engine, 2, random);
     }
 
     /** Kills a run so often, and goes on with what each kill left. */

@@ -11,6 +11,7 @@ import ai.djl.ndarray.NDManager;
 import grapevine.algorithms.QuasiGlobalMomentum;
 import grapevine.core.Metric;
 import grapevine.data.Digits;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.fixtures.TestSize;
 import grapevine.tasks.Quadratic;
 import java.io.IOException;
@@ -31,7 +32,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a process holds does not grow with the rounds and the runs that it has behind it. */
@@ -95,7 +95,7 @@ class LongRunTest {
 
     /** An array of the state has 1.2 MiB, two rows of it 0.3 MiB: one that is left by each round would make as many GiB. */
     @ParameterizedTest
-    @CsvSource({"MXNet, false", "PyTorch, false", "MXNet, true", "PyTorch, true"})
+    @EngineSource({"MXNet, false", "PyTorch, false", "MXNet, true", "PyTorch, true"})
     @Tag("long")
     void aThousandRoundsHoldNoMoreNativeMemoryThanAFewHundred(String engine, boolean pairs) throws IOException {
         requireLinux();
@@ -118,7 +118,7 @@ class LongRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void aRunHoldsAsManyArraysAfterAThousandRoundsAsAfterTen(String engine) {
         List<Experiment> experiments = List.of(
                 digits(engine).klAdam(),
@@ -150,7 +150,7 @@ class LongRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Java", "MXNet", "PyTorch"})
+    @EngineSource({"Java", "MXNet", "PyTorch"})
     @Tag("long")
     void twoHundredRunsLeaveNeitherThreadsNorOpenFiles(String engine) throws IOException {
         requireLinux();
@@ -171,7 +171,7 @@ class LongRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void aRunThatNobodyRefersToIsCollectedWithItsNativeMemory(String engine) throws InterruptedException {
         List<NDManager> bases = new ArrayList<>();
         WeakReference<Run> run = abandoned(engine, bases);
@@ -196,7 +196,7 @@ class LongRunTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Java, Java", "Java, PyTorch", "MXNet, PyTorch", "MXNet, MXNet", "PyTorch, PyTorch"})
+    @EngineSource({"Java, Java", "Java, PyTorch", "MXNet, PyTorch", "MXNet, MXNet", "PyTorch, PyTorch"})
     void twoRunsAtOnceGiveTheNumbersOfOneAfterTheOther(String one, String other)
             throws InterruptedException, ExecutionException {
         Experiment first = learning(one).seed(1), second = learning(other).seed(2);
@@ -233,7 +233,7 @@ class LongRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void interruptsLeaveNoArraysAndChangeNoNumbers(String engine) {
         int[] steps = {0};
         Metric interrupting = Metric.of("interrupts", snapshot -> {

@@ -15,6 +15,8 @@ import grapevine.core.Layout;
 import grapevine.core.Measurement;
 import grapevine.core.Round;
 import grapevine.core.Task;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
 import java.util.List;
@@ -25,7 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mixing in place is mixing, however clients talk and however large they are. */
 @Tag("slow")
@@ -111,7 +112,7 @@ class MixInPlaceTest {
                 ring.channel(c -> c.compress(new Quantized(8))),
                 ring.channel(c -> c.compress(new TopK(0.1))),
                 ring.asynchronous());
-        return ways.flatMap(way -> Stream.of("Java", "MXNet", "PyTorch").map(engine -> Arguments.of(way, engine)));
+        return ways.flatMap(way -> TestEngines.ALL.stream().map(engine -> Arguments.of(way, engine)));
     }
 
     private static Run run(Experiment way, String engine, int d, boolean inPlace) {
@@ -142,7 +143,7 @@ class MixInPlaceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Java", "MXNet", "PyTorch"})
+    @EngineSource({"Java", "MXNet", "PyTorch"})
     void largeModelsToo(String engine) {
         assertSame(Experiment.ring(CLIENTS), engine, LARGE);
         assertSame(Experiment.ring(CLIENTS).channel(c -> c.drop(0.3)), engine, LARGE);

@@ -18,6 +18,7 @@ import grapevine.data.Iid;
 import grapevine.data.JpegNoise;
 import grapevine.data.Polyps;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.DataScaledWeights;
 import grapevine.tasks.Classification;
@@ -47,7 +48,7 @@ class ModelsAndDataTest {
 
     @Test
     void bothEnginesLearn() {
-        for (String engine : List.of("MXNet", "PyTorch"))
+        for (String engine : TestEngines.NATIVE)
             try (Run run = Experiment.complete(3)
                     .engine(engine)
                     .data(new Digits(600, 200, 0))
@@ -76,7 +77,7 @@ class ModelsAndDataTest {
                 .dirichlet(0.1)
                 .klAdam()
                 .batch(4);
-        for (String engine : TestSize.LONG ? List.of("MXNet", "PyTorch") : List.of("PyTorch"))
+        for (String engine : TestSize.LONG ? TestEngines.NATIVE : List.of("PyTorch"))
             try (Run run = experiment.engine(engine).run(1).save(folder.resolve("run"));
                     Run resumed = Run.resume(folder.resolve("run"));
                     Run named = experiment.engine(engine).model("uNet").run(2)) {
@@ -196,7 +197,7 @@ class ModelsAndDataTest {
     void aTaskOfTheUserOutlivesTheRunsThatLearnIt() {
         Dataset data = new Digits(200, 100, 0).load();
         List<int[]> shares = List.of(new int[] {0, 1, 2}, new int[] {3, 4, 5});
-        try (Classification task = new Classification(data, shares, Models.softmax(10), "MXNet", 1)) {
+        try (Classification task = new Classification(data, shares, Models.softmax(10), TestEngines.ANY_NATIVE, 1)) {
             Experiment experiment = Experiment.complete(2).task(task).batch(2);
             double[][] first;
             try (Run run = experiment.run(2)) {

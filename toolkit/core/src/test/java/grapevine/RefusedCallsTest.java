@@ -17,6 +17,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Few;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestEngines;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.MetropolisWeights;
 import grapevine.graph.MixingMatrix;
@@ -110,7 +111,9 @@ class RefusedCallsTest {
         refused("geometry(geometry) needs a geometry, got null", () -> ring.algorithm(new KlAdam().geometry(null)));
         refused("algorithm(...) needs a value, got null", () -> ring.algorithm(null));
         refused("schedule(...) needs a value, got null", () -> ring.schedule(null));
-        refused("engine(name) needs one of Java, MXNet, PyTorch, got TensorFlow", () -> ring.engine("TensorFlow"));
+        refused(
+                "engine(name) needs one of " + String.join(", ", TestEngines.ALL) + ", got TensorFlow",
+                () -> ring.engine("TensorFlow"));
         refused(
                 "model(name) needs one of softmax, linear, mlp(64), convNet, leNet, patchResNet, resNet8, resNet20, resNet20BatchNorm, resNet18, resNet50, uNet, vae, convVae, got vgg;"
                         + " for a model of your own use model(() -> block)",

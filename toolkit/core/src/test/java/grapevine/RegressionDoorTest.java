@@ -14,6 +14,7 @@ import grapevine.data.JpegNoise;
 import grapevine.data.LeastSquares;
 import grapevine.data.Samples;
 import grapevine.data.Sine;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.metrics.PosteriorPredictive;
 import grapevine.schedules.CosineDecay;
@@ -37,7 +38,7 @@ class RegressionDoorTest {
             .evaluateEvery(5);
 
     static List<String> engines() {
-        return TestSize.LONG ? List.of("MXNet", "PyTorch") : List.of("PyTorch");
+        return TestSize.LONG ? TestEngines.NATIVE : List.of("PyTorch");
     }
 
     @ParameterizedTest

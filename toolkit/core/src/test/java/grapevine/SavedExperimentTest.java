@@ -22,6 +22,7 @@ import grapevine.data.ClassesPerClient;
 import grapevine.data.Digits;
 import grapevine.data.DirichletSizes;
 import grapevine.fixtures.ForgedRuns;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.DataScaledWeights;
@@ -45,7 +46,7 @@ class SavedExperimentTest {
     @Test
     void dropoutIsTheSameInARunThatWasResumed(@TempDir Path folder) {
         Path file = folder.resolve("run");
-        for (String engine : List.of("MXNet", "PyTorch")) {
+        for (String engine : TestEngines.NATIVE) {
             Experiment noisy = SMALL.engine(engine).model(() -> new SequentialBlock()
                     .add(Blocks.batchFlattenBlock())
                     .add(Linear.builder().setUnits(20).build())
@@ -61,7 +62,7 @@ class SavedExperimentTest {
     @Test
     void aSavedRunGoesOnBitForBit(@TempDir Path folder) {
         Path file = folder.resolve("deep/er/ring.run");
-        for (String engine : TestSize.LONG ? List.of("MXNet", "PyTorch") : List.of("PyTorch")) {
+        for (String engine : TestSize.LONG ? TestEngines.NATIVE : List.of("PyTorch")) {
             Experiment experiment = SMALL.dirichlet(0.5)
                     .imbalance(new DirichletSizes(2))
                     .mixing(new DataScaledWeights())
@@ -131,7 +132,7 @@ class SavedExperimentTest {
                 NARROW.algorithm(new QuasiGlobalMomentum()),
                 NARROW.algorithm(new GossipSgd().order(GossipSgd.Order.COMBINE_THEN_ADAPT)),
                 NARROW.gossipSgd().centralized());
-        for (String engine : List.of("MXNet", "PyTorch"))
+        for (String engine : TestEngines.NATIVE)
             for (Experiment experiment : experiments)
                 try (Run run = experiment
                                 .engine(engine)

@@ -16,9 +16,9 @@ import ai.djl.nn.norm.Dropout;
 import ai.djl.nn.transformer.IdEmbedding;
 import grapevine.algorithms.GradientTracking;
 import grapevine.attacks.SignFlip;
-import grapevine.core.Engines;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestEngines;
 import grapevine.inference.TrainedModel;
 import grapevine.tasks.Models;
 import grapevine.training.LocalEpochs;
@@ -41,7 +41,7 @@ class UntrainedParametersTest {
     Path folder;
 
     static List<String> engines() {
-        return Engines.available().stream().filter(Engines::learns).toList();
+        return TestEngines.NATIVE;
     }
 
     /** Two features: that of client i is 10 i - 1 or 10 i + 1, by class; the other is 0. Tests are far away, at 1000. */

@@ -10,6 +10,7 @@ import grapevine.core.internal.MetricTable;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestEngines;
 import grapevine.tasks.Models;
 import grapevine.tasks.Vae;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ class VaeRunTest {
 
     @Test
     void clientsLearnToPaintAndAResumedRunGoesOnBitForBit(@TempDir Path folder) {
-        for (String engine : List.of("MXNet", "PyTorch"))
+        for (String engine : TestEngines.NATIVE)
             try (Run run = PAINTERS.engine(engine).run(20).save(folder.resolve("run"));
                     Run resumed = Run.resume(folder.resolve("run"))) {
                 assertEquals(

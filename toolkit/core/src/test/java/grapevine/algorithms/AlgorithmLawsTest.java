@@ -17,6 +17,7 @@ import grapevine.core.Records;
 import grapevine.core.Schedule;
 import grapevine.core.Task;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Participants;
@@ -247,7 +248,7 @@ class AlgorithmLawsTest {
 
     static Stream<Arguments> onEngines() {
         return TestSize.oneForEach(algorithms()
-                .flatMap(algorithm -> SmallTasks.ENGINES.stream().map(engine -> Arguments.of(algorithm, engine))));
+                .flatMap(algorithm -> TestEngines.ALL.stream().map(engine -> Arguments.of(algorithm, engine))));
     }
 
     @ParameterizedTest
@@ -324,7 +325,7 @@ class AlgorithmLawsTest {
         Plan plan = SmallTasks.plan(algorithm, RING, differing(), 2, new InverseDecay(10));
         int rounds = TestSize.LONG ? 12 : 4;
         double[][] java = SmallTasks.models(plan, rounds);
-        for (String engine : List.of("MXNet", "PyTorch")) {
+        for (String engine : TestEngines.NATIVE) {
             double[][] there = SmallTasks.models(SmallTasks.on(engine, plan), rounds);
             for (int i = 0; i < N; i++) assertArrayEquals(java[i], there[i], 1e-9, engine);
         }

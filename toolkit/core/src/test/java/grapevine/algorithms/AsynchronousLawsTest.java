@@ -23,6 +23,7 @@ import grapevine.core.Round;
 import grapevine.core.Task;
 import grapevine.core.Thinning;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
@@ -218,7 +219,7 @@ class AsynchronousLawsTest {
     @MethodSource("algorithms")
     void anInterruptedAndResumedRunEqualsAnUninterruptedOne(Algorithm<?> algorithm, @TempDir Path folder)
             throws IOException {
-        for (String engine : TestSize.LONG ? SmallTasks.ENGINES : List.of("Java")) {
+        for (String engine : TestSize.LONG ? TestEngines.ALL : List.of("Java")) {
             Plan plan = torn(
                     SmallTasks.on(engine, plan(algorithm, Topology.ring(N), differing(N), BUSY, 0.3, 2)), 2, 7, 0, 1);
             Path file = folder.resolve("run");

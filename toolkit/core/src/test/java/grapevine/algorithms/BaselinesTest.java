@@ -14,6 +14,7 @@ import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
 import grapevine.data.Digits;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestEngines;
 import grapevine.graph.Topology;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Quadratic;
@@ -136,7 +137,7 @@ class BaselinesTest {
     @Test
     void relaySumGivesTheSameModelsOnAllEngines() {
         Experiment relay = TREE.algorithm(new RelaySum()).channel(c -> c.drop(0.2));
-        for (String engine : SmallTasks.ENGINES)
+        for (String engine : TestEngines.ALL)
             assertArrayEquals(models(relay, 6)[5], models(relay.engine(engine), 6)[5], 1e-12, engine);
     }
 

@@ -19,6 +19,7 @@ import grapevine.core.Records;
 import grapevine.core.Round;
 import grapevine.core.Task;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.GraphSequence;
@@ -103,7 +104,7 @@ class ChannelLawsTest {
     @ParameterizedTest
     @MethodSource("algorithms")
     void whatIsUnderWayIsSavedToo(Algorithm<?> algorithm, @TempDir Path folder) throws IOException {
-        for (String engine : TestSize.LONG ? SmallTasks.ENGINES : List.of("Java"))
+        for (String engine : TestSize.LONG ? TestEngines.ALL : List.of("Java"))
             for (int saved : new int[] {1, 7}) {
                 Plan plan = SmallTasks.on(engine, plan(algorithm, RING, differing(), ROUGH, ONCE));
                 Path file = folder.resolve("run");

@@ -29,6 +29,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.StandardError;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.fixtures.WrappedTask;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
@@ -45,7 +46,6 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** DIMAT on networks other than dense ones with ReLU. */
 class DimatTest {
@@ -157,7 +157,7 @@ class DimatTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
+    @EngineSource({
         "leNet, PyTorch",
         "leNet, MXNet",
         "convNet, PyTorch",

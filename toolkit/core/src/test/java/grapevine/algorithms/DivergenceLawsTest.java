@@ -19,6 +19,7 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Records;
 import grapevine.core.Task;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
@@ -44,7 +45,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DivergenceLawsTest {
     private static final int N = 8, ODD = 5;
     private static final double ONCE = Double.POSITIVE_INFINITY;
-    private static final List<String> ENGINES = List.of("Java", "MXNet", "PyTorch");
     private static final List<Timing> TIMINGS = List.of(new Timing(), SmallTasks.PAIRS);
 
     /** Bowls, until the gradient of one client is spoilt. */
@@ -88,7 +88,7 @@ class DivergenceLawsTest {
     static Stream<Arguments> all() {
         return TestSize.oneForEach(AlgorithmLawsTest.algorithms()
                 .filter(DivergenceLawsTest::asksForGradients)
-                .flatMap(algorithm -> ENGINES.stream().flatMap(engine -> TIMINGS.stream()
+                .flatMap(algorithm -> TestEngines.ALL.stream().flatMap(engine -> TIMINGS.stream()
                         .filter(timing -> timing.clocks() == null || AlgorithmLawsTest.accepts(algorithm, PAIR))
                         .map(timing -> Arguments.of(algorithm, engine, timing)))));
     }

@@ -7,6 +7,7 @@ import com.google.gson.JsonNull;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.core.Algorithm;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestEngines;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import java.io.IOException;
@@ -23,22 +24,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class FaultsOnEnginesTest {
     private static final int N = 8;
-    private static final List<String> NATIVE = List.of("MXNet", "PyTorch");
 
     static Stream<Arguments> runs() {
-        return NATIVE.stream().flatMap(engine -> FaultsLawsTest.roughRuns()
+        return TestEngines.NATIVE.stream().flatMap(engine -> FaultsLawsTest.roughRuns()
                 .map(run -> Arguments.of(engine, run.get()[0], run.get()[1])));
     }
 
     static Stream<Arguments> fewRuns() {
         List<Algorithm<?>> few = List.of(new PushSum(), new GradientTracking(0.05), new KlAdam());
-        return NATIVE.stream().flatMap(engine -> FaultsLawsTest.roughs()
+        return TestEngines.NATIVE.stream().flatMap(engine -> FaultsLawsTest.roughs()
                 .flatMap(channel -> few.stream().map(algorithm -> Arguments.of(engine, algorithm, channel))));
     }
 
     static Stream<Arguments> meetings() {
         List<Algorithm<?>> few = List.of(new GossipSgd(), new PushSum(), new GradientTracking(0.05), new KlAdam());
-        return NATIVE.stream().flatMap(engine -> MeetingFaultsLawsTest.roughs()
+        return TestEngines.NATIVE.stream().flatMap(engine -> MeetingFaultsLawsTest.roughs()
                 .flatMap(channel -> few.stream().map(algorithm -> Arguments.of(engine, algorithm, channel))));
     }
 
@@ -66,7 +66,7 @@ class FaultsOnEnginesTest {
     }
 
     static Stream<Arguments> meansKept() {
-        return NATIVE.stream().flatMap(engine -> FaultsLawsTest.meanKeeping()
+        return TestEngines.NATIVE.stream().flatMap(engine -> FaultsLawsTest.meanKeeping()
                 .map(channel -> Arguments.of(engine, new GossipSgd(), channel)));
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import grapevine.channel.Timing;
 import grapevine.core.Task;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.fixtures.WrappedTask;
 import grapevine.graph.Topology;
 import grapevine.simulation.Plan;
@@ -19,7 +20,6 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Gossip Langevin beside the NumPy script {@code src/test/python/reference.py}, which is given who meets and the noise, and
@@ -47,7 +47,7 @@ class GossipLangevinReferenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
+    @EngineSource({
         "MXNet, GossipLangevin, 1",
         "PyTorch, GossipLangevin, 1",
         "MXNet, GossipLangevin-three, 3",

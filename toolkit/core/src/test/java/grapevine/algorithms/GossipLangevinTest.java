@@ -15,6 +15,7 @@ import grapevine.core.Metric;
 import grapevine.core.RandomStreams;
 import grapevine.core.Task;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.graph.Topology;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
@@ -29,7 +30,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Gossip Langevin with two and three clients, computed in the comments; the noise is read from the streams of the seed. */
 @Tag("slow")
@@ -256,7 +256,7 @@ class GossipLangevinTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PyTorch", "MXNet"})
+    @EngineSource({"PyTorch", "MXNet"})
     @Tag("long")
     void tenThousandMeetingsHoldAsManyArraysAsAHundred(String engine) throws ReflectiveOperationException {
         GaussianMean task = GaussianMean.random(6, 5, 1, 0, 0);

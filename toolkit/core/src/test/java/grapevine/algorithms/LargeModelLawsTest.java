@@ -19,6 +19,7 @@ import grapevine.core.Task;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestEngines;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.machine.RawMemory;
@@ -205,7 +206,7 @@ class LargeModelLawsTest {
                 server.availability(a -> a.churn(0.7)),
                 server.attack(1, new SignFlip()),
                 server.differentStarts(),
-                sized(Experiment.federated(6, 3), "mlp(2)", "MXNet"));
+                sized(Experiment.federated(6, 3), "mlp(2)", TestEngines.ANY_NATIVE));
     }
 
     @ParameterizedTest
@@ -274,7 +275,7 @@ class LargeModelLawsTest {
     void aSeparableAlgorithmGetsOnlyTheParticipantsOfManyClientsWithSmallModels() {
         double[][] curvature = new double[50][SmallTasks.D];
         for (double[] row : curvature) Arrays.fill(row, 1);
-        for (String engine : SmallTasks.ENGINES) {
+        for (String engine : TestEngines.ALL) {
             Experiment many = Experiment.federated(50, 4)
                     .task(Quadratic.of(curvature, SmallTasks.random(50, 1)))
                     .engine(engine);

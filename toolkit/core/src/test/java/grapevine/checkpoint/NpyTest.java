@@ -10,6 +10,7 @@ import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Algorithm;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,13 +21,12 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class NpyTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"Java", "PyTorch", "MXNet"})
+    @EngineSource({"Java", "PyTorch", "MXNet"})
     void arraysAreReadAsTheyWereWritten(String engine) throws IOException {
         double[] numbers = new Random(1).doubles(70).toArray();
         try (NDManager manager = Engines.manager(engine)) {

@@ -18,6 +18,7 @@ import grapevine.core.Engines;
 import grapevine.core.Promise;
 import grapevine.fixtures.Gaussians;
 import grapevine.fixtures.Gaussians.Gaussian;
+import grapevine.fixtures.TestEngines;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -85,7 +86,7 @@ public class ConsensusLawsTest {
 
     /** The merged parts of each client, where all hear equally many; where a pull leads, one's own and the pull. */
     private static double[][][] merge(Consensus how, Heard... clients) {
-        try (NDManager manager = Engines.manager("MXNet")) {
+        try (NDManager manager = Engines.manager(TestEngines.ANY_NATIVE)) {
             NDList parts = new NDList(
                     array(manager, D, Stream.of(clients).map(Heard::m)),
                     array(manager, D, Stream.of(clients).map(Heard::s2)));

@@ -10,6 +10,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class CouplingTest {
             double z = HEARD[j] - HEARD[0];
             if (z != 0) expected += WEIGHTS[j] * Math.signum(z) * Math.pow(Math.abs(z), 2 * p - 1);
         }
-        for (String engine : List.of("MXNet", "PyTorch", "Java")) {
+        for (String engine : TestEngines.ALL) {
             double scale = Math.max(1, Math.pow(4, 2 * p - 1));
             assertEquals(expected, pull(p, engine, DataType.FLOAT64, HEARD, WEIGHTS)[0], 1e-15 * scale, engine);
             assertEquals(expected, pull(p, engine, DataType.FLOAT32, HEARD, WEIGHTS)[0], 1e-6 * scale, engine);
@@ -52,7 +53,7 @@ class CouplingTest {
     @ParameterizedTest
     @ValueSource(doubles = {0.5, 0.75, 1, 1.5, 2, 2.2})
     void whoHearsTheSameOrNobodyStaysWhereItIs(double p) {
-        for (String engine : List.of("MXNet", "PyTorch", "Java"))
+        for (String engine : TestEngines.ALL)
             for (DataType type : List.of(DataType.FLOAT32, DataType.FLOAT64)) {
                 assertArrayEquals(new double[1], pull(p, engine, type, new double[] {0.75, 0.75}, 0.5, 0.5));
                 assertArrayEquals(new double[1], pull(p, engine, type, new double[] {0.75}, 1));
@@ -68,7 +69,7 @@ class CouplingTest {
         up[0] = here[0] + h;
         down[0] = here[0] - h;
         double slope = (energy(p, up) - energy(p, down)) / (2 * h);
-        assertEquals(-slope, pull(p, "MXNet", DataType.FLOAT64, here, WEIGHTS)[0], 1e-6);
+        assertEquals(-slope, pull(p, TestEngines.ANY_NATIVE, DataType.FLOAT64, here, WEIGHTS)[0], 1e-6);
     }
 
     /** 1/(2p) sum_j w_j |x_j - x_0|^(2p). */
@@ -80,7 +81,7 @@ class CouplingTest {
 
     @Test
     void everyPartIsPulledAndEveryCoordinateForItself() {
-        try (NDManager m = Engines.manager("MXNet")) {
+        try (NDManager m = Engines.manager(TestEngines.ANY_NATIVE)) {
             // two clients, each hears one: differences (1, -4) and (-1, 4), and (9) and (-9); roots, times 1/4
             NDArray a = m.create(new double[] {0, 0, 1, -4, 1, -4, 0, 0}, new Shape(2, 2, 2));
             NDArray b = m.create(new double[] {0, 9, 9, 0}, new Shape(2, 2, 1));

@@ -6,15 +6,15 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SortingNetworkTest {
     private static final int COLUMNS = 4096;
 
     @ParameterizedTest
-    @ValueSource(strings = {"PyTorch", "MXNet", "Java"})
+    @EngineSource({"PyTorch", "MXNet", "Java"})
     void longRowsWithTiesAndInfinityAreSortedAsTheEngineSortsThem(String engine) {
         Random random = new Random(0);
         for (int rows : new int[] {1, 2, 3, 5, 8, 11, 17})

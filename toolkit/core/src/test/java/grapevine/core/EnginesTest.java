@@ -12,17 +12,40 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.LambdaBlock;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class EnginesTest {
 
+    /** Other tests leave out an engine that is missing, so its loss must fail here. */
+    @Test
+    @EnabledOnOs(
+            value = {OS.LINUX, OS.WINDOWS},
+            architectures = "amd64")
+    void linuxAndWindowsOnX86HaveAllEngines() {
+        assertEquals(
+                Boolean.getBoolean("test.withoutMxnet")
+                        ? List.of("Java", "PyTorch")
+                        : List.of("Java", "MXNet", "PyTorch"),
+                TestEngines.ALL);
+    }
+
     @ParameterizedTest
-    @CsvSource({"MXNet, MXNet", "mxnet, MXNet", "PyTorch, PyTorch", "pytorch, PyTorch", "PYTORCH, PyTorch", "java, Java"
+    @EngineSource({
+        "MXNet, MXNet",
+        "mxnet, MXNet",
+        "PyTorch, PyTorch",
+        "pytorch, PyTorch",
+        "PYTORCH, PyTorch",
+        "java, Java"
     })
     void anEngineIsKnownByItsNameInAnyCase(String typed, String name) {
         assertEquals(name, Engines.require(typed));
@@ -33,7 +56,7 @@ class EnginesTest {
 
     @Test
     void arraysLiveOnTheDeviceThatTheEngineChooses() {
-        for (String engine : new String[] {"Java", "MXNet", "PyTorch"})
+        for (String engine : TestEngines.ALL)
             try (NDManager manager = Engines.manager(engine);
                     NDManager scope = manager.newSubManager()) {
                 assertEquals(
@@ -44,7 +67,7 @@ class EnginesTest {
 
     /** On another, it would load the library of that one as well: MXNet's takes 70 MB and a second. */
     @ParameterizedTest
-    @ValueSource(strings = {"PyTorch", "MXNet", "PyTorch"})
+    @EngineSource({"PyTorch", "MXNet", "PyTorch"})
     void layersTryTheirShapesOnTheEngineThatLearns(String engine) {
         Function<NDList, NDList> asked = input -> {
             assertEquals(engine, input.head().getManager().getEngine().getEngineName());
@@ -58,7 +81,7 @@ class EnginesTest {
     void namesThatAreNoEngineAreRefusedAsTheyWereTyped() {
         for (String name : new String[] {"TensorFlow", "torch", "RPC", "rpc", ""})
             assertEquals(
-                    "engine(name) needs one of Java, MXNet, PyTorch, got " + name,
+                    "engine(name) needs one of " + String.join(", ", TestEngines.ALL) + ", got " + name,
                     assertThrows(IllegalArgumentException.class, () -> Engines.require(name))
                             .getMessage());
     }

@@ -46,7 +46,7 @@ class DeezerTest {
     void theRealFilesHaveThePublishedCounts() {
         assumeTrue(
                 DataFolder.find(EDGES).isPresent() && DataFolder.find(GENRES).isPresent(),
-                "the data folder has no Deezer; GRAPEVINE_DATASETS names that folder");
+                "real data are missing from the folder that GRAPEVINE_DATASETS names: Deezer");
         Map<String, List<String>> friends = new Deezer().friends(), likes = new Deezer().likes();
         assertEquals(41_773, friends.size());
         assertEquals(friends.keySet(), likes.keySet());

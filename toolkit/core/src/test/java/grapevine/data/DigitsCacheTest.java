@@ -11,6 +11,8 @@ import java.nio.file.attribute.FileTime;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
@@ -47,6 +49,7 @@ class DigitsCacheTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs symbolic links")
     void theTargetOfALinkIsNotOverwritten() throws IOException {
         Path thesis = Files.createFile(folder.resolve("thesis"));
         new DigitsCache(Files.createSymbolicLink(folder.resolve("digits"), thesis)).load();

@@ -22,6 +22,8 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +51,7 @@ class FetchTroubleTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /dev/full")
     void aFullDiskIsSaid() throws Exception {
         Path part = Files.createDirectories(folder.resolve("sub")).resolve("data.bin.part");
         Files.createSymbolicLink(part, Path.of("/dev/full"));
@@ -78,6 +81,7 @@ class FetchTroubleTest {
 
     /** Nobody may make files in /proc, not even the superuser, whom permissions do not stop. */
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /proc")
     void aFolderThatMayNotBeWrittenIsSaid() {
         fails(Path.of("/proc/self/fd"), "java.nio.file.NoSuchFileException: /proc/self/fd/sub");
     }

@@ -25,6 +25,8 @@ import java.util.zip.ZipOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Where the disk is full, no half file has the name of a whole one, and nothing half unpacked is left. */
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the file limits and error messages of Linux")
 class FullDiskFetchTest {
 
     static Stream<FullDisk> disks() {

@@ -150,7 +150,7 @@ class RealDataTest {
     private static void assume(String file) {
         assumeTrue(
                 DataFolder.find(file).isPresent(),
-                "the data folder has no " + file + "; GRAPEVINE_DATASETS names that folder");
+                "real data are missing from the folder that GRAPEVINE_DATASETS names: " + file);
     }
 
     private static int[] first(Samples samples) {

@@ -8,6 +8,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FeedTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch", "Java"})
+    @EngineSource({"MXNet", "PyTorch", "Java"})
     void anArrayHasTheNumbersThatWereFed(String engine) {
         try (NDManager manager = Engines.manager(engine)) {
             for (int size : new int[] {3, 1, 5}) {
@@ -42,7 +43,7 @@ class FeedTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void aThousandBatchesTakeTheMemoryOfOne(String engine) {
         float[] numbers = new float[100_000];
         try (NDManager manager = Engines.manager(engine)) {

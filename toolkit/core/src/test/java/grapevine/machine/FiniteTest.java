@@ -9,6 +9,8 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,7 +24,7 @@ class FiniteTest {
     private static final int LONG = (1 << 19) + 3; // three jobs, the last one short
 
     private static Stream<Arguments> everywhere() {
-        return Stream.of("MXNet", "PyTorch", "Java").flatMap(engine -> Stream.of(DataType.FLOAT32, DataType.FLOAT64)
+        return TestEngines.ALL.stream().flatMap(engine -> Stream.of(DataType.FLOAT32, DataType.FLOAT64)
                 .flatMap(type -> Stream.of(new Shape(1), new Shape(3, 700), new Shape(LONG))
                         .map(shape -> Arguments.of(engine, type, shape))));
     }
@@ -62,7 +64,7 @@ class FiniteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch", "Java"})
+    @EngineSource({"MXNet", "PyTorch", "Java"})
     void integersAreFinite(String engine) {
         try (NDManager manager = Engines.manager(engine)) {
             assertTrue(Finite.all(manager.create(new int[] {Integer.MAX_VALUE, Integer.MIN_VALUE, 0})));

@@ -11,6 +11,8 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import java.util.Arrays;
@@ -22,16 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pass is forced on arrays of all sizes. */
 @Tag("slow")
 class RowSumsTest {
-    private static final List<String> ENGINES = List.of("MXNet", "PyTorch", "Java");
     private static final List<DataType> TYPES = List.of(DataType.FLOAT32, DataType.FLOAT64);
 
     private static Stream<Arguments> everywhere() {
-        return ENGINES.stream().flatMap(engine -> TYPES.stream()
+        return TestEngines.ALL.stream().flatMap(engine -> TYPES.stream()
                 .filter(type -> type == DataType.FLOAT64 || !engine.equals("Java"))
                 .map(type -> Arguments.of(engine, type)));
     }
@@ -130,7 +130,7 @@ class RowSumsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch", "Java"})
+    @EngineSource({"MXNet", "PyTorch", "Java"})
     void whatTheEngineStillComputesIsWaitedFor(String engine) {
         RowSums sums = new RowSums(MixingMatrix.metropolis(Topology.ring(4)).weights());
         try (NDManager manager = Engines.manager(engine)) {
@@ -143,7 +143,7 @@ class RowSumsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch", "Java"})
+    @EngineSource({"MXNet", "PyTorch", "Java"})
     void whatIsSentStaysAsItIs(String engine) {
         try (NDManager manager = Engines.manager(engine)) {
             NDArray A = random(manager, 64, 20_000, type(engine));
@@ -158,7 +158,7 @@ class RowSumsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch", "Java"})
+    @EngineSource({"MXNet", "PyTorch", "Java"})
     void smallArraysAndManyNeighboursAreLeftToTheProduct(String engine) {
         RowSums ring = new RowSums(MixingMatrix.metropolis(Topology.ring(64)).weights());
         RowSums complete =
@@ -174,7 +174,7 @@ class RowSumsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch", "Java"})
+    @EngineSource({"MXNet", "PyTorch", "Java"})
     void otherShapesAndTypesAreLeftToTheProduct(String engine) {
         RowSums sums = new RowSums(MixingMatrix.metropolis(Topology.ring(64)).weights());
         try (NDManager manager = Engines.manager(engine)) {

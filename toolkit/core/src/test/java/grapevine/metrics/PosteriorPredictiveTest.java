@@ -17,6 +17,7 @@ import grapevine.core.Metric;
 import grapevine.core.Posterior;
 import grapevine.core.Round;
 import grapevine.data.Digits;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +30,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tech.tablesaw.api.Table;
 
 @Tag("slow")
@@ -173,7 +173,7 @@ class PosteriorPredictiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void measuringLeavesTheRunAsItIs(String engine) {
         Experiment experiment = SMALL.engine(engine).klAdam().evaluateEvery(2);
         try (Run plain = experiment.run(6);

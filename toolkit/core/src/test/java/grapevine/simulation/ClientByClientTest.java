@@ -17,6 +17,8 @@ import grapevine.consensus.Geometry;
 import grapevine.core.Averages;
 import grapevine.core.Consensus;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import java.util.List;
@@ -29,7 +31,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,7 +39,7 @@ class ClientByClientTest {
     private static final int N = 6, D = 30_000, FEW = 50;
 
     static Stream<Arguments> geometries() {
-        return Stream.of("MXNet", "PyTorch", "Java").flatMap(engine -> Stream.of(Geometry.values())
+        return TestEngines.ALL.stream().flatMap(engine -> Stream.of(Geometry.values())
                 .flatMap(how ->
                         Stream.of(DataType.FLOAT32, DataType.FLOAT64).map(type -> Arguments.of(engine, how, type))));
     }
@@ -75,7 +76,7 @@ class ClientByClientTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch", "Java"})
+    @EngineSource({"MXNet", "PyTorch", "Java"})
     void momentsAreMeansAndSquaresAroundThem(String engine) {
         MixingMatrix W = MixingMatrix.metropolis(Topology.ring(3));
         try (NDManager manager = Engines.manager(engine)) {
@@ -92,7 +93,7 @@ class ClientByClientTest {
 
     /** What is late is merged client by client. */
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch", "Java"})
+    @EngineSource({"MXNet", "PyTorch", "Java"})
     void aConsensusThatNeedsMoreThanAveragesIsAskedForEachClient(String engine) {
         AtomicInteger asked = new AtomicInteger();
         Consensus largest = new Consensus() {
@@ -125,7 +126,7 @@ class ClientByClientTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch", "Java"})
+    @EngineSource({"MXNet", "PyTorch", "Java"})
     void algebraRowByRowIsThatOfAllRows(String engine) {
         try (NDManager manager = Engines.manager(engine)) {
             NDArray A = random(manager, DataType.FLOAT32, 5, -2), B = random(manager, DataType.FLOAT32, 6, 0.1);
@@ -144,7 +145,7 @@ class ClientByClientTest {
 
     /** Also where the first part is what takes the place of the second. */
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch", "Java"})
+    @EngineSource({"MXNet", "PyTorch", "Java"})
     void whatAlgebraChangesInPlaceStaysInItsPlace(String engine) {
         try (NDManager manager = Engines.manager(engine)) {
             NDList all =
@@ -160,7 +161,7 @@ class ClientByClientTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MXNet, 6", "PyTorch, 6", "Java, 6"})
+    @EngineSource({"MXNet, 6", "PyTorch, 6", "Java, 6"})
     void algebraThatLosesRowsIsRefused(String engine, int given) {
         String needs =
                 "rowByRow(parts, algebra) needs algebra that makes arrays of as many rows as it is given, " + given;

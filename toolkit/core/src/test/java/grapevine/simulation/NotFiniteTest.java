@@ -17,6 +17,8 @@ import grapevine.core.NotFinite;
 import grapevine.core.Records;
 import grapevine.core.Round;
 import grapevine.core.Task;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.schedules.ConstantRate;
@@ -25,7 +27,6 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where an algorithm's own numbers cease to be finite. */
 class NotFiniteTest {
@@ -120,7 +121,7 @@ class NotFiniteTest {
     @ParameterizedTest
     @EnumSource
     void whateverPartOfTheStateItIsItStopsAtThatRoundAndNamesTheClient(Way way) {
-        for (String engine : new String[] {"Java", "MXNet", "PyTorch"})
+        for (String engine : TestEngines.ALL)
             try (Simulation<?> loop =
                     Simulation.of(plan(new Wrong(0.5, way), new Flat(), engine, new Channel(), ONCE))) {
                 String message = assertThrows(NotFinite.class, () -> loop.run(10, t -> {}))
@@ -146,7 +147,7 @@ class NotFiniteTest {
 
     /** Models of 1 and a gradient of 0: a step of 1e-300 is none, and one of 1e-11 might add up. */
     @ParameterizedTest
-    @ValueSource(strings = {"Java", "MXNet", "PyTorch"})
+    @EngineSource({"Java", "MXNet", "PyTorch"})
     void aLearningRateThatMovesNothingIsNotBlamed(String engine) {
         for (double small : new double[] {1e-300, 1e-13})
             assertEquals(
@@ -245,7 +246,7 @@ class NotFiniteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Java", "MXNet", "PyTorch"})
+    @EngineSource({"Java", "MXNet", "PyTorch"})
     void aStepThatOverwritesItsStateIsRefusedInTheFirstRound(String engine) {
         try (Simulation<?> loop = Simulation.of(plan(new Overwriting(), new Flat(), engine, new Channel(), ONCE))) {
             assertEquals(

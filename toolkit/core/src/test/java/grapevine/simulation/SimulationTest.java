@@ -28,6 +28,7 @@ import grapevine.core.Round;
 import grapevine.core.Schedule;
 import grapevine.core.Snapshot;
 import grapevine.core.Task;
+import grapevine.fixtures.TestEngines;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.schedules.ConstantRate;
@@ -100,7 +101,7 @@ class SimulationTest {
 
     private static Plan plan(Task task, int localSteps, int evaluateEvery) {
         Metric scores = Snapshot::clientScores;
-        Plan plan = new Plan(new Doubling(0.8), PAIR, task, "MXNet");
+        Plan plan = new Plan(new Doubling(0.8), PAIR, task, TestEngines.ANY_NATIVE);
         Training training = new Training(1, localSteps, new ConstantRate(), Double.POSITIVE_INFINITY, false);
         Observation observation = new Observation(evaluateEvery, List.of(scores), null);
         return Records.with(Records.with(plan, "training", training), "observation", observation);
@@ -458,10 +459,10 @@ class SimulationTest {
 
     @Test
     void aConsensusHearsItselfAndItsNeighboursOnAnyGraph() {
-        try (NDManager manager = Engines.manager("MXNet")) {
+        try (NDManager manager = Engines.manager(TestEngines.ANY_NATIVE)) {
             Traffic traffic = new Traffic();
             MixingMatrix tree = MixingMatrix.metropolis(Topology.tree(5, 2));
-            Plan plan = new Plan(new GossipSgd(), tree, new Agreement(5), "MXNet");
+            Plan plan = new Plan(new GossipSgd(), tree, new Agreement(5), TestEngines.ANY_NATIVE);
             Exchange exchange = new RoundMemory(plan, manager, DataType.FLOAT64, round -> null).begin(0, 0, traffic);
             NDArray A = manager.create(new double[] {1, 10, 100, 1000, 10000}).reshape(5, 1);
             // 0: itself, 1, 2;  1: itself, 0, 3, 4;  2: itself, 0;  3 and 4: itself, 1

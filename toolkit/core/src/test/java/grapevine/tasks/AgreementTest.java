@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.algorithms.NonlinearGossip;
+import grapevine.fixtures.TestEngines;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +21,7 @@ class AgreementTest {
 
     @Test
     void theHistoryHasOneNumberPerClientAndTheMeanStays() {
-        for (String engine : List.of("MXNet", "PyTorch", "Java"))
+        for (String engine : TestEngines.ALL)
             try (Run run = Experiment.ring(3)
                     .task(Agreement.from(1, 2, 6))
                     .engine(engine)

@@ -14,6 +14,8 @@ import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Polyps;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,6 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class AutoencoderTest {
     /** Both clients have the same digits, 0 to 3. */
@@ -35,7 +36,7 @@ class AutoencoderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void theNoiseIsThatOfTheStepAndTheClient(String engine) {
         try (Autoencoder task = task("vae(6, 2)", engine);
                 NDManager m = Engines.manager(engine)) {
@@ -64,6 +65,7 @@ class AutoencoderTest {
 
     @Test
     void bothEnginesSeeTheSameNoiseInTrainingAndInTests() {
+        TestEngines.assumeMxnet();
         for (String model : List.of("vae(6, 2)", "convVae(4, 4, 3)")) {
             float[] row = null;
             float[][] gradients = new float[2][];
@@ -84,7 +86,7 @@ class AutoencoderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void theScoresAreThoseOfTheSameDrawsAtEachCall(String engine) {
         try (Autoencoder task = task("vae(6, 2)", engine);
                 Autoencoder same = task("vae(6, 2)", engine);
@@ -104,7 +106,7 @@ class AutoencoderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void aPictureIsPaintedAgainAtTheMeanOfItsCode(String engine) {
         // pixels 0, 1: (m, v) = (2 x_0 - x_1, 50); logits (z, 3 z); with noise, z would be anywhere
         Samples samples = new Samples(new float[] {1, 0, 0.5f, 1}, new int[] {0, 1});
@@ -147,7 +149,8 @@ class AutoencoderTest {
         refused("model(\"vae\") needs pixels in [0, 1], got 2.0 in bright", () -> Models.named("vae", bright));
         refused(
                 "Autoencoder(data, ...) needs a Vae for pictures of the shape [1, 28, 28], got one for 16 pixels",
-                () -> new Autoencoder(DIGITS, SHARES, (Vae) Models.named("vae", List.of(1, 4, 4), 2), "MXNet", 0));
+                () -> new Autoencoder(
+                        DIGITS, SHARES, (Vae) Models.named("vae", List.of(1, 4, 4), 2), TestEngines.ANY_NATIVE, 0));
     }
 
     private static void refused(String message, Executable call) {

@@ -16,6 +16,8 @@ import grapevine.core.Engines;
 import grapevine.core.Layout;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -24,8 +26,6 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ClassificationTest {
     private static final int[][] ALL = {{0, 1, 2, 3}, {0, 1, 2, 3}};
@@ -46,7 +46,7 @@ class ClassificationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
+    @EngineSource({
         "softmax, MXNet, 1, 6",
         "softmax, PyTorch, 1, 6",
         "'mlp(5)', MXNet, 1, 6",
@@ -78,7 +78,7 @@ class ClassificationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void clientsAreGivenTheirOwnExamples(String engine) {
         try (Classification task = task("softmax", images(1, 4), engine);
                 NDManager m = Engines.manager(engine)) {
@@ -91,7 +91,7 @@ class ClassificationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"mlp(5), MXNet", "mlp(5), PyTorch", "leNet, MXNet", "resNet8, MXNet", "resNet8, PyTorch"})
+    @EngineSource({"mlp(5), MXNet", "mlp(5), PyTorch", "leNet, MXNet", "resNet8, MXNet", "resNet8, PyTorch"})
     void gradientsLeaveNothingBehindAndTheStartCarriesNone(String model, String engine) {
         Block block = Models.named(model, List.of(3, 8, 8), 3);
         Shape images = new Shape(2, 3, 8, 8);
@@ -114,6 +114,7 @@ class ClassificationTest {
 
     @Test
     void bothEnginesComputeTheSameGradientAtTheSameModel() {
+        TestEngines.assumeMxnet();
         for (String model : List.of("softmax", "mlp(5)", "leNet", "resNet8")) {
             Dataset data = images(1, 28);
             float[] row = null;
@@ -163,9 +164,9 @@ class ClassificationTest {
 
     @Test
     void allClientsStartAtTheModelThatTheSeedChooses() {
-        try (Classification task = task("mlp(5)", images(1, 4), "MXNet");
-                Classification same = task("mlp(5)", images(1, 4), "MXNet");
-                NDManager m = Engines.manager("MXNet")) {
+        try (Classification task = task("mlp(5)", images(1, 4), TestEngines.ANY_NATIVE);
+                Classification same = task("mlp(5)", images(1, 4), TestEngines.ANY_NATIVE);
+                NDManager m = Engines.manager(TestEngines.ANY_NATIVE)) {
             float[] X = task.start(m, new SplittableRandom(1)).toFloatArray();
             int d = X.length / 2;
             for (int k = 0; k < d; k++) assertEquals(X[k], X[d + k]);

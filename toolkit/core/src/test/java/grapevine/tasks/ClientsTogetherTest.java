@@ -25,6 +25,8 @@ import grapevine.core.Engines;
 import grapevine.core.Task;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.fixtures.TestSize;
 import java.util.Arrays;
 import java.util.List;
@@ -39,7 +41,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** However clients are computed, stacked, one after the other or side by side, each gets the gradient that it would get alone. */
 @Tag("slow")
@@ -68,8 +69,8 @@ class ClientsTogetherTest {
     }
 
     private static Stream<Arguments> modelsOn(String... engines) {
-        return TestSize.oneForEach(
-                MODELS.stream().flatMap(model -> Stream.of(engines).map(e -> Arguments.of(model, e))));
+        return TestSize.oneForEach(MODELS.stream()
+                .flatMap(model -> TestEngines.among(engines).stream().map(e -> Arguments.of(model, e))));
     }
 
     private static Dataset data(String model) {
@@ -178,7 +179,7 @@ class ClientsTogetherTest {
 
     /** A first gradient that fails teaches nothing about what layers draw. */
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void afterAGradientThatWasInterruptedTheOthersAreAsEver(String engine) {
         try (Task task = task("convNet", engine);
                 Task fresh = task("convNet", engine);

@@ -17,13 +17,13 @@ import grapevine.core.Engines;
 import grapevine.core.Layout;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dropout: random in training by the seed alone, and off in evaluation. */
 class ConvNetTest {
@@ -38,7 +38,7 @@ class ConvNetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void whatIsDroppedDependsOnTheSeedAlone(String engine) {
         try (Classification task = task(convNet(), engine);
                 NDManager m = Engines.manager(engine)) {
@@ -55,7 +55,7 @@ class ConvNetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void inEvaluationNothingIsDropped(String engine) {
         try (Classification task = task(convNet(), engine);
                 Classification same = task(withoutDropout(), engine);
@@ -89,7 +89,7 @@ class ConvNetTest {
      * second convolution has no dropout.
      */
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch", "PyTorch, layer by layer"})
+    @EngineSource({"MXNet", "PyTorch", "'PyTorch, layer by layer'"})
     void halfOfTheFirstChannelsAndOfTheHiddenUnitsAreDropped(String way) {
         String engine = way.split(",", -1)[0];
         try (Classification task =

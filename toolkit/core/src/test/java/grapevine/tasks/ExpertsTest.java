@@ -21,6 +21,7 @@ import grapevine.core.Task;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.fixtures.SmallTasks;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.inference.TrainedModel;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +34,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sparse routing, against the equations in plain Java. */
 class ExpertsTest {
@@ -106,7 +106,7 @@ class ExpertsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PyTorch", "MXNet"})
+    @EngineSource({"PyTorch", "MXNet"})
     void theSparseMixtureHasTheLossAndTheGradientsOfItsEquations(String engine) {
         try (Task task = task(SPARSE.get(), engine);
                 NDManager scope = Engines.manager(engine)) {
@@ -166,7 +166,7 @@ class ExpertsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PyTorch", "MXNet"})
+    @EngineSource({"PyTorch", "MXNet"})
     void theEngineRecordsGradientsOnlyForTheParametersThatAreTrained(String engine) {
         Recording block = new Recording();
         block.add(SPARSE.get());
@@ -211,7 +211,7 @@ class ExpertsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PyTorch", "MXNet"})
+    @EngineSource({"PyTorch", "MXNet"})
     void routingBiasesChooseTheExpertsAndHaveTheOverloadAsTheirGradient(String engine) {
         Experts plain = SPARSE.balance(0);
         try (Task without = task(plain.get(), engine);

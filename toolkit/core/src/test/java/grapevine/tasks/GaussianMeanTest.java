@@ -12,6 +12,8 @@ import grapevine.Run;
 import grapevine.algorithms.GradientTracking;
 import grapevine.core.Batch;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
@@ -21,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class GaussianMeanTest {
     private static final double FLAT = Double.POSITIVE_INFINITY;
@@ -83,7 +84,7 @@ class GaussianMeanTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void gradientsByHandCopyByCopy(String engine) {
         // client 0 at (1, 2), its points' mean is (1, 0): S^-1 (0, 2) = (-2/3, 4/3)
         // client 1 at (0, 0), its point is (1, 3): S^-1 (-1, -3) = 1/3 (-2 + 3, 1 - 6)
@@ -118,7 +119,7 @@ class GaussianMeanTest {
     void gradientsAreTheSlopesOfTheLoss() {
         GaussianMean task = GaussianMean.random(3, 4, S, 1, 5);
         double[] w = {0.3, -0.8};
-        double[][] G = gradients(task, "MXNet", whole(task), w, w, w);
+        double[][] G = gradients(task, TestEngines.ANY_NATIVE, whole(task), w, w, w);
         for (int k = 0; k < 2; k++) {
             double[] up = w.clone(), down = w.clone();
             up[k] += 1e-4;
@@ -162,9 +163,12 @@ class GaussianMeanTest {
         GaussianMean task = GaussianMean.of(new double[][] {{0, 1, 5}}, 1).replicas(4);
         double[] expected = {-2, -2, -2, -2}, zero = new double[4];
         for (int[] drawn : new int[][] {{2, 0, 1}, {0, 0, 1, 2, 2, 1}})
-            assertArrayEquals(expected, gradients(task, "MXNet", new Batch(new int[][] {drawn}, 1), zero)[0], 1e-15);
+            assertArrayEquals(
+                    expected,
+                    gradients(task, TestEngines.ANY_NATIVE, new Batch(new int[][] {drawn}, 1), zero)[0],
+                    1e-15);
         Batch noisy = new Batch(new int[][] {{0, 0, 1}}, 1);
-        double[] G = gradients(task, "MXNet", noisy, zero)[0];
+        double[] G = gradients(task, TestEngines.ANY_NATIVE, noisy, zero)[0];
         assertEquals(-1 / 3.0, G[0], 1e-15);
         assertTrue(Arrays.stream(G).distinct().count() > 1, "and a batch that lacks a point has noise");
     }
@@ -174,7 +178,7 @@ class GaussianMeanTest {
         // 400 clients with 100 points: the mean of client i has variance 4 + 2/100 in each coordinate
         GaussianMean task = GaussianMean.random(400, 100, S, 2, 7);
         double[][] zero = new double[400][2];
-        double[][] G = gradients(task, "MXNet", whole(task), zero);
+        double[][] G = gradients(task, TestEngines.ANY_NATIVE, whole(task), zero);
         double mean = 0, square = 0;
         for (double[] g : G) {
             double x = -(2 * g[0] + g[1]); // S g = -(mean of the points)
@@ -192,7 +196,7 @@ class GaussianMeanTest {
 
     @Test
     void copiesStartApartWithTheirVarianceAndAtZeroWithoutIt() {
-        try (NDManager m = Engines.manager("MXNet")) {
+        try (NDManager m = Engines.manager(TestEngines.ANY_NATIVE)) {
             GaussianMean task = SMALL.replicas(5000);
             double[] start = task.startVariance(9).start(m, new Random(1)).toDoubleArray();
             assertEquals(20_000, start.length);

@@ -11,16 +11,16 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
 import ai.djl.training.ParameterStore;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.nio.FloatBuffer;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class GroupNormTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void eachGroupOfEachExampleIsNormalisedThenEachChannelScaledAndShifted(String engine) {
         Random random = new Random(3);
         float[] x = new float[2 * 6 * 2 * 3], gamma = {1, 2, 3, 4, 5, 6}, beta = {6, 5, 4, 3, 2, 1};

@@ -17,6 +17,7 @@ import ai.djl.nn.core.Linear;
 import ai.djl.nn.norm.Dropout;
 import ai.djl.training.loss.Loss;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines;
 import grapevine.machine.Parallel;
 import java.util.List;
 import java.util.Map;
@@ -334,13 +335,19 @@ class ProgramTest {
     }
 
     @Test
-    void otherEnginesAndLossesHaveNone() {
+    void otherEnginesHaveNone() {
+        TestEngines.assumeMxnet();
         try (NDManager mxnet = Engines.manager("MXNet");
-                NDManager pytorch = Engines.manager("PyTorch");
-                Network engine = network(mxnet, Models.softmax(CLASSES));
-                Network loss = network(pytorch, Models.softmax(CLASSES), CLASSES, Loss.l1Loss())) {
-            assertEquals(null, engine.program());
-            assertEquals(null, loss.program());
+                Network network = network(mxnet, Models.softmax(CLASSES))) {
+            assertEquals(null, network.program());
+        }
+    }
+
+    @Test
+    void otherLossesHaveNone() {
+        try (NDManager pytorch = Engines.manager("PyTorch");
+                Network network = network(pytorch, Models.softmax(CLASSES), CLASSES, Loss.l1Loss())) {
+            assertEquals(null, network.program());
         }
     }
 }

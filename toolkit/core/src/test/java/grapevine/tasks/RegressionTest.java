@@ -15,6 +15,8 @@ import grapevine.data.LeastSquares;
 import grapevine.data.Polyps;
 import grapevine.data.Samples;
 import grapevine.data.Sine;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -22,8 +24,6 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RegressionTest {
 
@@ -35,7 +35,7 @@ class RegressionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void theGradientOfALinearModelIsComputedByHand(String engine) {
         try (Regression task = byHand(engine, Samples.numeric(new float[] {1}, new float[] {2, 0}, 1));
                 NDManager m = Engines.manager(engine)) {
@@ -59,7 +59,7 @@ class RegressionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void theRmseIsTheRootOfTheMeanOverAllTestExamplesAlsoInManyBatches(String engine) {
         // 730 test examples, 0 -> (k, 0); the models answer (0, 0) and (3, 3), so the squared errors add up to sums
         // over k
@@ -88,7 +88,7 @@ class RegressionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"linear, MXNet", "linear, PyTorch", "'mlp(64, 64)', MXNet", "'mlp(64, 64)', PyTorch"})
+    @EngineSource({"linear, MXNet", "linear, PyTorch", "'mlp(64, 64)', MXNet", "'mlp(64, 64)', PyTorch"})
     void theGradientIsTheSlopeOfTheLoss(String model, String engine) {
         try (Regression task = sine(model, engine);
                 NDManager m = Engines.manager(engine)) {
@@ -104,6 +104,7 @@ class RegressionTest {
 
     @Test
     void bothEnginesComputeTheSameGradientAtTheSameModel() {
+        TestEngines.assumeMxnet();
         float[][] gradients = new float[2][];
         float[] row = null;
         String[] engines = {"MXNet", "PyTorch"};
@@ -155,10 +156,10 @@ class RegressionTest {
                 () -> Models.named("linear", new Polyps(3, 1, 16, 0).load()));
         refused(
                 "Regression(data, ...) needs data with targets, got digits; use new Sine().load()",
-                () -> new Regression(digits, List.of(new int[] {0}), Models.affine(1), "MXNet", 0));
+                () -> new Regression(digits, List.of(new int[] {0}), Models.affine(1), TestEngines.ANY_NATIVE, 0));
         refused(
                 "model(() -> block) needs one output per target, 1, got the shape [(1, 3)] for a batch of 1",
-                () -> new Regression(sine, List.of(new int[] {0}), Models.affine(3), "MXNet", 0));
+                () -> new Regression(sine, List.of(new int[] {0}), Models.affine(3), TestEngines.ANY_NATIVE, 0));
     }
 
     private static void refused(String message, org.junit.jupiter.api.function.Executable call) {

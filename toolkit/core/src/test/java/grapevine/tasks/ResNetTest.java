@@ -15,6 +15,8 @@ import grapevine.core.Engines;
 import grapevine.core.Layout;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.fixtures.TestSize;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -155,7 +157,7 @@ class ResNetTest {
 
     static Stream<Arguments> blocksAndEngines() {
         return TestSize.oneForEach(Stream.of("basic", "bottleneck")
-                .flatMap(blocks -> Stream.of("MXNet", "PyTorch").map(engine -> Arguments.of(blocks, engine))));
+                .flatMap(blocks -> TestEngines.NATIVE.stream().map(engine -> Arguments.of(blocks, engine))));
     }
 
     /**
@@ -194,10 +196,11 @@ class ResNetTest {
     @ParameterizedTest
     @ValueSource(strings = {"basic", "bottleneck"})
     void bothEnginesComputeTheSameGradientAtTheSameModel(String blocks) {
+        TestEngines.assumeMxnet();
         float[] x = null;
         float[][] gradients = new float[2][];
         for (int e = 0; e < 2; e++)
-            try (NDManager m = Engines.manager(List.of("MXNet", "PyTorch").get(e));
+            try (NDManager m = Engines.manager(TestEngines.NATIVE.get(e));
                     Network network = network(m, narrow(blocks), List.of(3, 8, 8), 3)) {
                 if (x == null) x = network.row(m).toFloatArray();
                 NDArray row = m.create(x, new Shape(1, x.length));
@@ -209,7 +212,7 @@ class ResNetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void convolutionsStartWithVarianceTwoPerInput(String engine) {
         try (NDManager manager = Engines.manager(engine);
                 Network network = network(manager, new ResNet(16, 4, List.of(1, 1)).basic(3), CIFAR, 3)) {
@@ -232,7 +235,7 @@ class ResNetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"resNet8, MXNet, 0.02", "resNet8, PyTorch, 0.02"})
+    @EngineSource({"resNet8, MXNet, 0.02", "resNet8, PyTorch, 0.02"})
     void twoClientsLowerTheirTrainingLoss(String model, String engine, double learningRate) {
         Random random = new Random(3);
         float[] features = new float[8 * 3 * 16 * 16];

@@ -23,6 +23,8 @@ import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Polyps;
 import grapevine.data.Samples;
+import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +32,6 @@ import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SegmentationTest {
     private static final int[][] ALL = {{0, 1, 2}, {0, 1, 2}};
@@ -49,7 +49,7 @@ class SegmentationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
+    @EngineSource({
         "'uNet(4)', MXNet",
         "'uNet(4)', PyTorch",
         "'uNet(4, 6)', MXNet",
@@ -74,6 +74,7 @@ class SegmentationTest {
 
     @Test
     void bothEnginesComputeTheSameGradientAtTheSameModel() {
+        TestEngines.assumeMxnet();
         float[] row = null;
         float[][] gradients = new float[2][];
         String[] engines = {"MXNet", "PyTorch"};
@@ -88,7 +89,7 @@ class SegmentationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void theLossIsItsFormulaAlsoForHugeLogits(String engine) {
         try (NDManager m = Engines.manager(engine)) {
             Shape shape = new Shape(2, 1, 1, 2);
@@ -110,7 +111,7 @@ class SegmentationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MXNet, 0", "MXNet, 1", "PyTorch, 0", "PyTorch, 1"})
+    @EngineSource({"MXNet, 0", "MXNet, 1", "PyTorch, 0", "PyTorch, 1"})
     void theSlopeOfTheLossIsRightWhereALogitIsZero(String engine, float y) {
         // one pixel, z = 0, p = 1/2: cross-entropy has the slope p - y; dice = (2 p y + 1) / (p + y + 1) and p' = 1/4,
         // so
@@ -127,7 +128,7 @@ class SegmentationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void theScoresAreCountedByHand(String engine) {
         // a pixel is found where it is brighter than 1/2
         byte[] masks = {1, 1, 0, 0, /**/ 0, 0, 0, 0, /**/ 0, 0, 0, 1};
@@ -175,7 +176,7 @@ class SegmentationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void fourChannelsBecomeOneOfFourTimesThePixels(String engine) {
         try (NDManager m = Engines.manager(engine)) {
             NDArray x = m.create(new float[] {0, 1, 10, 11, 20, 21, 30, 31}, new Shape(1, 4, 1, 2));
@@ -186,7 +187,7 @@ class SegmentationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void aUNetAnswersFromWhatItSawBesideWhatComesUp(String engine) {
         Shape image = new Shape(1, 3, 16, 16);
         try (NDManager m = Engines.manager(engine);
@@ -237,14 +238,16 @@ class SegmentationTest {
                 () -> Models.named("uNet(4)", List.of(57), 2));
         refused(
                 "Segmentation(data, ...) needs data with masks, got digits; use new Polyps().load()",
-                () -> new Segmentation(digits, List.of(new int[] {0}), Models.softmax(10), "MXNet", 0));
+                () -> new Segmentation(digits, List.of(new int[] {0}), Models.softmax(10), TestEngines.ANY_NATIVE, 0));
         refused(
                 "model(() -> block) needs one logit per pixel, (batch, 1, 16, 16), got the shape [(1, 3)] for a batch of 1",
-                () -> new Segmentation(pictures(), List.of(new int[] {0}), Models.softmax(3), "MXNet", 0));
+                () -> new Segmentation(
+                        pictures(), List.of(new int[] {0}), Models.softmax(3), TestEngines.ANY_NATIVE, 0));
         refused(
                 "model(() -> block) needs one logit per pixel, (batch, 1, 16, 16), got the shape [(1, 3, 16, 16)] for a"
                         + " batch of 1",
-                () -> new Segmentation(pictures(), List.of(new int[] {0}), Blocks.identityBlock(), "MXNet", 0));
+                () -> new Segmentation(
+                        pictures(), List.of(new int[] {0}), Blocks.identityBlock(), TestEngines.ANY_NATIVE, 0));
     }
 
     private static void refused(String message, org.junit.jupiter.api.function.Executable call) {

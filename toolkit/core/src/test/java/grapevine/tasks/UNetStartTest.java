@@ -44,7 +44,9 @@ class UNetStartTest {
     @ParameterizedTest
     @ValueSource(strings = {"uNet", "uNet(5, 8)"})
     void aUNetFindsRealPolypsWithEachOfTenSeeds(String model) {
-        assumeTrue(DataFolder.has("kvasir-seg"), "the data folder has no Kvasir-SEG");
+        assumeTrue(
+                DataFolder.has("kvasir-seg"),
+                "real data are missing from the folder that GRAPEVINE_DATASETS names: Kvasir-SEG");
         Experiment real =
                 Experiment.ring(8).data(new KvasirSeg(16)).dirichlet(0.1).model(model);
         for (int seed = 0; seed < 10; seed++) {

@@ -11,6 +11,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.training.ParameterStore;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -19,8 +20,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class VaeTest {
     private static final List<Integer> SMALL = List.of(1, 4, 4);
@@ -46,7 +45,7 @@ class VaeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
+    @EngineSource({
         "'vae(6, 5, 2)', MXNet",
         "'vae(6, 5, 2)', PyTorch",
         "vae(3), PyTorch",
@@ -71,7 +70,7 @@ class VaeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void anAnswerIsCountedByHand(String engine) {
         // one pixel x, one latent dimension: (m, v) = (2 x + 1, -x + 0.5), z = m + exp(v / 2) noise, logit = 3 z - 4
         Vae vae = new Vae(List.of(1, 1, 1), 1, Models.softmax(2), Models.linear(1));
@@ -87,7 +86,7 @@ class VaeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void theLossIsItsFormulaAlsoForHugeLogits(String engine) {
         try (NDManager m = Engines.manager(engine)) {
             // picture 0: logits ln 3 and -1000 for x = 0.25, 0: p = 3/4 and 0, so 0.25 ln 4/3 + 0.75 ln 4 + 0
@@ -108,7 +107,7 @@ class VaeTest {
 
     /** With log weights w_k = log p(x|z_k) + log p(z_k) - log q(z_k|x) of many draws z_k of one picture x. */
     @ParameterizedTest
-    @ValueSource(strings = {"MXNet", "PyTorch"})
+    @EngineSource({"MXNet", "PyTorch"})
     void theElboLiesBelowTheLogLikelihoodAndImportanceWeightsReachIt(String engine) {
         int draws = 20_000;
         Vae vae = vae("vae(6, 2)", SMALL);
@@ -200,7 +199,7 @@ class VaeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'vae(4, 2)', MXNet", "'vae(4, 2)', PyTorch", "'convVae(4, 3)', MXNet", "'convVae(4, 3)', PyTorch"})
+    @EngineSource({"'vae(4, 2)', MXNet", "'vae(4, 2)', PyTorch", "'convVae(4, 3)', MXNet", "'convVae(4, 3)', PyTorch"})
     void gradientsAndAnswersLeaveNothingBehind(String model, String engine) {
         Vae vae = vae(model, SMALL);
         try (NDManager parent = Engines.manager(engine);

@@ -24,6 +24,7 @@ import grapevine.data.Digits;
 import grapevine.data.LeastSquares;
 import grapevine.data.Samples;
 import grapevine.fixtures.StandardError;
+import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.tasks.Classification;
 import grapevine.tasks.Models;
 import java.nio.file.Path;
@@ -33,7 +34,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ClassWeightsTest {
     private static final Samples FOUR = new Samples(new float[] {1, 2, 3, 4}, new int[] {0, 0, 0, 1});
@@ -47,7 +47,7 @@ class ClassWeightsTest {
      * / 4 = 1.75, that of its bias (-3 + 5) / 2 / 4 = 0.25, and the loss is (3 + 5) / 4 ln 2.
      */
     @ParameterizedTest
-    @CsvSource({"PyTorch, false", "PyTorch, true", "MXNet, false", "MXNet, true"})
+    @EngineSource({"PyTorch, false", "PyTorch, true", "MXNet, false", "MXNet, true"})
     void gradientsAndLossesAreThoseByHandForShippedAndOwnBlocks(String engine, boolean own) {
         Block block = own
                 ? new SequentialBlock()

@@ -9,6 +9,7 @@ import grapevine.Run;
 import grapevine.algorithms.FedProx;
 import grapevine.core.Algorithm;
 import grapevine.core.Round;
+import grapevine.fixtures.TestEngines;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -76,7 +77,7 @@ class TrainingReferenceTest {
                 "fedprox"
             })
     void optionsGiveTheModelsOfTorchOnEveryEngine(String name) throws IOException {
-        for (String engine : List.of("Java", "PyTorch", "MXNet"))
+        for (String engine : TestEngines.ALL)
             assertLikeTorch(name, experiment(name).engine(engine));
     }
 

@@ -8,11 +8,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command lines of release 42a593e, on a copy of {@code lab} that sets up no tools. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs a POSIX shell")
 class FirstReleaseLabTest {
     @TempDir
     Path folder;

@@ -69,7 +69,7 @@ final class FrontEnd {
         return "true".equals(System.getenv("GRAPEVINE_REQUIRE_JUPYTER")) ? fail(needed) : abort(needed);
     }
 
-    private static boolean has(String python, String module) throws InterruptedException {
+    static boolean has(String python, String module) throws InterruptedException {
         try {
             return new ProcessBuilder(python, "-c", "import " + module)
                             .redirectErrorStream(true)

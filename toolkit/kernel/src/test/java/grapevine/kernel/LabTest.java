@@ -3,6 +3,7 @@ package grapevine.kernel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,18 +17,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a copy of {@code lab} with a Maven that fails. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs a POSIX shell")
 class LabTest {
 
     private static final Path ROOT = Path.of("../..");
 
     @TempDir
     Path folder;
+
+    /** Without one, {@code lab} would install it. */
+    @BeforeAll
+    static void needsPython() throws InterruptedException {
+        assumeTrue(FrontEnd.has("python3", "graphlib"), "it needs python3 of version 3.9 or later");
+    }
 
     @BeforeEach
     void copyLab() throws IOException {

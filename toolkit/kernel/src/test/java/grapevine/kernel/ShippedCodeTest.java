@@ -66,7 +66,7 @@ class ShippedCodeTest {
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(Files.exists(ROOT.resolve("build/lib/grapevine.jar")), "the toolkit has not been built");
+        assumeTrue(Files.exists(ROOT.resolve("build/lib/grapevine.jar")), "it needs the jars that ./lab builds");
         CellClasses classes = new CellClasses();
         loader = classes.loader();
         shell = JShell.builder()

@@ -72,7 +72,7 @@ class FaultyNetworkTest {
         Path packed = Path.of(plain + ".gz");
         assumeTrue(
                 Files.exists(plain) || Files.exists(packed),
-                "the data folder has no MAGIC; GRAPEVINE_DATASETS names that folder");
+                "real data are missing from the folder that GRAPEVINE_DATASETS names: MAGIC");
         try (InputStream in =
                 Files.exists(plain) ? Files.newInputStream(plain) : new GZIPInputStream(Files.newInputStream(packed))) {
             train(

@@ -105,7 +105,8 @@ class OptimisticMirrorDescentTest {
     @Tag("long")
     @Test
     void theRegretOnA9aIsThatOfSciPy() {
-        assumeTrue(DataFolder.has("tabular"), "a9a is not in the data folder");
+        assumeTrue(
+                DataFolder.has("tabular"), "real data are missing from the folder that GRAPEVINE_DATASETS names: a9a");
         List<ConvexLoss> losses = ConvexLoss.logistic(LibSvm.a9a().load().train(), 64);
         OnlineLearner learner = new OptimisticMirrorDescent(true, 0.3)
                 .on(ConvexSet.ball(123, 5))

@@ -8,13 +8,13 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class RowBuffersTest {
     @ParameterizedTest
-    @CsvSource({"PyTorch, FLOAT32", "PyTorch, FLOAT64", "MXNet, FLOAT32", "Java, FLOAT32", "Java, FLOAT64"})
+    @EngineSource({"PyTorch, FLOAT32", "PyTorch, FLOAT64", "MXNet, FLOAT32", "Java, FLOAT32", "Java, FLOAT64"})
     void rowsHaveTheNumbersOfTheirGeneratorsOnTheWayInAndOut(String engine, DataType type) {
         double[][] expected = new double[3][11_000];
         for (int i = 0; i < expected.length; i++) {

@@ -10,6 +10,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Engines;
+import grapevine.fixtures.TestEngines.EngineSource;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,7 @@ class DifferenceSumsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"PyTorch", "MXNet"})
+    @EngineSource({"PyTorch", "MXNet"})
     void eachRowGetsItsOwnWeightsAlsoOnOneWayLinks(String engine) {
         int d = 2500;
         SplittableRandom random = new SplittableRandom(2);
