@@ -42,7 +42,7 @@
     <excludedGroups>long,download</excludedGroups> <!-- tags of tests; the profile "long" runs these too -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <test.cache>${project.basedir}/../../target/test-cache</test.cache> <!-- instead of the user's; all modules share it -->
-    <!-- Files from other artifacts that go into a module's jar. As a folder of resources, they survive an IDE's rebuild. -->
+    <!-- Files from elsewhere that go into a module's jar. As a folder of resources, they survive an IDE's rebuild. -->
     <generated.resources>${project.build.directory}/generated-resources</generated.resources>
   </properties>
 
@@ -127,6 +127,14 @@
   </dependencyManagement>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${generated.resources}</directory>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -204,6 +212,28 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.3.1</version>
+          <executions>
+            <execution>
+              <!-- Eclipse and VS Code cannot import a module that has the root among its folders of resources. -->
+              <id>licence</id>
+              <phase>generate-resources</phase>
+              <goals>
+                <goal>copy-resources</goal>
+              </goals>
+              <configuration>
+                <outputDirectory>${generated.resources}/META-INF</outputDirectory>
+                <resources>
+                  <resource>
+                    <directory>../..</directory>
+                    <includes>
+                      <include>LICENSE</include>
+                      <include>NOTICE</include>
+                    </includes>
+                  </resource>
+                </resources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -238,6 +268,7 @@
           </configuration>
           <executions>
             <execution>
+              <?m2e ignore?>
               <goals>
                 <goal>check</goal>
               </goals>

@@ -67,14 +67,6 @@
       <resource>
         <directory>${generated.resources}</directory>
       </resource>
-      <resource>
-        <directory>../..</directory>
-        <includes>
-          <include>LICENSE</include>
-          <include>NOTICE</include>
-        </includes>
-        <targetPath>META-INF</targetPath>
-      </resource>
     </resources>
     <plugins>
       <plugin>

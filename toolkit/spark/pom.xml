@@ -76,16 +76,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>../..</directory>
-        <includes>
-          <include>LICENSE</include>
-          <include>NOTICE</include>
-        </includes>
-        <targetPath>META-INF</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

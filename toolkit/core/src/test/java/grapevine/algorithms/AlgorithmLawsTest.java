@@ -80,7 +80,7 @@ class AlgorithmLawsTest {
                 new KlAdam().geometry(grapevine.consensus.Geometry.EUCLIDEAN));
         Stream<Algorithm<?>> shipped = PACKAGE.stream()
                 .filter(c -> c.isAssignableTo(Algorithm.class) && c.isRecord() && c.isTopLevelClass())
-                .map(AlgorithmLawsTest::made)
+                .<Algorithm<?>>map(AlgorithmLawsTest::made)
                 .filter(algorithm -> !(algorithm instanceof LocalOnly)) // it sends nothing, see BaselinesTest
                 .filter(algorithm -> !algorithm.computesApart()); // these have clocks of their own, see DadaoTest
         return Stream.concat(shipped, variants);

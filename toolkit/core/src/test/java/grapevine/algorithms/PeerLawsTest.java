@@ -56,8 +56,9 @@ class PeerLawsTest {
     @Test
     void everyShippedAlgorithmOnAGraphButFzoosRunsRowByRow() {
         TreeMap<String, String> refused = new TreeMap<>();
-        List<Algorithm<?>> all =
-                AlgorithmLawsTest.algorithms().map(SmallTasks::small).toList();
+        List<Algorithm<?>> all = AlgorithmLawsTest.algorithms()
+                .<Algorithm<?>>map(SmallTasks::small)
+                .toList();
         for (Algorithm<?> algorithm : all)
             refusal(RING.algorithm(algorithm).localSteps(2), 12)
                     .ifPresent(why -> refused.put(algorithm.getClass().getSimpleName(), why));
