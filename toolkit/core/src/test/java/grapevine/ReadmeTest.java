@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.fixtures.PageExamples;
 import grapevine.fixtures.PlaygroundAnimation;
+import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,9 @@ class ReadmeTest {
     @MethodSource("pages")
     void theJavaOfAPageRunsAsItStands(String page, @TempDir Path folder) throws IOException {
         Files.copy(ROOT.resolve("notebooks/my.csv"), folder.resolve("my.csv"));
-        new PageExamples(Files.readString(ROOT.resolve(page)).replaceAll("run\\(\\d+\\)", "run(2)"), folder).run();
+        String text = Files.readString(ROOT.resolve(page)).replaceAll("run\\(\\d+\\)", "run(2)");
+        if (!TestEngines.has("MXNet")) text = text.replace(".engine(\"MXNet\")", ""); // as the README advises
+        new PageExamples(text, folder).run();
     }
 
     /** Those that {@code GRAPEVINE_PAGES} names, or all. */

@@ -273,6 +273,9 @@ class LabTest {
     }
 
     private static void run(String... command) throws IOException, InterruptedException {
-        new ProcessBuilder(command).inheritIO().start().waitFor();
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        process.getInputStream().transferTo(System.out); // which Maven keeps with the test's report
+        process.waitFor();
     }
 }
