@@ -38,7 +38,7 @@ def _compiles(root: Path, module: Path, sources: list[Path]) -> bool:
         return passes(
             root,
             jdk("javac"),
-            *(f"-J{option}" for option in [*SHORT_JVM, "-Xmn400m", *opened]),
+            *(f"-J{option}" for option in [*SHORT_JVM, "-Xms500m", "-Xmn400m", *opened]),
             *("--release", "17", "-encoding", "UTF-8", "-proc:none", "-implicit:none", "-Werror"),
             *("-XDcompilePolicy=simple", "--should-stop=ifError=FLOW"),
             " ".join(["-Xplugin:ErrorProne", *(f"-Xep:{check}:OFF" for check in DISABLED)]),

@@ -43,10 +43,11 @@ class Plan:
         core, kernel, *others = (self._java(module, "" if self.long else "long") for module in MODULES)
         chosen = PYTHON_TESTS | (LONG_PYTHON_TESTS if self.long else {})
         python = [self._python(stage, name) for stage, names in chosen.items() for name in names]
-        return [[core, kernel, *python, *self.checks()[0], *others, self._own_tests(), *self._notebooks()]]
+        return [[core, kernel, *python, *self.checks(lists_new_api=False)[0], *others, self._own_tests(), *self._notebooks()]]
 
-    def checks(self) -> list[list[Job]]:
-        checks = [Job("checks", name, [sys.executable, HERE / "check.py", name], shows_output=name == "japicmp") for name in CHECKS]
+    def checks(self, lists_new_api: bool = True) -> list[list[Job]]:
+        check = [sys.executable, str(HERE / "check.py")]
+        checks = [Job("checks", name, [*check, name], shows_output=lists_new_api and name == "japicmp") for name in CHECKS]
         return [[*checks, Job("checks", "spotless", [*MAVEN, "spotless:check"], environment=maven_environment())]]
 
     def stages(self, names: Sequence[str]) -> list[list[Job]]:
@@ -88,14 +89,15 @@ class Plan:
         return any(fnmatchcase(f"/{found}", wanted) for found in classes)
 
     def _build(self, modules: Sequence[str]) -> Job:
-        command = [*MAVEN, *_reactor(modules), "-T", "2", "test-compile", "-Dspotless.check.skip=true"]
+        command = [*MAVEN, *_reactor(modules), "-T", "2", "test-compile"]
         return Job("build", "build", command, environment=maven_environment())
 
     def _java(self, module: str, excluded_tags: str, *options: str) -> Job:
         # Maven finds the classes of other modules only after their phase compile, in which it has nothing to do here.
-        built = [f"-D{step}.skip=true" for step in ("maven.main", "maven.resources", "mdep", "spotless.check")]
+        built = [f"-D{step}.skip=true" for step in ("maven.main", "maven.resources", "mdep")]
         forks = max(1, self.at_a_time // 2) if module == "core" else 1
         command = [*MAVEN, *_reactor([module]), "compile", "surefire:test", *built, f"-DforkCount={forks}"]
+        command += [f"-Dtest.cache={os.environ['XDG_CACHE_HOME']}", "-Dmaven.test.redirectTestOutputToFile=false"]
         command += [f"-DexcludedGroups={excluded_tags}", *options]
         if "long" in excluded_tags:
             command.append(f"-Dtest.jvm={' '.join(SHORT_JVM)}")

@@ -15,6 +15,7 @@ from results import TestResult, results
 EXPLAINED_FAILURES = 20
 LINES_OF_A_FAILURE = 40
 LONGEST_LINE = 400
+NAMED_CLASSES = 3  # in a line on skipped tests
 
 
 class Report:
@@ -46,7 +47,8 @@ class Report:
             if number < EXPLAINED_FAILURES:
                 print(textwrap.indent(f"{_shortened(test.reason)}\n(all output: {shown(log, self._root)})", "    "))
         print()
-        _print_skipped(test for test in tests if test.outcome == "skipped")
+        if skipped := [test for test in tests if test.outcome == "skipped"]:
+            _report_skipped(skipped, self._done[0][0].log.with_name("skipped.txt"), self._root)
         unmatched = [] if failures else _unmatched(names, tests)
         for name in unmatched:
             print(f"lab: no test method has the name {name}; a * stands for any letters")
@@ -103,7 +105,22 @@ def _print_outputs(jobs: Iterable[FinishedJob]) -> None:
             print(f"\n{output}")
 
 
-def _print_skipped(tests: Iterable[TestResult]) -> None:
-    """The cases of one test that have the same reason share a line."""
-    for (name, reason), count in Counter((test.name.partition("(")[0], test.reason) for test in tests).items():
-        print(f"skipped: {name}{f' ({count} cases)' if count > 1 else ''}: {reason}")
+def _report_skipped(tests: Sequence[TestResult], log: Path, root: Path) -> None:
+    """Tests whose reasons are the same up to the first colon share a line. The log has each with its whole reason."""
+    log.write_text("".join(f"{test.name}: {test.reason}\n" for test in tests), "utf-8")
+    kinds: dict[str, list[TestResult]] = {}
+    for test in tests:
+        kinds.setdefault(test.reason.partition(": ")[0], []).append(test)
+    for kind, alike in kinds.items():
+        if len(alike) == 1:
+            print(f"skipped: {alike[0].name}: {alike[0].reason}")
+        else:
+            print(f"skipped: {len(alike)} tests of {_classes(alike)}: {kind}")
+    if len(kinds) < len(tests):
+        print(f"(each skipped test: {shown(log, root)})")
+
+
+def _classes(tests: Sequence[TestResult]) -> str:
+    names = list(dict.fromkeys(re.sub(r"(#|\.test_).*", "", test.name) for test in tests))
+    more = len(names) - NAMED_CLASSES
+    return ", ".join(names[:NAMED_CLASSES]) + (f" and {more} more" if more > 0 else "")

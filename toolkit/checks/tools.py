@@ -36,7 +36,12 @@ def jdk(program: str) -> str:
 
 
 def maven(folder: Path, *arguments: str) -> None:
-    subprocess.run([*MAVEN, "-q", *arguments], cwd=folder, env={**os.environ, **maven_environment()}, check=True)
+    """Prints Maven's output only if it fails."""
+    command, environment = [*MAVEN, "-q", *arguments], {**os.environ, **maven_environment()}
+    done = subprocess.run(command, cwd=folder, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
+    if done.returncode:
+        print(done.stdout.decode(errors="replace"), flush=True)
+    done.check_returncode()
 
 
 def maven_environment() -> dict[str, str]:

@@ -34,6 +34,7 @@ CHECK = """
 import os, sys
 SKIPPED, CHECKS = 77, ["japicmp", "ruff"]
 if __name__ == "__main__":
+    print("new in the public API")
     sys.exit(sys.argv[1] == os.environ["FAILING"])
 """
 PYTHON_TEST = """
@@ -84,6 +85,7 @@ class LabTest(ProjectTest):
         self.assertEqual(stages.split(), sorted(re.findall(r"^ok +(\S+)", said, re.MULTILINE)))
         self.assertTrue(said.endswith("\n18 passed, 0 failed\n"), said)
         self.assertNotIn("round 1/20", said)
+        self.assertNotIn("new in the public API", said)
         self.assertIn("round 1/20", (self.root / "build/test-logs/core.log").read_text("utf-8"))
         self.assertIn("1.0 s  A", (self.root / "build/test-logs/times.txt").read_text("utf-8"))
         self.assertEqual((1, 7), (self.calls.count(" package "), self.calls.count("-DexcludedGroups=long ")))
@@ -96,7 +98,7 @@ class LabTest(ProjectTest):
     def test_options_choose_the_tests(self):
         self.lab("test", "--quick")
         self.assertEqual(7, self.calls.count("-DexcludedGroups=slow,long "))
-        self.lab("test", "--checks")
+        self.assertEqual(1, self.lab("test", "--checks").count("new in the public API"))
         self.assertNotIn("surefire", self.calls)
         self.assertIn("\n3 passed", self.lab("test", "notebooks", "browser"))
         self.lab("claims")
@@ -114,6 +116,9 @@ class LabTest(ProjectTest):
         for part, name in ("ruff", "ruff"), ("homework", "homework.Case.test_it"), ("1-a.ipynb", "course/1-a.ipynb"):
             self.assertRegex(self.lab("test", failing=part, status=1), rf"(?s)failed: {name}\n.*\n17 passed, 1 failed\n\Z")
         self.assertRegex(self.lab("test", failing="toolkit/spark -am", status=1), r"failed: spark\n +\[ERROR\] Maven's")
+
+    def test_unformatted_code_fails_the_run(self):
+        self.assertIn("failed: spotless", self.lab("test", failing="spotless:check", status=1))
 
     def test_no_test_runs_after_a_failed_build(self):
         self.assertIn("Maven's reason", self.lab("test", "ATest", failing="test-compile", status=1))

@@ -52,10 +52,20 @@ in all 1:40
 failed: B#c(int)[1]
 Wrong: 3
 (all output: core.log)
-skipped: B#c (2 cases): no data
+skipped: 2 tests of B: no data
 skipped: japicmp: it needs git
+(each skipped test: skipped.txt)
 2 passed, 1 failed, 3 skipped"""
         self.assertEqual(expected.splitlines(), lines)
+
+    def test_skips_with_one_kind_of_reason_share_a_line_and_have_their_details_in_a_log(self):
+        files = [ABORTED.replace("no data", f"no data: {file}") for file in ("a.csv", "b.csv")]
+        others = [self.finished(Job("checks", name, []), 77, "no data: c.csv") for name in "CDE"]
+        _, lines = self.report(self.java("core", 0, "", *files, ABORTED.replace("no data", "no GPU: cpu")), *others)
+        expected = ["skipped: 5 tests of B, C, D and 1 more: no data", "skipped: B#c(int)[3]: no GPU: cpu"]
+        self.assertEqual(expected, [line for line in lines if line.startswith("skipped")])
+        details = (self.root / "skipped.txt").read_text("utf-8").splitlines()
+        self.assertEqual((6, "B#c(int)[2]: no data: b.csv"), (len(details), details[1]))
 
     def test_only_a_job_that_asks_for_it_has_its_output_shown(self):
         passed, lines = self.report(
