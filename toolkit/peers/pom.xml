@@ -13,7 +13,8 @@
   <description>Clients as real processes, on one machine or several</description>
 
   <properties>
-    <maven.test.skip>${skip.peers.tests}</maven.test.skip> <!-- ./lab test sets it when it needs only the classes -->
+    <skip.peers.tests>false</skip.peers.tests> <!-- ./lab test sets it when it needs only the classes -->
+    <maven.test.skip>${skip.peers.tests}</maven.test.skip>
   </properties>
 
   <dependencies>
@@ -38,19 +39,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>../..</directory>
-        <includes>
-          <include>LICENSE</include>
-          <include>NOTICE</include>
-        </includes>
-        <targetPath>META-INF</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
