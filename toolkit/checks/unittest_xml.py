@@ -14,11 +14,15 @@ NOT_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
 class _Result(unittest.TextTestResult):
     def startTestRun(self) -> None:
-        self.passed: list[unittest.TestCase] = []
+        self.passed: list[tuple[unittest.TestCase, float]] = []
+
+    def startTest(self, test: unittest.TestCase) -> None:
+        super().startTest(test)
+        self.started = time.monotonic()
 
     def addSuccess(self, test: unittest.TestCase) -> None:
         super().addSuccess(test)
-        self.passed.append(test)
+        self.passed.append((test, time.monotonic() - self.started))
 
 
 def run(tests: Path, folder: Path) -> bool:
@@ -29,8 +33,8 @@ def run(tests: Path, folder: Path) -> bool:
     result = unittest.TextTestRunner(verbosity=2, resultclass=_Result).run(suite)  # type: ignore[arg-type,unused-ignore]
     assert isinstance(result, _Result)
     report = ElementTree.Element("testsuite", name=tests.stem, time=f"{time.monotonic() - start:.1f}")
-    for test in result.passed:
-        _add_case(report, test)
+    for test, seconds in result.passed:
+        _add_case(report, test).set("time", f"{seconds:.1f}")
     for test, trace in result.failures + result.errors:
         ElementTree.SubElement(_add_case(report, test), "failure").text = NOT_XML.sub("?", trace)
     for test, reason in result.skipped:
