@@ -21,7 +21,7 @@ PYTHON_TESTS = {
     "commands": ["lab_commands", "pip_commands", "edited_cells", "maven_downloads"],
 }
 LONG_PYTHON_TESTS = {"peers": ["peer_network"]}
-DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb"]  # the test of verify runs the papers
+DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb"]  # the test of verify runs a paper
 COSTLY_NOTEBOOK = "pretrained.ipynb"  # it downloads models, and computes for minutes
 BROWSER_NOTEBOOK = "quickstart.ipynb"
 
@@ -43,12 +43,15 @@ class Plan:
         core, kernel, *others = (self._java(module, "" if self.long else "long") for module in MODULES)
         chosen = PYTHON_TESTS | (LONG_PYTHON_TESTS if self.long else {})
         python = [self._python(stage, name) for stage, names in chosen.items() for name in names]
-        return [[core, kernel, *python, *self.checks(lists_new_api=False)[0], *others, self._own_tests(), *self._notebooks()]]
+        return [[core, kernel, *python, *self._checks(lists_new_api=False), *others, self._own_tests(), *self._notebooks()]]
 
-    def checks(self, lists_new_api: bool = True) -> list[list[Job]]:
+    def checks(self) -> list[list[Job]]:
+        return [self._checks(lists_new_api=True)]
+
+    def _checks(self, lists_new_api: bool) -> list[Job]:
         check = [sys.executable, str(HERE / "check.py")]
         checks = [Job("checks", name, [*check, name], shows_output=lists_new_api and name == "japicmp") for name in CHECKS]
-        return [[*checks, Job("checks", "spotless", [*MAVEN, "spotless:check"], environment=maven_environment())]]
+        return [*checks, Job("checks", "spotless", [*MAVEN, "spotless:check"], environment=maven_environment())]
 
     def stages(self, names: Sequence[str]) -> list[list[Job]]:
         (jobs,) = self.everything()

@@ -21,7 +21,7 @@ from unittest import mock
 
 import nbformat
 
-from effort import PATIENCE, load_tests, long, quick_java  # noqa: F401
+from effort import LONG, PATIENCE, load_tests, long, quick_java  # noqa: F401
 from offline import offline_browser
 
 ROOT = Path(__file__).resolve().parents[5]
@@ -247,11 +247,12 @@ class Commands(LabCase):
     def test_verify_passes_for_the_papers_without_data(self):
         before = {path: path.read_bytes() for path in ROOT.glob("notebooks/papers/**/*") if path.is_file()}
         self.environment["GRAPEVINE_DATASETS"] = str(self.folder / "data")
-        *papers, total = self.lab("verify", "papers", "--minutes", "0.001").split("\n\n")
-        self.assertEqual(3, len(papers))
+        chosen, count = ("papers", 3) if LONG else ("papers/kl-barycentric-consensus.ipynb", 1)
+        *papers, total = self.lab("verify", chosen, "--minutes", "0.001").split("\n\n")
+        self.assertEqual(count, len(papers))
         for said in papers:
             self.assertRegex(said, r"agrees +\S+\.runs\.csv, .* saved, \S+ now")
-        self.assertRegex(total, r"In all: 9 of .* checked, 0 different\n(?s:.*)\nPassed")
+        self.assertRegex(total, rf"In all: {3 * count} of .* checked, 0 different\n(?s:.*)\nPassed")
         self.assertEqual(before, {path: path.read_bytes() for path in ROOT.glob("notebooks/papers/**/*") if path.is_file()})
         self.assertEqual([], [path for path in self.folder.glob("data/**/*") if path.is_file()])
 

@@ -7,6 +7,7 @@ import ai.djl.util.Utils;
 import grapevine.machine.EngineFetcher;
 import grapevine.machine.MxnetSettings;
 import grapevine.machine.internal.JdkAdvice;
+import grapevine.machine.internal.OpenBlas;
 import grapevine.machine.internal.gpu.Devices;
 import java.nio.file.Path;
 import java.util.List;
@@ -151,7 +152,9 @@ public final class Engines {
         if (learns(engine)) MxnetSettings.apply();
         if (!CHOSEN && learns(engine)) System.setProperty(SHAPES, engine);
         if (EngineFetcher.canFetch(engine) && !isInstalled(engine)) EngineFetcher.load(engine);
-        return Engine.getEngine(engine);
+        Engine loaded = Engine.getEngine(engine);
+        if (engine.equals("MXNet")) OpenBlas.useOneThread();
+        return loaded;
     }
 
     private static void settle(String property, String value) {
