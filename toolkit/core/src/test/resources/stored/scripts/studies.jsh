@@ -1,5 +1,5 @@
 Files.createDirectories(stored);
-begin("7711a0ec");
+begin(release);
 
 // A ledger, and the key that signed it, which serves nothing else.
 var documents = new TreeMap<>(Map.of("atlas", List.of("The capital of Norland is Malmö."), "rumours", List.of("The capital of Norland is Ys.")));

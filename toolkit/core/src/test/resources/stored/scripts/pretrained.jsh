@@ -1,8 +1,8 @@
 Files.createDirectories(stored);
-begin("7711a0ec");
+begin(release);
 System.setProperty("grapevine.features", out.resolve("features").toString());
 
-// The tiny models and made-up data of the release before.
+// The tiny models and made-up data of release 0.3.
 Path inputs = stored.resolve("07a7cf10/inputs"), texts = inputs.resolve("texts");
 var resNet = PretrainedModel.of(inputs.resolve("resnet"));
 var lora = new Lora(PretrainedModel.of(inputs.resolve("tied"))).rank(2).alpha(3).context(8).layers(2);

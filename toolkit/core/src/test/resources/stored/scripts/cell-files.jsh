@@ -1,4 +1,4 @@
-begin("7711a0ec/cell");
+begin(release + "/cell");
 for (String name : typed.keySet()) {
     noted.put(name, saveRun(name, typed.get(name).run(6)));
     typed.get(name).run(12).chart().save(out.resolve(name + ".svg"));
