@@ -420,8 +420,15 @@ class Commands(LabCase):
         self.assertEqual(2, said.count("The code of Lazy, or a variable that it reads, has changed"), said)
 
     def test_exec_knows_the_records_of_a_cell_in_the_files_of_a_release(self):
+        self.assert_knows_the_records_of("7711a0ec")
+
+    @long
+    def test_exec_knows_the_records_of_a_cell_in_the_files_of_the_last_release(self):
+        self.assert_knows_the_records_of("0.5.0")
+
+    def assert_knows_the_records_of(self, release):
         stored = ROOT / "toolkit/core/src/test/resources/stored"
-        shutil.copytree(stored / "7711a0ec/cell", self.folder, dirs_exist_ok=True)
+        shutil.copytree(stored / release / "cell", self.folder, dirs_exist_ok=True)
         script = (stored / "scripts/cell.jsh").read_text("utf-8") + """
             for (String name : typed.keySet())
                 for (Run run : List.of(Run.resume(Path.of(name + ".run")).run(6), Run.from(Path.of(name + ".svg"))))

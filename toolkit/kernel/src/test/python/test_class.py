@@ -38,6 +38,7 @@ from grapevine_kernel.grading.pictures import attach_pictures, limit_pictures
 from made_up_class import HARD_CODED, RIGHT, WRONG, Canvas, Moodle, Student, read_table, table, work, zipped
 
 ASSIGNMENT, POINTS = "source/averaging/averaging.ipynb", Path("download-graded/points.csv")
+STORED = Path(__file__).resolve().parents[1] / "resources/stored"
 api.get_alembic_version = functools.cache(api.get_alembic_version)  # it starts a process for each new gradebook
 
 
@@ -566,6 +567,34 @@ class TeachersMarks(Course):
                 for (student, cell), points in expected.items():
                     found = self.column(cell)[student - 1], self.in_form(cell, student)[1]
                     self.assertEqual(("" if points is None else str(float(points)), points), found, step)
+
+
+class StoredClass(Course):
+    """A class that a release graded; toolkit/core/src/test/resources/stored has the script."""
+
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(STORED / "0.5.0/course", self.folder, dirs_exist_ok=True)
+        self.arguments = ["download.zip", ASSIGNMENT, "--worksheet", "worksheet.csv"]
+
+    def assert_marks(self, *options):
+        self.assertNotIn("warning", self.grade(*options))
+        found = {row["id"]: (row["total"], row["remark"]) for row in read_table(POINTS)}
+        self.assertEqual({"1": ("5.5", "très bien"), "2": ("1.5", ""), "3": ("5.5", "")}, found)
+
+    def test_its_results_are_reused_with_the_marks_that_were_saved_or_only_entered(self):
+        self.assert_marks()
+        self.assertEqual([], self.executed)
+
+    def test_its_marks_still_count_when_all_notebooks_run_again(self):
+        self.assert_marks("--force")
+        self.assertEqual(4, len(self.executed))  # with the solution
+
+    def test_a_mark_that_it_uploaded_can_be_changed(self):
+        shutil.copy("download-graded/upload/marks.csv", "worksheet.csv")
+        self.enter(self.column("id").index("1"), reason=2)
+        self.assertNotIn("warning", self.grade())
+        self.assertEqual(["6.00", "1.50", "5.50"], self.column("Grade", "download-graded/upload/marks.csv"))
 
 
 class Worksheets(Course):

@@ -1,7 +1,9 @@
 package grapevine;
 
+import static grapevine.fixtures.StoredFiles.FIFTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
-import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
+import static grapevine.fixtures.StoredFiles.SINCE_FOURTH;
+import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.noted;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -14,8 +16,8 @@ import grapevine.tasks.NormalisedMlp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Models that releases saved predict what they did there. */
@@ -40,7 +42,7 @@ class StoredModelsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void aClassifierEncodesWordsDatesAndGapsAsItDid(String release) throws IOException {
         assertPredicts(release, "plain", PLAIN);
         assertPredicts(release, "classifier", file(release, VISITS));
@@ -50,25 +52,25 @@ class StoredModelsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void aRegressionAnswersInTheUnitOfItsData(String release) throws IOException {
         assertPredicts(release, "regression", file(release, VISITS));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void aModelOfStandardisedLibSvmDataScalesItsInputs(String release) throws IOException {
         assertPredicts(release, "libsvm", file("data", "test.svm"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void aModelOfImagesResizesThemAsItDid(String release) throws IOException {
         assertPredicts(release, "images", file(release, "inputs/photos"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void batchNormalisationKeepsItsStatistics(String release) throws IOException {
         NormalisedMlp block = new NormalisedMlp(3, 4, 3).norm(NormalisedMlp.Norm.BATCH);
         assertNoted(
@@ -78,7 +80,7 @@ class StoredModelsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void aUNetGivesTheSameMasks(String release) throws IOException {
         assertNoted(
                 release,
@@ -87,14 +89,22 @@ class StoredModelsTest {
                         .predict(new Polyps(8, 2, 16, 1).load().test()));
     }
 
-    @Test
-    void modelsKeepTheEditsAndWindowsOfTheirTables() throws IOException {
-        assertPredicts(FOURTH_RELEASE, "edited", file(FOURTH_RELEASE, VISITS));
-        assertPredicts(FOURTH_RELEASE, "windows", file(FOURTH_RELEASE, VISITS));
+    @ParameterizedTest
+    @MethodSource(SINCE_FOURTH)
+    void modelsKeepTheEditsAndWindowsOfTheirTables(String release) throws IOException {
+        assertPredicts(release, "edited", file(release, VISITS));
+        assertPredicts(release, "windows", file(release, VISITS));
     }
 
-    @Test
-    void aPrivatelyTrainedModelPredictsWhatItDid() throws IOException {
-        assertPredicts(FOURTH_RELEASE, "private", PLAIN);
+    @ParameterizedTest
+    @MethodSource(SINCE_FOURTH)
+    void aPrivatelyTrainedModelPredictsWhatItDid(String release) throws IOException {
+        assertPredicts(release, "private", PLAIN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"case.arff", "dur.xlsx", "strcode.parquet"})
+    void aModelReadsDeclaredTypesAsItDid(String table) throws IOException {
+        assertPredicts(FIFTH_RELEASE, "declared-" + table, file(FOURTH_RELEASE, "tables/data/" + table));
     }
 }

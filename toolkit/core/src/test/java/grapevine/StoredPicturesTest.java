@@ -1,8 +1,8 @@
 package grapevine;
 
+import static grapevine.fixtures.StoredFiles.FIFTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
-import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
-import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
+import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.later;
@@ -12,13 +12,17 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.Gson;
+import grapevine.core.Measurement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Pictures of other releases and other machines are repeated. */
 class StoredPicturesTest {
@@ -61,7 +65,7 @@ class StoredPicturesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void picturesWithTrainingOptionsAndStartingWeightsAreRepeated(String release) throws IOException {
         Map<String, String> runs = Map.of(
                 "run.png",
@@ -84,5 +88,26 @@ class StoredPicturesTest {
                 noted(release, "sweep", double[].class),
                 Results.from(file(release, "sweep.svg")).values("skewed", "sgd", "loss"),
                 1e-4);
+    }
+
+    @Test
+    void aPictureNamesThePlatformThatMadeIt() throws IOException {
+        assertEquals(
+                noted(FIFTH_RELEASE, "platform", String.class),
+                Origin.from(Run.class, file(FIFTH_RELEASE, "run.svg")).platform());
+    }
+
+    /** Its runs and models are too large to keep here; they depend on the same names and sizes. */
+    @Test
+    @Tag("long")
+    void aPictureOfResNet20IsRepeatedWithTheSameNamedWeights() throws IOException {
+        try (Run run = Run.from(file(FIFTH_RELEASE, "res-net-20.svg"))) {
+            assertNear(
+                    noted(FIFTH_RELEASE, "res-net-20.svg", Measurement.class),
+                    run.history().last());
+            Map<String, Integer> sizes = new TreeMap<>();
+            run.model().weights().forEach((name, numbers) -> sizes.put(name, numbers.length));
+            assertEquals(noted(FIFTH_RELEASE).get("res-net-20.weights"), new Gson().toJsonTree(sizes));
+        }
     }
 }

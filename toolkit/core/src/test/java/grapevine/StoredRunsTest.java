@@ -1,14 +1,17 @@
 package grapevine;
 
 import static grapevine.fixtures.Refusals.refusal;
+import static grapevine.fixtures.StoredFiles.FIFTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.FORMAT_3;
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
 import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
-import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
+import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.later;
+import static grapevine.fixtures.StoredFiles.noted;
 import static grapevine.fixtures.StoredFiles.notes;
+import static grapevine.fixtures.StoredFiles.since;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -40,17 +43,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs that releases saved open whole, and continue as they did there. */
 class StoredRunsTest {
-    private static final List<String> RELEASES = List.of(FORMAT_3, FORMAT_4, THIRD_RELEASE, FOURTH_RELEASE);
     private static final Csv PLAIN = new Csv(file("data", "plain.csv"), "label");
     private static final List<String> SAMPLED = List.of(
             "predictiveAccuracy", "predictiveLoss", "predictiveEntropy", "mutualInformation", "calibrationError");
@@ -79,10 +81,13 @@ class StoredRunsTest {
     /** Each kind of run from one of the releases that saved it, and in the long run from all of them. */
     static Stream<Arguments> storedRuns() throws IOException {
         List<Arguments> runs = new ArrayList<>();
-        for (String release : RELEASES)
+        for (String release : StoredFiles.RELEASES) {
+            Set<Object> earlier = runs.stream().map(run -> run.get()[0]).collect(Collectors.toSet());
             for (StoredFiles.Expected expected : StoredFiles.expected(release))
-                runs.add(Arguments.of(expected.name(), release, expected));
-        Set<String> withModels = StoredFiles.noted(FOURTH_RELEASE).keySet(); // StoredOptionsTest always resumes these
+                if (since(FORMAT_3).contains(release) || !earlier.contains(expected.name()))
+                    runs.add(Arguments.of(expected.name(), release, expected));
+        }
+        Set<String> withModels = noted(FOURTH_RELEASE).keySet(); // StoredOptionsTest always resumes these
         if (!TestSize.LONG) runs.removeIf(run -> withModels.contains(run.get()[0] + ".run"));
         return TestSize.oneForEach(runs.stream());
     }
@@ -98,9 +103,9 @@ class StoredRunsTest {
             assertEquals(history(saved), history(save(run)));
             try (Run again = Run.resume(typed, save(run))) {
                 Measurement later = run.run(6).history().last();
-                if (StoredOptionsTest.CORRECTED.contains(name) || StoredOptionsTest.REWEIGHTED.contains(name))
+                if (StoredOptionsTest.isCorrected(release, name) || StoredOptionsTest.isReweighted(release, name))
                     assertEquals(expected.later().bytes(), later.bytes());
-                else assertNear(comparable(release, StoredFiles.uncorrected(name, expected.later())), later);
+                else assertNear(comparable(release, StoredFiles.uncorrected(release, name, expected.later())), later);
                 assertArrayEquals(run.models(), again.run(6).models());
             }
         }
@@ -129,7 +134,7 @@ class StoredRunsTest {
 
     @Test
     void aRunOfAReleaseIsResumedByTheLineThatMadeIt() throws IOException {
-        for (String release : RELEASES) {
+        for (String release : since(FORMAT_3)) {
             Path saved = file(release, "kl-adam.run");
             try (Run run = RING.dirichlet(0.1).klAdam().resume(saved)) {
                 try (Run again = RING.dirichlet(0.1).klAdam().resume(save(run.run(3)))) {
@@ -224,7 +229,7 @@ class StoredRunsTest {
 
     @Test
     void aCheckpointOfAReleaseGoesOnSavingItselfWhereItIsNow() throws IOException {
-        for (String release : RELEASES) {
+        for (String release : since(FORMAT_3)) {
             Path moved = Files.createDirectory(folder.resolve(release)).resolve("checkpoint.run");
             Run.resume(Files.copy(file(release, "checkpoint.run"), moved))
                     .run(4)
@@ -236,11 +241,23 @@ class StoredRunsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void aRunThatStartedFromWeightsIsResumedByTheLineThatMadeIt(String release) throws IOException {
         Experiment typed = RING.model("mlp(3)").startFrom(file(release, "plain.safetensors"));
         try (Run run = typed.resume(file(release, "start-from.run"))) {
             assertNear(later(release, "start-from"), run.run(6).history().last());
+        }
+    }
+
+    @Test
+    void aStoredHistoryLeavesCrashedClientsOutOfItsMeans() throws IOException {
+        try (Run run = Run.resume(file(FIFTH_RELEASE, "crash-sgd.run"))) {
+            assertEquals(List.of(1), run.history().last().crashed().clients());
+            assertArrayEquals(
+                    noted(FIFTH_RELEASE, "crash-sgd.losses", double[].class),
+                    run.history().rows().stream()
+                            .mapToDouble(row -> row.mean("loss"))
+                            .toArray());
         }
     }
 }

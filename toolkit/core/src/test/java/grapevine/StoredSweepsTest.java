@@ -1,12 +1,17 @@
 package grapevine;
 
+import static grapevine.fixtures.StoredFiles.FIFTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
 import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
+import static grapevine.fixtures.StoredFiles.SINCE_FOURTH;
+import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
+import static grapevine.fixtures.StoredFiles.isBeforeFifth;
 import static grapevine.fixtures.StoredFiles.noted;
 import static grapevine.fixtures.StoredFiles.notes;
+import static grapevine.fixtures.StoredFiles.since;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,7 +34,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.DynamicTest;
@@ -37,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Saved and published sweeps, job files, judgements and scorecards that releases wrote. */
@@ -140,7 +147,7 @@ class StoredSweepsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void answersOfJobsWithTrainingOptionsOrSitesAreFound(String release) throws IOException {
         assertAnswered(release, "sweep.jobs", tuned(WITH_OPTIONS.data(new Showers(40, 20, 1))));
         assertAnswered(
@@ -163,12 +170,12 @@ class StoredSweepsTest {
     List<DynamicTest> aJobGetsTheAnswerThatItsReleaseGave() {
         List<DynamicTest> tests = new ArrayList<>();
         boolean linux = Files.exists(Path.of("/proc/self/cwd")); // the absolute paths in jobs begin so
-        Map.of(FORMAT_4, "csv.jobs", THIRD_RELEASE, "start-from.jobs", FOURTH_RELEASE, "start-from.jobs")
-                .forEach((release, withPaths) -> {
-                    for (String name : List.of("sweep.jobs", "own-code.jobs", "own-data.jobs", withPaths))
-                        if (linux || !name.equals(withPaths))
-                            tests.add(DynamicTest.dynamicTest(release + " " + name, () -> checkJobs(release, name, 1)));
-                });
+        for (String release : since(FORMAT_4)) {
+            String withPaths = release.equals(FORMAT_4) ? "csv.jobs" : "start-from.jobs";
+            for (String name : List.of("sweep.jobs", "own-code.jobs", "own-data.jobs", withPaths))
+                if (linux || !name.equals(withPaths))
+                    tests.add(DynamicTest.dynamicTest(release + " " + name, () -> checkJobs(release, name, 1)));
+        }
         return tests;
     }
 
@@ -180,11 +187,14 @@ class StoredSweepsTest {
             assertEquals(count, answers.size());
             for (Path answer : answers) {
                 Measurement stored = last(file(release, name + ".answers").resolve(answer.getFileName()));
-                if (Files.readString(answer).matches("(?s).*new Choco.*klAdam.*")) { // corrected: gamma was ignored
+                if (isBeforeFifth(release)
+                        && Files.readString(answer)
+                                .matches("(?s).*new Choco.*klAdam.*")) { // corrected: gamma was ignored
                     assertEquals(stored.messages(), last(answer).messages());
                     continue;
                 }
-                boolean crashes = Files.readString(answer).contains("a.crash(1, 1)");
+                boolean crashes =
+                        isBeforeFifth(release) && Files.readString(answer).contains("a.crash(1, 1)");
                 assertNear(crashes ? StoredFiles.withoutNetworkMetrics(stored) : stored, last(answer));
             }
         }
@@ -196,7 +206,7 @@ class StoredSweepsTest {
 
     @Test
     void aScorecardKeepsItsTexts() {
-        for (String release : List.of(FORMAT_4, THIRD_RELEASE, FOURTH_RELEASE))
+        for (String release : since(FORMAT_4))
             assertEquals(
                     List.of(
                             List.of("4.1", "4.2"),
@@ -218,7 +228,7 @@ class StoredSweepsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void sweepsWithTrainingOptionsStartingWeightsOrABudgetAreNotComputedAgain(String release) throws IOException {
         Path saved = copy(release, "sweep.json");
         assertRead(release, tuned(WITH_OPTIONS).saveTo(saved).run(2));
@@ -230,14 +240,14 @@ class StoredSweepsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void publishedSweepsAreReused(String release) throws IOException {
         for (String name : List.of("published.csv", "curves.csv"))
             assertRead(release, tuned(WITH_OPTIONS).reuse(file(release, name)).run(2));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void theResultsOfAPaperAreRead(String release) throws IOException {
         Reproduction paper = new Reproduction(copy(release, "paper"), Scale.NOTEBOOK);
         assertRead(release, paper.run("table-1", tuned(WITH_OPTIONS), 2));
@@ -247,7 +257,7 @@ class StoredSweepsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource(SINCE_THIRD)
     void aJudgementKeepsItsScoresAndItsClaimFindsTheSavedRuns(String release) throws IOException {
         Path saved = copy(release, "claim.json");
         Judgement again = claim(RING, WITH_OPTIONS).rates(0.1, 1).saveTo(saved).run();
@@ -256,6 +266,16 @@ class StoredSweepsTest {
             assertArrayEquals(noted(release, "judgement.json", double[][].class), scores(judgement));
             assertEquals(noted(release, "verdict", Verdict.class), judgement.verdict());
         }
+    }
+
+    @Test
+    void aClaimRepeatsTheWarningOfItsSavedRuns() throws IOException {
+        Path saved = copy(FIFTH_RELEASE, "warned.json");
+        Claim claim = claim(RING, RING.gossipSgd(1e4)).untuned().saveTo(saved);
+        Matcher stored = Pattern.compile("The loss has exploded[^\"]+").matcher(Files.readString(saved));
+        String notes = notes(claim::run);
+        assertTrue(stored.results().anyMatch(warning -> notes.contains(warning.group())), notes);
+        assertEquals(-1, Files.mismatch(saved, file(FIFTH_RELEASE, "warned.json")));
     }
 
     private static Claim claim(Experiment plain, Experiment momentum) {
@@ -272,35 +292,39 @@ class StoredSweepsTest {
         return Stream.of(Judgement.Role.values()).map(judgement::values).toArray(double[][]::new);
     }
 
-    @Test
-    void aClaimReusesItsPublishedRuns() throws IOException {
+    @ParameterizedTest
+    @MethodSource(SINCE_FOURTH)
+    void aClaimReusesItsPublishedRuns(String release) throws IOException {
         Judgement reused = claim(RING, WITH_OPTIONS)
                 .rates(0.1, 1)
-                .reuse(file(FOURTH_RELEASE, "claim.csv"))
+                .reuse(file(release, "claim.csv"))
                 .on((ready, answered) -> assertEquals(0, ready.get().size(), "runs to compute"))
                 .run();
-        assertArrayEquals(noted(FOURTH_RELEASE, "judgement.json", double[][].class), scores(reused));
+        assertArrayEquals(noted(release, "judgement.json", double[][].class), scores(reused));
     }
 
-    @Test
-    void aClaimFindsTheAnswersOfItsJobs() throws IOException {
+    @ParameterizedTest
+    @MethodSource(SINCE_FOURTH)
+    void aClaimFindsTheAnswersOfItsJobs(String release) throws IOException {
         Showers data = new Showers(40, 20, 1);
-        copy(FOURTH_RELEASE, "claim.jobs.answers");
+        copy(release, "claim.jobs.answers");
         Judgement answered = claim(RING.data(data), WITH_OPTIONS.data(data))
                 .untuned()
-                .on(Cluster.file(copy(FOURTH_RELEASE, "claim.jobs")))
+                .on(Cluster.file(copy(release, "claim.jobs")))
                 .run();
-        assertArrayEquals(noted(FOURTH_RELEASE, "claim.jobs", double[][].class), scores(answered));
+        assertArrayEquals(noted(release, "claim.jobs", double[][].class), scores(answered));
     }
 
-    @Test
-    void jobsOfClaimsAndJobsWithFaultsGetTheAnswersThatTheirReleaseGave() throws IOException {
-        checkJobs(FOURTH_RELEASE, "claim.jobs", 4);
-        checkJobs(FOURTH_RELEASE, "faults.jobs", 6);
+    @ParameterizedTest
+    @MethodSource(SINCE_FOURTH)
+    void jobsOfClaimsAndJobsWithFaultsGetTheAnswersThatTheirReleaseGave(String release) throws IOException {
+        checkJobs(release, "claim.jobs", 4);
+        checkJobs(release, "faults.jobs", 6);
     }
 
-    @Test
-    void aSweepWithFaultsIsReusedAndItsPictureIsRepeated() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE})
+    void aSweepWithFaultsIsReusedAndItsPictureIsRepeated(String release) throws IOException {
         Sweep sweep = Sweep.of(RING.data(new Showers(40, 20, 1)))
                 .setting("delay", e -> e.channel(c -> c.delay(1)))
                 .setting("choco", e -> e.channel(c -> c.compress(new Choco(new Quantized(4), 0.3))))
@@ -308,28 +332,27 @@ class StoredSweepsTest {
                 .algorithm("sgd", e -> e.gossipSgd())
                 .algorithm("kl", e -> e.klAdam(0.05))
                 .seeds(1);
-        double[] expected = noted(FOURTH_RELEASE, "faults", double[].class);
-        for (Sweep stored : List.of(
-                sweep.saveTo(copy(FOURTH_RELEASE, "faults.json")), sweep.reuse(file(FOURTH_RELEASE, "faults.csv")))) {
+        double[] expected = noted(release, "faults", double[].class);
+        for (Sweep stored :
+                List.of(sweep.saveTo(copy(release, "faults.json")), sweep.reuse(file(release, "faults.csv")))) {
             Results results = stored.run(4);
             assertEquals(0, results.computed());
             assertArrayEquals(expected, losses(results));
         }
-        copy(FOURTH_RELEASE, "faults.jobs.answers");
+        copy(release, "faults.jobs.answers");
         assertArrayEquals(
                 expected,
-                losses(sweep.on(Cluster.file(copy(FOURTH_RELEASE, "faults.jobs")))
-                        .run(4)));
+                losses(sweep.on(Cluster.file(copy(release, "faults.jobs"))).run(4)));
         // 0.4.0 counted client 1 after its crash; a repetition gives the mean of the other stored losses.
-        try (Stream<Path> answers = Files.list(file(FOURTH_RELEASE, "faults.jobs.answers"))) {
+        try (Stream<Path> answers = Files.list(file(release, "faults.jobs.answers"))) {
             for (Path answer : answers.toList()) {
                 String call = Job.read(Files.readString(answer)).experiment();
                 double[] loss = last(answer).values().get("loss");
-                if (call.contains("crash"))
+                if (isBeforeFifth(release) && call.contains("crash"))
                     expected[call.contains("klAdam") ? 5 : 4] = (loss[0] + loss[2] + loss[3]) / 3;
             }
         }
-        assertArrayEquals(expected, losses(Results.from(file(FOURTH_RELEASE, "faults.svg"))), 1e-4);
+        assertArrayEquals(expected, losses(Results.from(file(release, "faults.svg"))), 1e-4);
     }
 
     private static double[] losses(Results results) {

@@ -2,6 +2,8 @@ package grapevine.peers;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
@@ -28,12 +30,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans, throwaway keys and checkpoints that a release wrote; toolkit/core/src/test/resources/stored has the script. */
 @Tag("slow")
 @Timeout(300)
 class StoredPeersTest {
-    private static final Path STORED = Path.of("src/test/resources/stored/7711a0ec");
+    private static final Path STORED = Path.of("src/test/resources/stored");
+    private static final String FOURTH_RELEASE = "7711a0ec", FIFTH_RELEASE = "0.5.0";
     private static final List<String> SITES = List.of("north", "south");
 
     /** A checkpoint belongs to its plan's fingerprint, which covers the ports. So these cannot be chosen freely. */
@@ -49,32 +53,36 @@ class StoredPeersTest {
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
     private record Ending(double[] model, List<Measurement> history) {}
 
-    private static <T> T noted(String name, Class<T> type) throws IOException {
+    private static Path file(String release, String name) {
+        return STORED.resolve(release).resolve(name);
+    }
+
+    private static <T> T noted(String release, String name, Class<T> type) throws IOException {
         Gson gson = new Gson();
         return gson.fromJson(
-                gson.fromJson(Files.readString(STORED.resolve("noted.json")), JsonObject.class)
+                gson.fromJson(Files.readString(file(release, "noted.json")), JsonObject.class)
                         .get(name),
                 type);
     }
 
-    private Path copyKey(String site) throws IOException {
-        return Files.copy(STORED.resolve(site + "-test.key"), folder.resolve(site + ".key"));
+    private Path copyKey(String release, String site) throws IOException {
+        return Files.copy(file(release, site + "-test.key"), folder.resolve(site + ".key"));
     }
 
-    @Test
-    void aKeyFindsItsSiteInPlansThatKeepTheirFingerprints() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE})
+    void aKeyFindsItsSiteInPlansThatKeepTheirFingerprints(String release) throws IOException {
         for (int i = 0; i < SITES.size(); i++) {
-            Path key = copyKey(SITES.get(i));
-            assertEquals(noted("publicKeys", String[].class)[i], Peers.newKey(key));
+            Path key = copyKey(release, SITES.get(i));
+            assertEquals(noted(release, "publicKeys", String[].class)[i], Peers.newKey(key));
             for (String plan : List.of("table.plan", "private.plan", "code.plan")) {
-                Peer peer = Peers.join(STORED.resolve(plan), key);
+                Peer peer = Peers.join(file(release, plan), key);
                 assertEquals(SITES.get(i), peer.name());
-                assertTrue(peer.toString().contains(noted(plan, String.class)), plan);
+                assertTrue(peer.toString().contains(noted(release, plan, String.class)), plan);
             }
         }
     }
 
-    /** The noise of private rounds is secret, so of those only epsilon can be compared. */
     @ParameterizedTest
     @CsvSource({
         "table, new, 0",
@@ -88,25 +96,93 @@ class StoredPeersTest {
         "private, finished, 5"
     })
     void sitesKeepTheirMeasurementsAndEndAsInTheirRelease(String plan, String state, int storedRows) throws Exception {
-        if (!state.equals("new")) PathUtils.copyDirectory(STORED.resolve(plan + "-" + state), folder);
-        Ending[] endings = noted(plan + "-" + state, Ending[].class);
+        assertComplete(FOURTH_RELEASE, plan, state, storedRows);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"required, behind, 2", "private, deleted, 0"})
+    void sitesGoOnWithTheirKeptMessagesAndLedgers(String plan, String state, int storedRows) throws Exception {
+        assertComplete(FIFTH_RELEASE, plan, state, storedRows);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({
+        "0.5.0, table, new, 0",
+        "0.5.0, table, stopped, 3",
+        "0.5.0, code, new, 0",
+        "0.5.0, code, stopped, 3",
+        "0.5.0, required, new, 0",
+        "0.5.0, required, stopped, 3",
+        "0.5.0, private, new, 0",
+        "0.5.0, private, stopped, 3",
+        "0.5.0, private, killed, 3",
+        "0.5.0, private, finished, 5",
+        "0.5.0/upgraded, table, stopped, 4",
+        "0.5.0/upgraded, private, stopped, 4"
+    })
+    void sitesOfLaterReleasesEndAsTheyDidThere(String release, String plan, String state, int storedRows)
+            throws Exception {
+        assertComplete(release, plan, state, storedRows);
+    }
+
+    @Test
+    void finishedSitesRememberWhoSkippedRounds() throws Exception {
+        for (PeerRun run : assertEndsAsNoted(FIFTH_RELEASE, "table", "skipped", Integer.MAX_VALUE)) {
+            assertFalse(run.complete());
+            assertTrue(run.toString().contains("south skipped 3 rounds from round 4 to 6"), run.toString());
+        }
+    }
+
+    @Test
+    void aPlanKeepsItsOutboundSiteAndRequiresAllSites() throws IOException {
+        Peer south = Peers.join(file(FIFTH_RELEASE, "required.plan"), copyKey(FIFTH_RELEASE, "south"));
+        assertTrue(
+                south.toString()
+                        .contains(noted(FIFTH_RELEASE, "required.plan", String.class)
+                                + ", which has 12 rounds and requires all sites."),
+                south.toString());
+        assertThrows(IllegalArgumentException.class, () -> south.listen("127.0.0.1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"north, what this key has sent without DpSgd", "all-peers, for the examples of every peer"})
+    void aModelKeepsItsEpsilonAndWhatThatCovers(String name, String covers) throws IOException {
+        TrainedModel model = TrainedModel.load(file(FIFTH_RELEASE, name + ".safetensors"));
+        assertEquals(
+                noted(FIFTH_RELEASE, name + ".epsilon", Double.class),
+                model.epsilon().orElseThrow());
+        assertTrue(model.toString().contains(covers), model.toString());
+    }
+
+    private void assertComplete(String release, String plan, String state, int storedRows) throws Exception {
+        for (PeerRun run : assertEndsAsNoted(release, plan, state, storedRows))
+            assertTrue(run.complete(), run.toString());
+    }
+
+    /** The noise of private rounds is secret, so of those only epsilon can be compared. */
+    private List<PeerRun> assertEndsAsNoted(String release, String plan, String state, int storedRows)
+            throws Exception {
+        if (!state.equals("new")) PathUtils.copyDirectory(file(release, plan + "-" + state), folder);
+        Ending[] endings = noted(release, plan + "-" + state, Ending[].class);
         boolean repeatable = !plan.equals("private") || state.equals("finished");
-        List<PeerRun> runs = run(plan);
+        List<PeerRun> runs = run(release, plan);
         for (int i = 0; i < SITES.size(); i++) {
             PeerRun run = runs.get(i);
-            assertTrue(run.complete());
             List<Measurement> expected = endings[i].history(),
                     actual = run.history().rows();
             assertEquals(expected.size(), actual.size());
             for (int k = 0; k < expected.size(); k++) {
                 Measurement row = expected.get(k);
                 if (k < storedRows) assertRestored(row, actual.get(k));
-                else if (state.equals("deleted")) // the release priced a count without its rate too low
+                else if (release.equals(FOURTH_RELEASE)
+                        && state.equals("deleted")) // it priced a count without its rate too low
                 assertTrue(actual.get(k).mean("epsilon") > row.mean("epsilon"));
                 else assertValues(row, actual.get(k), repeatable ? row.values().keySet() : Set.of("epsilon"), 1e-4);
             }
             if (repeatable) assertArrayEquals(endings[i].model(), run.models()[0], 1e-4);
         }
+        return runs;
     }
 
     /** The seconds tell a restored measurement from one that was computed again. */
@@ -126,22 +202,23 @@ class StoredPeersTest {
                     metric + " at round " + expected.round());
     }
 
-    @Test
-    void theModelOfASitePredictsWhatItDid() throws IOException {
-        double[][] expected = noted("north.safetensors", double[][].class);
-        double[][] actual = TrainedModel.load(STORED.resolve("north.safetensors"))
-                .predict(STORED.resolve("sample.csv"))
+    @ParameterizedTest
+    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE})
+    void theModelOfASitePredictsWhatItDid(String release) throws IOException {
+        double[][] expected = noted(release, "north.safetensors", double[][].class);
+        double[][] actual = TrainedModel.load(file(release, "north.safetensors"))
+                .predict(file(release, "sample.csv"))
                 .numbers();
         assertEquals(expected.length, actual.length);
         for (int row = 0; row < expected.length; row++) assertArrayEquals(expected[row], actual[row], 1e-5);
     }
 
-    private List<PeerRun> run(String plan) throws Exception {
+    private List<PeerRun> run(String release, String plan) throws Exception {
         List<Callable<PeerRun>> peers = new ArrayList<>();
         for (String site : SITES) {
-            Peer peer = Peers.join(STORED.resolve(plan + ".plan"), copyKey(site));
+            Peer peer = Peers.join(file(release, plan + ".plan"), copyKey(release, site));
             peers.add(
-                    (plan.equals("code") ? peer.acceptCode() : peer.data(STORED.resolve(site + ".csv"))).waitUpTo(60)
+                    (plan.equals("code") ? peer.acceptCode() : peer.data(file(release, site + ".csv"))).waitUpTo(60)
                             ::run);
         }
         ServerSocket lock = bindOnceFree(LOCK_PORT);

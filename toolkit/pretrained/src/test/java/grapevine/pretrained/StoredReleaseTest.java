@@ -20,15 +20,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a release stored of pretrained models; toolkit/core/src/test/resources/stored has the script. */
 class StoredReleaseTest {
-    private static final String THIRD_RELEASE = "07a7cf10", FOURTH_RELEASE = "7711a0ec";
+    private static final String THIRD_RELEASE = "07a7cf10";
     private static final Path INPUTS = file(THIRD_RELEASE, "inputs");
 
     @RegisterExtension
@@ -44,6 +43,16 @@ class StoredReleaseTest {
                             1e-5 + 1e-4 * Math.abs(values[0]),
                             metric));
         }
+    }
+
+    /** 0.5.0 stores nothing new here, so only the long run has it. */
+    static List<String> releases() {
+        List<String> all = List.of(THIRD_RELEASE, "7711a0ec", "0.5.0");
+        return "yes".equals(System.getenv("LAB_LONG")) ? all : all.subList(0, 2);
+    }
+
+    static Stream<String> releasesWithSegmenters() {
+        return releases().stream().skip(1);
     }
 
     private static List<Expected> expected(String release) throws IOException {
@@ -62,7 +71,9 @@ class StoredReleaseTest {
 
     @TestFactory
     Stream<DynamicTest> aRunIsWholeAndContinuesAsItDid() throws IOException {
-        return Stream.concat(runs(THIRD_RELEASE), runs(FOURTH_RELEASE));
+        Stream<DynamicTest> tests = Stream.empty();
+        for (String release : releases()) tests = Stream.concat(tests, runs(release));
+        return tests;
     }
 
     private static Stream<DynamicTest> runs(String release) throws IOException {
@@ -75,7 +86,7 @@ class StoredReleaseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource("releases")
     void aPictureIsRepeated(String release) throws IOException {
         try (Run run = Run.from(file(release, "text-features.svg"))) {
             expected(release).get(0).assertReachedBy(run);
@@ -83,7 +94,7 @@ class StoredReleaseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource("releases")
     void cachedFeaturesAreFoundAndNotComputedAgain(String release) throws IOException {
         PathUtils.copyDirectory(file(release, "features"), caches.features());
         Path table = Files.copy(INPUTS.resolve("questions.csv"), caches.folder().resolve("questions.csv"));
@@ -92,7 +103,7 @@ class StoredReleaseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource("releases")
     void trainedModelsPredictWhatTheyDid(String release) {
         double[][] encoded = questions(INPUTS.resolve("questions.csv")).encode("my card", "top up");
         assertNoted(
@@ -112,7 +123,7 @@ class StoredReleaseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {THIRD_RELEASE, FOURTH_RELEASE})
+    @MethodSource("releases")
     void adaptersGenerateWhatTheyDid(String release) {
         Lora lora = new Lora(model("tied")).rank(2).alpha(3).context(8).layers(2);
         assertEquals(
@@ -120,17 +131,18 @@ class StoredReleaseTest {
                 TrainedModel.load(saved(release, "lora"), lora).generate("the ", 8));
     }
 
-    @Test
-    void aSegmenterFindsItsCachedMapsAndGivesTheSameMasks() throws IOException {
-        PathUtils.copyDirectory(file(FOURTH_RELEASE, "features"), caches.features());
-        Run.resume(file(FOURTH_RELEASE, "segmenter.run")).run(1).close();
-        assertCacheIsThatOf(FOURTH_RELEASE);
+    @ParameterizedTest
+    @MethodSource("releasesWithSegmenters")
+    void aSegmenterFindsItsCachedMapsAndGivesTheSameMasks(String release) throws IOException {
+        PathUtils.copyDirectory(file(release, "features"), caches.features());
+        Run.resume(file(release, "segmenter.run")).run(1).close();
+        assertCacheIsThatOf(release);
         PretrainedSegmenter segmenter =
                 new PretrainedSegmenter(model("resnet")).size(32).channels(4);
         assertNoted(
-                FOURTH_RELEASE,
+                release,
                 "segmenter",
-                TrainedModel.load(saved(FOURTH_RELEASE, "segmenter"), segmenter)
+                TrainedModel.load(saved(release, "segmenter"), segmenter)
                         .predict(new Polyps(4, 1, 16, 0).load().test()));
     }
 

@@ -31,6 +31,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Diffusion models and GBRL policies in files. */
 class StoredStudyModelsTest {
@@ -159,9 +161,10 @@ class StoredStudyModelsTest {
         assertEquals("2 x 67 weights that generate noise in 3 dimensions, by all experts", model.toString());
     }
 
-    @Test
-    void modelsOfAReleaseComputeWhatTheyDidThere() throws IOException {
-        Path release = STORED.resolveSibling("7711a0ec");
+    @ParameterizedTest
+    @ValueSource(strings = {"7711a0ec", "0.5.0"})
+    void modelsOfAReleaseComputeWhatTheyDidThere(String folderName) throws IOException {
+        Path release = STORED.resolveSibling(folderName);
         Gson gson = new Gson();
         JsonObject noted = gson.fromJson(Files.readString(release.resolve("noted.json")), JsonObject.class);
         Observation seen = new CartPole().reset(new Random(0));
