@@ -160,7 +160,14 @@ class ShardedTablesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"train.csv dev.csv", "train.csv eval.csv", "train.csv dev.csv test.csv", "train.csv test1.csv"})
+            strings = {
+                "train.csv dev.csv",
+                "train.csv eval.csv",
+                "train.csv dev.csv test.csv",
+                "train.csv test1.csv",
+                "train.csv testA.csv",
+                "train.csv devel.csv test.csv"
+            })
     void otherNamesOfTestRowsAreNotTrainedOn(String names) throws IOException {
         assertTable(files(names.split(" ", -1)), 10, 10);
     }
@@ -170,6 +177,11 @@ class ShardedTablesTest {
         Csv table = files("train1.csv", "train2.csv", "test1.csv", "test2.csv");
         assertTable(table, 20, 20, "1", "2");
         assertEquals(4, new EarlierTable(table).load().clients().size());
+    }
+
+    @Test
+    void soArePairsWithCapitalLetters() throws IOException {
+        assertTable(files("trainA.csv", "trainB.csv", "testA.csv", "testB.csv"), 20, 20, "A", "B");
     }
 
     @ParameterizedTest

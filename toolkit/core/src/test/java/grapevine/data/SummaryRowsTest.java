@@ -67,6 +67,9 @@ class SummaryRowsTest {
                 EAST + WEST
                         + "count,12,12\nmean,6.5,52.5\nmin,1,10\n25%,3.75,37.5\n50%,6.5,52.5\n75%,9.25,67.5\nmax,12,95\n",
                 EAST + WEST + "Mean,6.5,52.5\nSEM,1.04,7.37\nCV %,55.5,48.6\n",
+                EAST + WEST + "Mean,6.5,52.5\nS.E.M.,1.04,7.37\n",
+                EAST + WEST + "Mean,6.5,52.5\nStd. Error,1.04,7.37\n",
+                EAST + WEST + "Mittelwert,6.5,52.5\nStandardabweichung,3.61,25.5\n",
                 EAST + "East Count,6,6\n" + WEST + "West Count,6,6\n",
                 EAST + "East Ergebnis,21,210\n" + WEST + "West Ergebnis,57,420\nGesamtergebnis,78,630\n",
                 EAST + "Subtotal,21,210\n" + WEST + "Subtotal,57,420\n",
@@ -77,6 +80,14 @@ class SummaryRowsTest {
             assertEquals(1, about(data).size(), same);
             assertTrue(about(data).get(0).startsWith("skipped totals"), same);
         }
+    }
+
+    @Test
+    void aLevelCalledAverageThatHasAClassStaysAnExample() throws IOException {
+        String batches = "Low,1,g\nHigh,3,g\nAverage,2,h\nLow,2,h\nHigh,6,h\nAverage,4,g\n".repeat(3);
+        assertEquals(
+                19,
+                rows(csv(HEAD + batches + "Low,1,g\n").target(Target.CLASSES).read()));
     }
 
     @Test

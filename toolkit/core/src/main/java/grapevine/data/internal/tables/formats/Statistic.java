@@ -18,9 +18,9 @@ enum Statistic {
             "total totals subtotal subtotals sum all overall summe gesamt gesamtsumme zwischensumme ergebnis gesamtergebnis"),
     MEAN("mean average avg mittelwert"),
     MEDIAN("median"),
-    DEVIATION("sd std stdev stddev deviation dev"),
+    DEVIATION("sd std stdev stddev deviation dev stabw standardabweichung"),
     VARIANCE("var variance"),
-    ERROR("se sem"),
+    ERROR("se sem stderr standardfehler"),
     VARIATION("cv rsd"),
     /** Named as 25%, which counts only below another summary. */
     QUARTILE("quartile"),
@@ -57,6 +57,9 @@ enum Statistic {
         if (PERCENT.matcher(cell).matches()) return QUARTILE;
         List<String> words = cell.length() > LONGEST_NAME ? List.of() : words(cell);
         if (words.isEmpty() || CellFormat.AUTO.isMissingNumber(cell)) return null; // n/a is no count
+        String joined = String.join("", words); // as of S.E.M.
+        if (joined.matches("(std|standard)err(or)?")) return ERROR;
+        if (BY_WORD.containsKey(joined)) return BY_WORD.get(joined);
         return BY_WORD.getOrDefault(words.get(words.size() - 1), BY_WORD.get(words.get(0)));
     }
 

@@ -2,6 +2,7 @@ package grapevine.data.internal.tables.formats;
 
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.ParsedColumn;
 import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextColumn;
@@ -136,6 +137,7 @@ final class SummaryRows {
         readNumbers(table.rows());
         List<String> fitting = rowsByName.keySet().stream()
                 .filter(name -> rowsByName.get(name).stream().allMatch(row -> bearsOut(row, statistic(name))))
+                .filter(name -> !isLevel(name))
                 .toList();
         // Max may be the oldest person, so only sums, means and the statistics of several groups stand alone.
         List<Statistic> alone = Arrays.stream(Statistic.values())
@@ -149,6 +151,25 @@ final class SummaryRows {
                 rowsByName.get(name).forEach(found.sure()::set);
         if (table.rows() - named.cardinality() >= MIN_ROWS) judgeByName(found, totalBelow);
         return found;
+    }
+
+    /** Whether a repeated name such as "Average" is a level, since its rows have classes of their own. */
+    private boolean isLevel(String name) {
+        int label = table.find(input.selection().label());
+        List<Integer> rows = rowsByName.get(name);
+        if (statistic(name) != Statistic.MEAN || rows.size() < 2 || label < 0 || !table.stores(label)) return false;
+        BitSet classed = table.column(label)
+                .rowsWith(cell ->
+                        !CellFormat.AUTO.isMissingNumber(cell) && !NumberParser.isNumber(cell) && !cell.equals(name));
+        return rows.stream().allMatch(classed::get) && !repeatAbove(label, rows);
+    }
+
+    /** Whether each of these rows repeats the cell above it, as the mean of a class does. */
+    private boolean repeatAbove(int column, List<Integer> rows) {
+        TextColumn cells = table.column(column);
+        return rows.stream()
+                .limit(HEAD)
+                .allMatch(row -> row > 0 && cells.cell(row).equals(cells.cell(row - 1)));
     }
 
     /** Whether several names have this statistic, such as "East Count" and "West Count", and all are borne out. */

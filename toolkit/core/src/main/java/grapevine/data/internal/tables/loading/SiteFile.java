@@ -35,13 +35,14 @@ record SiteFile(
         Path file, String name, String site, String bare, Part part, boolean shard, Map<String, String> columns) {
 
     static final String WORDS = "train(?:ing)?|test(?:ing)?|hold-?out|val(?:id(?:ation)?)?",
-            MORE_WORDS = "dev|eval(?:uation)?";
+            MORE_WORDS = "dev(?:el(?:opment)?)?|eval(?:uation)?";
     private static final List<Pattern> FORMS = forms(WORDS, "");
 
     /** These could name sites too, such as dev or test1, so they count only beside training files. */
     private static final List<Pattern> MORE_FORMS = Stream.concat(
                     forms(WORDS + "|" + MORE_WORDS, "\\d*").stream(),
-                    Stream.of(Pattern.compile("(?i)(?<part>" + WORDS + "|" + MORE_WORDS + ")(?<site>\\d+)")))
+                    Stream.of(
+                            Pattern.compile("(?i)(?<part>" + WORDS + "|" + MORE_WORDS + ")(?<site>\\d+|(?-i:[A-Z]))")))
             .toList();
 
     enum Part {
