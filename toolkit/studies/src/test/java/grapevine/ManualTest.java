@@ -105,8 +105,9 @@ class ManualTest {
         for (String link : matches("\\]\\((?!https?:)([^)\\s]+)\\)", page)) {
             String[] parts = link.split("#", 2);
             Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
-            assertTrue(Files.exists(target), link);
-            if (parts.length == 2) assertTrue(anchors(target).contains(parts[1]), link);
+            assertTrue(Files.exists(target), page + " links to the missing " + link);
+            if (parts.length == 2)
+                assertTrue(anchors(target).contains(parts[1]), page + " links to the missing heading " + link);
         }
     }
 
