@@ -28,8 +28,7 @@ def main(root: Path, start: float, selection: str, names: Sequence[str]) -> bool
     """Whether some test passed and none failed."""
     logs = root / "build" / "test-logs"
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-    at_a_time = min(cores + 1, MOST_JOBS)  # the spare job computes while another waits for a server or a browser
-    plan = Plan(root, logs, os.environ.get("LAB_LONG") == "yes", at_a_time)
+    plan = Plan(root, logs, os.environ.get("LAB_LONG") == "yes", min(cores, MOST_JOBS))
     batches = _batches(plan, selection, names)
     shutil.rmtree(logs, ignore_errors=True)
     logs.mkdir(parents=True)

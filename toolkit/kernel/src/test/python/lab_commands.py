@@ -252,7 +252,8 @@ class Commands(LabCase):
         self.assertEqual(count, len(papers))
         for said in papers:
             self.assertRegex(said, r"agrees +\S+\.runs\.csv, .* saved, \S+ now")
-        self.assertRegex(total, rf"In all: {3 * count} of .* checked, 0 different\n(?s:.*)\nPassed")
+            self.assertRegex(said, r"\b3 of .* checked, 0 different")
+        self.assertRegex(total, r"In all: 9 of .* checked, 0 different\n(?s:.*)\nPassed" if LONG else r"\APassed")
         self.assertEqual(before, {path: path.read_bytes() for path in ROOT.glob("notebooks/papers/**/*") if path.is_file()})
         self.assertEqual([], [path for path in self.folder.glob("data/**/*") if path.is_file()])
 
