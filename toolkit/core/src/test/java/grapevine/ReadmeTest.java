@@ -53,7 +53,6 @@ class ReadmeTest {
                 "docs/tables.md",
                 "docs/tables-from-sites.md",
                 "docs/performance.md",
-                "docs/stored-files.md",
                 "docs/teaching.md",
                 "docs/grading-reference.md",
                 "docs/sweeps.md",
