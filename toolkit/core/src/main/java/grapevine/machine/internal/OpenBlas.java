@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The OpenBLAS that MXNet brings for Linux. If two of MXNet's workers multiply at once, each on several threads, the
- * second spins for ever. It takes several threads whenever OpenMP offers them: under {@code OMP_NUM_THREADS=2}, and when
- * it is linked to PyTorch's OpenMP, which does not know MXNet's limit.
+ * The OpenBLAS that MXNet ships for Linux. It hangs if two of MXNet's workers compute multi-threaded matrix products at
+ * once. It uses several threads if {@code OMP_NUM_THREADS} is above 1, or if it is linked to PyTorch's OpenMP, to which
+ * MXNet's limit does not apply.
  */
 public final class OpenBlas {
     private static final int IF_LOADED = 1 | 4; // RTLD_LAZY and RTLD_NOLOAD
