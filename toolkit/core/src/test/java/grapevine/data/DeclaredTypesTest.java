@@ -268,6 +268,21 @@ class DeclaredTypesTest {
     }
 
     @Test
+    void minutesBeyond23BesideHoursAreRefusedAlsoIfTheyRepeat() throws IOException {
+        String rows = "42:10,a\n58:03,b\n1:02:10,a\n42:10,b\n";
+        for (String table : List.of(rows.repeat(10), rows + "1:02:10,a\n1:10:00,b\n".repeat(3)))
+            assertEquals(
+                    "t.csv line 2 needs hours, minutes and seconds like other rows in time, got 42:10; write it as 0:42:10 if that is meant, or call words(\"time\")",
+                    refusal(file("t.csv", "time,label\n" + table)));
+        assertEquals(
+                List.of("time=42:10", "time=58:03", "time=1:02:10"),
+                features(file("t.csv", "time,label\n" + rows.repeat(10)).words("time")));
+        assertEquals(
+                List.of("score=25:23", "score=25:27"),
+                features(file("t.csv", "score,label\n" + "25:23,a\n25:27,b\n".repeat(10))));
+    }
+
+    @Test
     void theSchemaOfPandasDeclaresCategories() throws IOException {
         String table =
                 "{'schema':{'fields':[{'name':'x','type':'number'},{'name':'k','constraints':{'enum':[10,20]}}]},"

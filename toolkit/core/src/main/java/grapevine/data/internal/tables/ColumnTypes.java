@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -26,6 +27,11 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
         boolean codes = Declared.of(parts) == Declared.TEXT && hasBareNumbers(numbers) && !asksForNumbers(name);
         if (numbers.isValid() && !codes) return numeric(numbers);
         NumericColumn dates = NumericColumn.dates(parts, options.format());
+        Optional<String> minutes = options.earlier() ? Optional.empty() : dates.minutesBesideHours();
+        if (minutes.isPresent()) {
+            report.problem(minutes.get());
+            return new TypedColumn(new WordColumn(parts, options.format(), true));
+        }
         if (dates.isMostlyValid() && !dates.hasMonths()) return numeric(dates);
         if (codes) return codes(parts, numbers);
         WordColumn words = new WordColumn(parts, options.format(), Declared.needsLiteralWords(parts));

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 
 /** A column read as numbers or dates, with a part from each file. Each file may write them in its own way. */
 public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
+    private static final String FULL_TIME = "hours, minutes and seconds like other rows";
 
     public static NumericColumn numbers(List<TextColumn> texts, CellFormat format) {
         return new NumericColumn(
@@ -88,16 +89,32 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
                 .findFirst();
     }
 
+    /** The message about the first cell like 42:10, which is no time of day, if others are like 1:02:10. */
+    Optional<String> minutesBesideHours() {
+        if (invalid() == 0 || fullTimes().isEmpty()) return Optional.empty();
+        for (ParsedColumn part : parts) {
+            int row = part.invalidRows.nextSetBit(0);
+            if (row >= 0 && part.text.cell(row).matches("(?!24:00)[2-5]\\d:[0-5]\\d(\\.\\d+)?"))
+                return Optional.of(part.text.problem(
+                        row,
+                        FULL_TIME,
+                        "write it as 0:" + part.text.cell(row) + " if that is meant, or call "
+                                + Cells.call("words", part.text.name())));
+        }
+        return Optional.empty();
+    }
+
+    private List<String> fullTimes() {
+        return parts.stream().flatMap(part -> part.fullTimes().stream()).toList();
+    }
+
     private Optional<String> unclearTime() {
-        List<String> full =
-                parts.stream().flatMap(part -> part.fullTimes().stream()).toList();
+        List<String> full = fullTimes();
         for (ParsedColumn part : parts) {
             int row = part.unclearTime(full);
             if (row >= 0)
                 return Optional.of(part.text.problem(
-                        row,
-                        "hours, minutes and seconds like other rows",
-                        "write it as 0:" + part.text.cell(row) + " or " + part.text.cell(row) + ":00"));
+                        row, FULL_TIME, "write it as 0:" + part.text.cell(row) + " or " + part.text.cell(row) + ":00"));
         }
         return Optional.empty();
     }
