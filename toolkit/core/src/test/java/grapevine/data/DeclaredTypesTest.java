@@ -10,6 +10,7 @@ import static grapevine.data.TableWriters.values;
 import static grapevine.data.TableWriters.workbook;
 import static grapevine.data.TableWriters.written;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -272,14 +273,45 @@ class DeclaredTypesTest {
         String rows = "42:10,a\n58:03,b\n1:02:10,a\n42:10,b\n";
         for (String table : List.of(rows.repeat(10), rows + "1:02:10,a\n1:10:00,b\n".repeat(3)))
             assertEquals(
-                    "t.csv line 2 needs hours, minutes and seconds like other rows in time, got 42:10; write it as 0:42:10 if that is meant, or call words(\"time\")",
+                    "t.csv line 2 needs hours, minutes and seconds in time, got 42:10; write it as 0:42:10 if that is meant, or call words(\"time\")",
                     refusal(file("t.csv", "time,label\n" + table)));
         assertEquals(
                 List.of("time=42:10", "time=58:03", "time=1:02:10"),
                 features(file("t.csv", "time,label\n" + rows.repeat(10)).words("time")));
-        assertEquals(
-                List.of("score=25:23", "score=25:27"),
-                features(file("t.csv", "score,label\n" + "25:23,a\n25:27,b\n".repeat(10))));
+    }
+
+    @Test
+    void timesThatCannotBeReadNeverBecomeWordsInSilence() throws IOException {
+        Csv scores = file("t.csv", "score,label\n" + "25:23,a\n25:27,b\n".repeat(10));
+        assertEquals(List.of("score=25:23", "score=25:27"), features(scores));
+        assertTrue(scores.read()
+                .notes()
+                .contains("read score as words; if they are times, write them as numbers, or like 0:42:10"));
+        String distinct = IntStream.range(30, 42).mapToObj(k -> k + ":10").collect(Collectors.joining(" "));
+        Map.of(
+                        "18:30.5 21:05.1 19:44.0 23:10.2 1:02:10",
+                        "got 18:30.5; write it as 0:18:30.5 if",
+                        "18:30 21:05 19:44 23:10 25:44",
+                        "got 25:44; write it as 0:25:44 if",
+                        distinct,
+                        "got 30:10; write it as 0:30:10 if",
+                        "18:30 21:05 19:44 23:10 24:00",
+                        "below 24 hours in time, got 24:00; write the times as numbers",
+                        "25:02:10 23:10:05 30:01:02 26:00:00 27:00:00",
+                        "below 24 hours in time, got 25:02:10; write the times as numbers")
+                .forEach((times, advice) -> {
+                    String said = refusal(assertDoesNotThrow(
+                            () -> file("t.csv", "time,label\n" + times.replace(" ", ",a\n") + ",b\n")));
+                    assertTrue(said.contains(advice), said);
+                });
+    }
+
+    @Test
+    void onlyLabelsWithNumbersAreOfferedAsNumbers() throws IOException {
+        String rows = IntStream.range(10, 40)
+                .mapToObj(k -> k * 7 % 30 + ".5,0:" + k + ":10\n")
+                .collect(Collectors.joining());
+        assertTrue(file("t.csv", "x,label\n" + rows).read().notes().contains("read label as 30 classes"));
     }
 
     @Test

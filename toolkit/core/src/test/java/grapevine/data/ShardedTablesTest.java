@@ -166,6 +166,10 @@ class ShardedTablesTest {
                 "train.csv dev.csv test.csv",
                 "train.csv test1.csv",
                 "train.csv testA.csv",
+                "train.csv test(1).csv",
+                "train.csv tests.csv",
+                "train.csv heldout.csv",
+                "train.csv held_out.csv",
                 "train.csv devel.csv test.csv"
             })
     void otherNamesOfTestRowsAreNotTrainedOn(String names) throws IOException {
@@ -182,6 +186,24 @@ class ShardedTablesTest {
     @Test
     void soArePairsWithCapitalLetters() throws IOException {
         assertTable(files("trainA.csv", "trainB.csv", "testA.csv", "testB.csv"), 20, 20, "A", "B");
+    }
+
+    @Test
+    void aValidationFileBesideSitesHoldsTestRows() throws IOException {
+        Csv table = files("east.csv", "west.csv", "val.csv");
+        assertTable(table, 20, 10, "east", "west");
+        assertEquals(3, new EarlierTable(table).load().clients().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"test1.csv", "test(2).csv", "val1.csv", "val_1.csv", "heldout.csv"})
+    void aSiteThatIsNamedLikeTestRowsGetsAWarning(String name) throws IOException {
+        Csv table = files("east.csv", "west.csv", name);
+        assertEquals(
+                List.of("warning: trains on " + name + ", for which there is no training file of the same site;"
+                        + " choose the files with files(patterns), or call pairs(false) if this is right"),
+                table.read().notes());
+        assertEquals(List.of(), table.pairs(false).read().notes());
     }
 
     @ParameterizedTest

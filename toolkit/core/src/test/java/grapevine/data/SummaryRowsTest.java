@@ -55,6 +55,39 @@ class SummaryRowsTest {
                 about(data).get(0));
     }
 
+    @ParameterizedTest
+    @CsvSource({"Max,12", "SD,3.61", "n,12"})
+    void aLastStatisticOfTheOnlyNumbersGetsAWarning(String name, String number) throws IOException {
+        String rows = (EAST + WEST).replaceAll(",\\d+\n", "\n");
+        Dataset data = csv("plot,label\n" + rows + name + "," + number + "\n").read();
+        assertEquals(13, rows(data));
+        assertEquals(
+                List.of("warning: what looks like a summary in line 14 is read as an example, such as " + name
+                        + "; remove it if it is none"),
+                about(data));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "6"})
+    void aLastRowStaysIfItsNameIsACategoryInOtherFiles(int copies) throws IOException {
+        String graded = "label,x\naverage,1\ngood,2\naverage,4\ngood,3\naverage,9\ngood,5\n",
+                last = "label,x\n" + "good,2\ngood,3\n".repeat(copies) + "average,8\n";
+        Path east = Files.writeString(folder.resolve("east.csv"), graded),
+                west = Files.writeString(folder.resolve("west.csv"), last);
+        Dataset sites = new Csv(folder, "label").read(),
+                tested = new Csv(east, "label").test(west).read();
+        assertEquals(7 + 2 * copies, rows(sites));
+        assertEquals(1 + 2 * copies, tested.test().size());
+        assertEquals(List.of(List.of(), List.of()), List.of(about(sites), about(tested)));
+        assertEquals(
+                1 + 2 * copies,
+                NewRows.labelled(tested.metadata().encoding(), west, tested.classes(), false, false).labels.length);
+        assertEquals(6 + 2 * copies, rows(new EarlierTable(new Csv(folder, "label")).load()));
+
+        Files.writeString(west, last.replace("average,8", "average,2.5")); // which is their mean
+        assertEquals(6 + 2 * copies, rows(new Csv(folder, "label").read()));
+    }
+
     @Test
     void summariesAreSkippedWhereverTheyStand() throws IOException {
         String clean = csv(HEAD + EAST + WEST).read().checksum();

@@ -27,10 +27,17 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
         boolean codes = Declared.of(parts) == Declared.TEXT && hasBareNumbers(numbers) && !asksForNumbers(name);
         if (numbers.isValid() && !codes) return numeric(numbers);
         NumericColumn dates = NumericColumn.dates(parts, options.format());
-        Optional<String> minutes = options.earlier() ? Optional.empty() : dates.minutesBesideHours();
-        if (minutes.isPresent()) {
-            report.problem(minutes.get());
-            return new TypedColumn(new WordColumn(parts, options.format(), true));
+        Optional<String> unread = options.earlier() ? Optional.empty() : dates.unreadTime();
+        if (unread.isPresent()) {
+            WordColumn cells = new WordColumn(parts, options.format(), true);
+            if (dates.isMostlyValid()
+                    || !dates.fullTimes().isEmpty()
+                    || cells.words().size() > MAX_WORDS
+                    || hardlyRepeat(cells)) {
+                report.problem(unread.get());
+                return new TypedColumn(cells);
+            }
+            report.note("read {} as words; if they are times, write them as numbers, or like 0:42:10", name);
         }
         if (dates.isMostlyValid() && !dates.hasMonths()) return numeric(dates);
         if (codes) return codes(parts, numbers);
@@ -217,7 +224,8 @@ public record ColumnTypes(String table, TableOptions options, Report report) {
                 && (!literal || texts)
                 && count > MIN_IDS
                 && (2 * count > classes.known() || numbers.isMostlyValid()))
-            report.note("read " + name + " as " + count + " classes; target(Target.NUMBER) overrules");
+            report.note("read " + name + " as " + count + " classes"
+                    + (numbers.valid() > 0 ? "; target(Target.NUMBER) overrules" : ""));
         List<String> single = classes.singletons();
         if (!single.isEmpty() && classes.known() >= MIN_IDS * count)
             report.note("warning: only one row has the label " + Cells.listed(single)

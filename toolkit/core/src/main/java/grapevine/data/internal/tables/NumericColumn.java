@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 
 /** A column read as numbers or dates, with a part from each file. Each file may write them in its own way. */
 public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
-    private static final String FULL_TIME = "hours, minutes and seconds like other rows";
 
     public static NumericColumn numbers(List<TextColumn> texts, CellFormat format) {
         return new NumericColumn(
@@ -89,22 +88,28 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
                 .findFirst();
     }
 
-    /** The message about the first cell like 42:10, which is no time of day, if others are like 1:02:10. */
-    Optional<String> minutesBesideHours() {
-        if (invalid() == 0 || fullTimes().isEmpty()) return Optional.empty();
+    /** The message about the first cell that is like a time but no time of day, such as 42:10, unless others have dates. */
+    Optional<String> unreadTime() {
+        if (parts.stream().anyMatch(part -> part.times.cardinality() < part.valid)) return Optional.empty();
         for (ParsedColumn part : parts) {
             int row = part.invalidRows.nextSetBit(0);
-            if (row >= 0 && part.text.cell(row).matches("(?!24:00)[2-5]\\d:[0-5]\\d(\\.\\d+)?"))
-                return Optional.of(part.text.problem(
-                        row,
-                        FULL_TIME,
-                        "write it as 0:" + part.text.cell(row) + " if that is meant, or call "
-                                + Cells.call("words", part.text.name())));
+            if (row < 0 || !part.text.cell(row).matches("\\d{1,3}(:[0-5]\\d){1,2}(\\.\\d+)?")) continue;
+            String cell = part.text.cell(row), orWords = ", or call " + Cells.call("words", part.text.name());
+            return Optional.of(
+                    cell.matches("(?!24:00$)[0-5]\\d:[^:]+")
+                            ? part.text.problem(
+                                    row,
+                                    "hours, minutes and seconds",
+                                    "write it as 0:" + cell + " if that is meant" + orWords)
+                            : part.text.problem(
+                                    row,
+                                    "a time like 1:02:10 and below 24 hours",
+                                    "write the times as numbers" + orWords));
         }
         return Optional.empty();
     }
 
-    private List<String> fullTimes() {
+    List<String> fullTimes() {
         return parts.stream().flatMap(part -> part.fullTimes().stream()).toList();
     }
 
@@ -114,7 +119,9 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
             int row = part.unclearTime(full);
             if (row >= 0)
                 return Optional.of(part.text.problem(
-                        row, FULL_TIME, "write it as 0:" + part.text.cell(row) + " or " + part.text.cell(row) + ":00"));
+                        row,
+                        "hours, minutes and seconds like other rows",
+                        "write it as 0:" + part.text.cell(row) + " or " + part.text.cell(row) + ":00"));
         }
         return Optional.empty();
     }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param elsewhere the columns that the file need not have, since its folders give them
  * @param advice which messages may name options
  * @param labels if no row may decide whether another is read, the cells that may be an example's label; otherwise null
+ * @param categories cells that other files show to be values, such as "average", so that a name alone makes no summary of them
  */
 public record Selection(
         String label,
@@ -32,7 +33,8 @@ public record Selection(
         boolean earlier,
         List<String> elsewhere,
         Advice advice,
-        Predicate<String> labels) {
+        Predicate<String> labels,
+        Set<String> categories) {
 
     /** Which summary rows are skipped. */
     public enum Totals {
@@ -44,13 +46,22 @@ public record Selection(
 
     /** Some columns of rows to which no options apply. */
     public Selection(String label, List<String> needed, List<String> optional, Totals totals) {
-        this(label, needed, optional, null, totals, false, List.of(), Advice.NONE, null);
+        this(label, needed, optional, null, totals, false, List.of(), Advice.NONE, null, Set.of());
     }
 
     /** Some columns of the table that has these options. */
     public static Selection of(TableOptions options, List<String> needed, List<String> optional, Advice advice) {
         return new Selection(
-                options.label(), needed, optional, null, Totals.ALL, options.earlier(), List.of(), advice, null);
+                options.label(),
+                needed,
+                optional,
+                null,
+                Totals.ALL,
+                options.earlier(),
+                List.of(),
+                advice,
+                null,
+                Set.of());
     }
 
     /** The columns for training. One of several files need not have those that are left out. */
@@ -72,17 +83,35 @@ public record Selection(
                 options.earlier(),
                 List.of(),
                 Advice.ALL,
-                null);
+                null,
+                Set.of());
     }
 
     /** The same for a file whose folders give these columns. */
     public Selection besides(List<String> columns) {
-        return new Selection(label, needed, optional, leaveOut, totals, earlier, columns, advice, labels);
+        return new Selection(label, needed, optional, leaveOut, totals, earlier, columns, advice, labels, categories);
     }
 
     /** The same if each row is read or skipped by its own cells, as differential privacy needs it. */
     public Selection rowByRow(Predicate<String> mayBeLabel) {
-        return new Selection(label, needed, optional, leaveOut, Totals.LAST, earlier, elsewhere, advice, mayBeLabel);
+        return new Selection(
+                label, needed, optional, leaveOut, Totals.LAST, earlier, elsewhere, advice, mayBeLabel, Set.of());
+    }
+
+    /** The same with these {@link #categories}, unless no other file may decide about a row. */
+    public Selection knowing(Stream<String> words) {
+        if (earlier || labels != null) return this;
+        return new Selection(
+                label,
+                needed,
+                optional,
+                leaveOut,
+                totals,
+                false,
+                elsewhere,
+                advice,
+                null,
+                words.collect(Collectors.toSet()));
     }
 
     /** Whether the cells of a column with this name are wanted. */

@@ -44,6 +44,9 @@ public final class TextTable {
     /** Whether quotes were read as text since some of them enclose no cell. */
     public boolean guessedQuotesAsText;
 
+    /** The names of the last rows that were skipped as summaries, whatever their numbers. */
+    public final List<String> skippedNames = new ArrayList<>();
+
     /** The site that its file stands for; empty if none. */
     public String site = "";
 
@@ -53,6 +56,15 @@ public final class TextTable {
         this.name = name;
         this.unit = unit;
         widen(header);
+    }
+
+    /** Whether a column of words has this cell in several rows. */
+    public boolean repeats(String word) {
+        for (int c = 0; c < names.size() && rows > 0; c++)
+            if (stores(c)
+                    && !NumberParser.isNumber(column(c).cell(0))
+                    && column(c).rowsWith(word::equals).cardinality() > 1) return true;
+        return false;
     }
 
     private void widen(List<String> more) {

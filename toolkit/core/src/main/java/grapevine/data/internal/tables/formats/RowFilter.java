@@ -141,7 +141,8 @@ final class RowFilter {
                 && !totalIsAValue
                 && !row[0].isEmpty()
                 && Character.isLetter(row[0].charAt(0))
-                && total.reset(row[0]).matches();
+                && total.reset(row[0]).matches()
+                && !input.selection().categories().contains(row[0]);
     }
 
     private void skip(String what, long line) {
@@ -151,6 +152,7 @@ final class RowFilter {
     /** Ends the table, and tells what was skipped. */
     void finish() {
         footer.forEach((line, row) -> skip(isTotal(row) ? "totals" : "a footnote", line));
+        footer.values().stream().filter(this::isTotal).forEach(row -> table.skippedNames.add(row[0]));
         if (summaries != null) {
             BitSet sure = summaries.sift(
                     skipped.containsKey("totals"), input.selection().totals() == Selection.Totals.ALL);

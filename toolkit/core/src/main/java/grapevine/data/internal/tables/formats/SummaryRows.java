@@ -147,9 +147,12 @@ final class SummaryRows {
             if (alone.contains(statistic(name))) rowsByName.get(name).forEach(found.sure()::set);
         for (String name : fitting)
             if (rowsByName.get(name).stream().allMatch(row -> isBesideSummary(row, found, totalBelow))
-                    || (rowsByName.get(name).size() == 1 && isAtEdgeWith(fitting, name)))
-                rowsByName.get(name).forEach(found.sure()::set);
-        if (table.rows() - named.cardinality() >= MIN_ROWS) judgeByName(found, totalBelow);
+                    || (isAloneAtEdge(name) && (fitting.size() > 1 || numbers.size() > 1))) // hardly by chance
+            rowsByName.get(name).forEach(found.sure()::set);
+        if (table.rows() - named.cardinality() < MIN_ROWS) return found;
+        for (String name : fitting)
+            if (isAloneAtEdge(name)) found.doubtful().set(rowsByName.get(name).get(0));
+        judgeByName(found, totalBelow);
         return found;
     }
 
@@ -189,11 +192,11 @@ final class SummaryRows {
                 || !found.sure().get(named.previousClearBit(row) + 1, to).isEmpty();
     }
 
-    /** Whether it is the first or last row, but for other named ones, and its fit can hardly be by chance. */
-    private boolean isAtEdgeWith(List<String> fitting, String name) {
+    /** Whether one row has the name, and is the first or last but for other named ones. */
+    private boolean isAloneAtEdge(String name) {
         int row = rowsByName.get(name).get(0);
-        boolean edge = named.previousClearBit(row) < 0 || named.nextClearBit(row) == table.rows();
-        return edge && (fitting.size() > 1 || numbers.size() > 1);
+        return rowsByName.get(name).size() == 1
+                && (named.previousClearBit(row) < 0 || named.nextClearBit(row) == table.rows());
     }
 
     /** Spares the cells of numbers a string each. */
@@ -213,8 +216,10 @@ final class SummaryRows {
     private void judgeByName(Found found, boolean totalBelow) {
         int footer = named.previousClearBit(table.rows() - 1) + 1;
         rowsByName.forEach((name, rows) -> {
-            if (rows.size() == 1 && rows.get(0) >= footer && isTelling(name) && !far.contains(name))
+            if (rows.size() == 1 && rows.get(0) >= footer && isTelling(name) && !far.contains(name)) {
                 found.sure().set(rows.get(0));
+                table.skippedNames.add(name);
+            }
         });
         rowsByName.forEach((name, rows) -> {
             boolean beside = isBesideSummary(rows.get(0), found, totalBelow);
@@ -235,6 +240,7 @@ final class SummaryRows {
 
     private boolean isTelling(String name) {
         return (!far.contains(name) || statistic(name) == Statistic.TOTAL)
+                && !input.selection().categories().contains(name)
                 && (TELLING.matcher(String.join(" ", Statistic.words(name))).matches()
                         || LONG_TOTAL.matcher(name).matches());
     }

@@ -84,7 +84,9 @@ public final class NewRows {
     public static NewRows labelled(
             TableEncoding encoding, Path file, List<String> classes, boolean dependences, boolean rowByRow) {
         Report report = new Report();
-        Selection selection = selection(encoding, List.of(encoding.label()));
+        Selection selection = selection(encoding, List.of(encoding.label()))
+                .knowing(Stream.concat(
+                        classes.stream(), encoding.columns().stream().flatMap(column -> column.words().stream())));
         Map<String, Boolean> known = new HashMap<>();
         if (rowByRow)
             selection = selection.rowByRow(

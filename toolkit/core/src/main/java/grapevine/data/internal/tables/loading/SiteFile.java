@@ -35,14 +35,17 @@ record SiteFile(
         Path file, String name, String site, String bare, Part part, boolean shard, Map<String, String> columns) {
 
     static final String WORDS = "train(?:ing)?|test(?:ing)?|hold-?out|val(?:id(?:ation)?)?",
-            MORE_WORDS = "dev(?:el(?:opment)?)?|eval(?:uation)?";
+            RARE_WORDS = "tests|held[ _-]?out|hold[ _]out",
+            MORE_WORDS = RARE_WORDS + "|dev(?:el(?:opment)?)?|eval(?:uation)?";
+    private static final Pattern NUMBERED =
+            Pattern.compile("(?i)(?!train)(" + WORDS + "|" + RARE_WORDS + ")[ _-]?\\(?\\d*\\)?");
     private static final List<Pattern> FORMS = forms(WORDS, "");
 
     /** These could name sites too, such as dev or test1, so they count only beside training files. */
     private static final List<Pattern> MORE_FORMS = Stream.concat(
                     forms(WORDS + "|" + MORE_WORDS, "\\d*").stream(),
-                    Stream.of(
-                            Pattern.compile("(?i)(?<part>" + WORDS + "|" + MORE_WORDS + ")(?<site>\\d+|(?-i:[A-Z]))")))
+                    Stream.of(Pattern.compile(
+                            "(?i)(?<part>" + WORDS + "|" + MORE_WORDS + ")(?<site>\\d+|\\(\\d+\\)|(?-i:[A-Z]))")))
             .toList();
 
     enum Part {
@@ -112,6 +115,11 @@ record SiteFile(
 
     boolean isHeldOut() {
         return part == Part.TEST || part == Part.VALIDATION;
+    }
+
+    /** Whether its name is hardly that of a site, like test1 or val_2. */
+    boolean looksHeldOut() {
+        return part == Part.TEST || NUMBERED.matcher(site).matches();
     }
 
     /** A pattern for this file and the other shards beside it. */

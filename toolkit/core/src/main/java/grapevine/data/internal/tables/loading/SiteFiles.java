@@ -340,8 +340,7 @@ public final class SiteFiles {
                 tests.add(file.withoutPart());
             else if (pairs
                     && file.part() == SiteFile.Part.VALIDATION
-                    && (paired || (file.shard() && site.isEmpty() && !plain.isEmpty())))
-                validation.add(file.withoutPart());
+                    && (paired || (shards && site.isEmpty() && !plain.isEmpty()))) validation.add(file.withoutPart());
             else rest.add(file);
         }
         boolean divided = rest.size() < files.size();
@@ -349,8 +348,7 @@ public final class SiteFiles {
                 (divided || testFolder || file.shard()) && file.part() == SiteFile.Part.TRAIN
                         ? file.withoutPart()
                         : file));
-        List<SiteFile> lone =
-                rest.stream().filter(file -> file.part() == SiteFile.Part.TEST).toList();
+        List<SiteFile> lone = rest.stream().filter(SiteFile::looksHeldOut).toList();
         if (pairs && !lone.isEmpty() && lone.size() < files.size())
             notes.add("warning: trains on " + names(lone) + ", for which there is no training file of the same site;"
                     + " choose the files with files(patterns), or call pairs(false) if this is right");

@@ -67,6 +67,28 @@ public final class TableReader {
     private List<TextTable> tables(SiteFiles files, Selection selection) {
         files.requireTables();
         files.notes.forEach(report.findings()::note);
+        List<Runnable> notes = new ArrayList<>();
+        List<TextTable> tables = tables(files, selection, notes);
+        List<String> categories = tables.size() == 1 ? List.of() : skippedButUsed(tables);
+        if (!categories.isEmpty()) {
+            tables.clear();
+            notes.clear();
+            tables = tables(files, selection.knowing(categories.stream()), notes);
+        }
+        notes.forEach(Runnable::run);
+        return tables;
+    }
+
+    /** The names, such as "average", that end one file like a summary and that a file has as a value. */
+    private static List<String> skippedButUsed(List<TextTable> tables) {
+        return tables.stream()
+                .flatMap(table -> table.skippedNames.stream())
+                .distinct()
+                .filter(name -> tables.stream().anyMatch(table -> table.repeats(name)))
+                .toList();
+    }
+
+    private List<TextTable> tables(SiteFiles files, Selection selection, List<Runnable> notes) {
         List<TextTable> tables = new ArrayList<>();
         MemoryBudget left = budget;
         boolean sites = files.namesSites();
@@ -77,7 +99,8 @@ public final class TableReader {
                     dialects.get(file.file()),
                     selection,
                     left,
-                    files.folder ? note -> report.note("{}: " + note, file.name()) : report::note);
+                    note -> notes.add(
+                            files.folder ? () -> report.note("{}: " + note, file.name()) : () -> report.note(note)));
             if (file.shard() && table.rows() == 0) continue; // Spark writes such parts
             Records.require(!files.folder || table.rows() > 0, table.name() + " needs at least 1 row, got none");
             if (!sites) table.site = "";

@@ -124,7 +124,8 @@ final class TestRows {
     private <T> List<T> each(List<String> columns, List<ColumnEncoding> trained, BiFunction<TextTable, Report, T> use) {
         List<String> needed =
                 Stream.concat(Stream.of(options.label()), columns.stream()).toList();
-        Selection selection = Selection.of(options, needed, options.otherColumns(), Advice.IN_ERRORS);
+        Selection selection = Selection.of(options, needed, options.otherColumns(), Advice.IN_ERRORS)
+                .knowing(trained.stream().flatMap(column -> column.words().stream()));
         List<T> results = new ArrayList<>();
         for (Input input : inputs) {
             Report notes = new Report();
