@@ -189,6 +189,12 @@ class ShardedTablesTest {
     }
 
     @Test
+    void aSiteWithTrainingFilesMayBeCalledTests() throws IOException {
+        assertTable(
+                files("east/train.csv", "east/test.csv", "tests/train.csv", "tests/test.csv"), 20, 20, "east", "tests");
+    }
+
+    @Test
     void aValidationFileBesideSitesHoldsTestRows() throws IOException {
         Csv table = files("east.csv", "west.csv", "val.csv");
         assertTable(table, 20, 10, "east", "west");

@@ -89,6 +89,22 @@ class SummaryRowsTest {
     }
 
     @Test
+    void aCategoryCountsInAnyCaseButOnlyInItsColumnAndForNoTotal() throws IOException {
+        String rated = "name,x,label\nu,3,Average\nu,5,Good\nv,2,Average\nv,4,Good\nu,1,Poor\nv,9,Good\nAverage,4,\n",
+                plain = "name,label\nu,1.1\nv,2.2\nu,3.3\nv,1.4\nu,2.7\n";
+        assertEquals(12, rows(sites(rated, rated)));
+        assertEquals(
+                10, rows(sites("name,label\nu,1.5\nTotal,2.5\nv,3.5\nTotal,4.5\nu,2.1\n", plain + "Total,12.9\n")));
+        assertEquals(9, rows(sites("name,label\nu,1.5\nAverage,7.5\nv,3.5\n", plain + "average,12.9\n")));
+    }
+
+    private Dataset sites(String east, String west) throws IOException {
+        Files.writeString(folder.resolve("east.csv"), east);
+        Files.writeString(folder.resolve("west.csv"), west);
+        return new Csv(folder, "label").read();
+    }
+
+    @Test
     void summariesAreSkippedWhereverTheyStand() throws IOException {
         String clean = csv(HEAD + EAST + WEST).read().checksum();
         for (String same : List.of(

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * How the cells of a column become features: a standardised number, or a one-hot vector.
@@ -115,6 +116,11 @@ public record ColumnEncoding(
         List<String> sorted = words.stream().sorted(WordColumn.ORDER).toList();
         return Records.with(
                 Records.with(this, "words", sorted), "fill", (double) sorted.indexOf(words.get((int) fill)));
+    }
+
+    /** Its words, with its name. */
+    public Stream<Category> categories() {
+        return words.stream().map(word -> new Category(name, word));
     }
 
     private double rounded(double value) {

@@ -1,15 +1,21 @@
 package grapevine.data.internal.tables;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** A column read as numbers or dates, with a part from each file. Each file may write them in its own way. */
 public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) {
+    private static final int SAMPLE = 100; // rows that show whether a column holds times
+    private static final Predicate<String> LIKE_TIME =
+            Pattern.compile("\\d{1,3}(:[0-5]?\\d)?:[0-5]\\d([.,]\\d+)?").asMatchPredicate();
 
     public static NumericColumn numbers(List<TextColumn> texts, CellFormat format) {
         return new NumericColumn(
@@ -92,21 +98,22 @@ public record NumericColumn(ColumnEncoding.Type type, List<ParsedColumn> parts) 
     Optional<String> unreadTime() {
         if (parts.stream().anyMatch(part -> part.times.cardinality() < part.valid)) return Optional.empty();
         for (ParsedColumn part : parts) {
-            int row = part.invalidRows.nextSetBit(0);
-            if (row < 0 || !part.text.cell(row).matches("\\d{1,3}(:[0-5]\\d){1,2}(\\.\\d+)?")) continue;
-            String cell = part.text.cell(row), orWords = ", or call " + Cells.call("words", part.text.name());
-            return Optional.of(
-                    cell.matches("(?!24:00$)[0-5]\\d:[^:]+")
-                            ? part.text.problem(
-                                    row,
-                                    "hours, minutes and seconds",
-                                    "write it as 0:" + cell + " if that is meant" + orWords)
-                            : part.text.problem(
-                                    row,
-                                    "a time like 1:02:10 and below 24 hours",
-                                    "write the times as numbers" + orWords));
+            if (part.invalid == 0) continue;
+            TextColumn head = part.text.head(SAMPLE);
+            if (2 * head.rowsWith(LIKE_TIME).cardinality() < head.size()) continue;
+            BitSet rows = part.text.rowsWith(LIKE_TIME);
+            rows.and(part.invalidRows);
+            if (!rows.isEmpty()) return Optional.of(unreadTime(part.text, rows.nextSetBit(0)));
         }
         return Optional.empty();
+    }
+
+    private static String unreadTime(TextColumn text, int row) {
+        String cell = text.cell(row).replace(',', '.'), orWords = ", or call " + Cells.call("words", text.name());
+        if (!cell.matches("(?!24:00$)[0-5]?\\d:[^:]+"))
+            return text.problem(row, "a time like 1:02:10 and below 24 hours", "write the times as numbers" + orWords);
+        String full = (cell.charAt(1) == ':' ? "0:0" : "0:") + cell;
+        return text.problem(row, "hours, minutes and seconds", "write it as " + full + " if that is meant" + orWords);
     }
 
     List<String> fullTimes() {

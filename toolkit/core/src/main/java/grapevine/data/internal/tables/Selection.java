@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param elsewhere the columns that the file need not have, since its folders give them
  * @param advice which messages may name options
  * @param labels if no row may decide whether another is read, the cells that may be an example's label; otherwise null
- * @param categories cells that other files show to be values, such as "average", so that a name alone makes no summary of them
+ * @param categories those that other files have, so that a row called "average" is no mean by its name alone
  */
 public record Selection(
         String label,
@@ -34,7 +34,7 @@ public record Selection(
         List<String> elsewhere,
         Advice advice,
         Predicate<String> labels,
-        Set<String> categories) {
+        Set<Category> categories) {
 
     /** Which summary rows are skipped. */
     public enum Totals {
@@ -99,7 +99,7 @@ public record Selection(
     }
 
     /** The same with these {@link #categories}, unless no other file may decide about a row. */
-    public Selection knowing(Stream<String> words) {
+    public Selection knowing(Stream<Category> known) {
         if (earlier || labels != null) return this;
         return new Selection(
                 label,
@@ -111,7 +111,7 @@ public record Selection(
                 elsewhere,
                 advice,
                 null,
-                words.collect(Collectors.toSet()));
+                known.collect(Collectors.toSet()));
     }
 
     /** Whether the cells of a column with this name are wanted. */

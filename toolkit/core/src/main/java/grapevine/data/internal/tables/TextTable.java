@@ -44,8 +44,8 @@ public final class TextTable {
     /** Whether quotes were read as text since some of them enclose no cell. */
     public boolean guessedQuotesAsText;
 
-    /** The names of the last rows that were skipped as summaries, whatever their numbers. */
-    public final List<String> skippedNames = new ArrayList<>();
+    /** The names of the last rows that were skipped as means, whatever their numbers. */
+    public final List<Category> skippedMeans = new ArrayList<>();
 
     /** The site that its file stands for; empty if none. */
     public String site = "";
@@ -58,13 +58,12 @@ public final class TextTable {
         widen(header);
     }
 
-    /** Whether a column of words has this cell in several rows. */
-    public boolean repeats(String word) {
-        for (int c = 0; c < names.size() && rows > 0; c++)
-            if (stores(c)
-                    && !NumberParser.isNumber(column(c).cell(0))
-                    && column(c).rowsWith(word::equals).cardinality() > 1) return true;
-        return false;
+    /** Whether some row has this category. */
+    public boolean has(Category category) {
+        int c = find(category.column());
+        return c >= 0
+                && stores(c)
+                && !column(c).rowsWith(category.word()::equalsIgnoreCase).isEmpty();
     }
 
     private void widen(List<String> more) {

@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.data.internal.tables.Category;
 import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
@@ -142,7 +143,15 @@ final class RowFilter {
                 && !row[0].isEmpty()
                 && Character.isLetter(row[0].charAt(0))
                 && total.reset(row[0]).matches()
-                && !input.selection().categories().contains(row[0]);
+                && !(isMean(row) && input.selection().categories().contains(first(row)));
+    }
+
+    private static boolean isMean(String[] row) {
+        return Statistic.named(row[0]) == Statistic.MEAN;
+    }
+
+    private Category first(String[] row) {
+        return new Category(table.names().get(0), row[0]);
     }
 
     private void skip(String what, long line) {
@@ -152,7 +161,7 @@ final class RowFilter {
     /** Ends the table, and tells what was skipped. */
     void finish() {
         footer.forEach((line, row) -> skip(isTotal(row) ? "totals" : "a footnote", line));
-        footer.values().stream().filter(this::isTotal).forEach(row -> table.skippedNames.add(row[0]));
+        for (String[] row : footer.values()) if (isTotal(row) && isMean(row)) table.skippedMeans.add(first(row));
         if (summaries != null) {
             BitSet sure = summaries.sift(
                     skipped.containsKey("totals"), input.selection().totals() == Selection.Totals.ALL);

@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.data.internal.tables.Category;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.NumberParser;
@@ -48,6 +49,7 @@ final class SummaryRows {
     private final TableInput input;
     private final Map<String, Optional<Statistic>> statistics = new HashMap<>();
     private final Map<String, List<Integer>> rowsByName = new LinkedHashMap<>();
+    private final Map<String, Category> means = new HashMap<>();
     private final BitSet named = new BitSet();
 
     /** The names beyond the first columns, where they are more likely values. */
@@ -75,16 +77,18 @@ final class SummaryRows {
     /** Sees the next row of the table, for the names in columns that are not stored. */
     void watch(String[] row) {
         for (int c = 0; c < Math.min(namingColumns(), row.length); c++)
-            if (!table.stores(c) && !row[c].endsWith("%")) look(row[c], table.rows());
+            if (!table.stores(c) && !row[c].endsWith("%")) look(row[c], table.rows(), c);
     }
 
     private int namingColumns() {
         return Math.min(NAMING_COLUMNS, table.names().size());
     }
 
-    private void look(String cell, int row) {
-        if (statistic(cell) != null)
-            rowsByName.computeIfAbsent(cell, first -> new ArrayList<>()).add(row);
+    private void look(String cell, int row, int column) {
+        if (statistic(cell) == null) return;
+        rowsByName.computeIfAbsent(cell, first -> new ArrayList<>()).add(row);
+        if (statistic(cell) == Statistic.MEAN)
+            means.computeIfAbsent(cell, first -> new Category(table.names().get(column), cell));
     }
 
     private Statistic statistic(String cell) {
@@ -120,7 +124,7 @@ final class SummaryRows {
             for (TextColumn.Cursor cell = table.column(c).cursor(); cell.advance(); row++) {
                 if (!mayBeName(cell, last == row - 1) || statistic(cell.text()) == null) continue;
                 if (c >= NAMING_COLUMNS && !rowsByName.containsKey(cell.text())) far.add(cell.text());
-                look(cell.text(), row);
+                look(cell.text(), row, c);
                 last = row;
             }
         }
@@ -218,7 +222,7 @@ final class SummaryRows {
         rowsByName.forEach((name, rows) -> {
             if (rows.size() == 1 && rows.get(0) >= footer && isTelling(name) && !far.contains(name)) {
                 found.sure().set(rows.get(0));
-                table.skippedNames.add(name);
+                if (means.containsKey(name)) table.skippedMeans.add(means.get(name));
             }
         });
         rowsByName.forEach((name, rows) -> {
@@ -240,7 +244,7 @@ final class SummaryRows {
 
     private boolean isTelling(String name) {
         return (!far.contains(name) || statistic(name) == Statistic.TOTAL)
-                && !input.selection().categories().contains(name)
+                && !(means.containsKey(name) && input.selection().categories().contains(means.get(name)))
                 && (TELLING.matcher(String.join(" ", Statistic.words(name))).matches()
                         || LONG_TOTAL.matcher(name).matches());
     }

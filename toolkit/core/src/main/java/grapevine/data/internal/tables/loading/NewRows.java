@@ -86,7 +86,9 @@ public final class NewRows {
         Report report = new Report();
         Selection selection = selection(encoding, List.of(encoding.label()))
                 .knowing(Stream.concat(
-                        classes.stream(), encoding.columns().stream().flatMap(column -> column.words().stream())));
+                                Stream.of(ColumnEncoding.ofWords(encoding.label(), classes, false)),
+                                encoding.columns().stream())
+                        .flatMap(ColumnEncoding::categories));
         Map<String, Boolean> known = new HashMap<>();
         if (rowByRow)
             selection = selection.rowByRow(

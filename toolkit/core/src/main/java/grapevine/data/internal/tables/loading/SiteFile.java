@@ -119,7 +119,8 @@ record SiteFile(
 
     /** Whether its name is hardly that of a site, like test1 or val_2. */
     boolean looksHeldOut() {
-        return part == Part.TEST || NUMBERED.matcher(site).matches();
+        return part == Part.TEST
+                || (part != Part.TRAIN && NUMBERED.matcher(site).matches());
     }
 
     /** A pattern for this file and the other shards beside it. */

@@ -3,6 +3,7 @@ package grapevine.data.internal.tables.loading;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.internal.tables.Advice;
+import grapevine.data.internal.tables.Category;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.ColumnTypes;
@@ -69,7 +70,7 @@ public final class TableReader {
         files.notes.forEach(report.findings()::note);
         List<Runnable> notes = new ArrayList<>();
         List<TextTable> tables = tables(files, selection, notes);
-        List<String> categories = tables.size() == 1 ? List.of() : skippedButUsed(tables);
+        List<Category> categories = tables.size() == 1 ? List.of() : skippedButUsed(tables);
         if (!categories.isEmpty()) {
             tables.clear();
             notes.clear();
@@ -79,12 +80,12 @@ public final class TableReader {
         return tables;
     }
 
-    /** The names, such as "average", that end one file like a summary and that a file has as a value. */
-    private static List<String> skippedButUsed(List<TextTable> tables) {
+    /** The names, such as "average", that end one file like a mean and that a file has as a value. */
+    private static List<Category> skippedButUsed(List<TextTable> tables) {
         return tables.stream()
-                .flatMap(table -> table.skippedNames.stream())
+                .flatMap(table -> table.skippedMeans.stream())
                 .distinct()
-                .filter(name -> tables.stream().anyMatch(table -> table.repeats(name)))
+                .filter(name -> tables.stream().anyMatch(table -> table.has(name)))
                 .toList();
     }
 

@@ -125,7 +125,7 @@ final class TestRows {
         List<String> needed =
                 Stream.concat(Stream.of(options.label()), columns.stream()).toList();
         Selection selection = Selection.of(options, needed, options.otherColumns(), Advice.IN_ERRORS)
-                .knowing(trained.stream().flatMap(column -> column.words().stream()));
+                .knowing(trained.stream().flatMap(ColumnEncoding::categories));
         List<T> results = new ArrayList<>();
         for (Input input : inputs) {
             Report notes = new Report();
