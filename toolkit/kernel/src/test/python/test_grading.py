@@ -243,7 +243,15 @@ class GradeFolderTest(unittest.TestCase):
         effects = ["e.run(1);", "run.run(1);", "run.save(file);", "chart.save(file);", "X.addi(1);", 'check.about("a");']
         values = "Experiment e, KlAdam adam, Channel c, Sweep sweep, Chart chart, NDArray X, Run run, Path file, Check check"
         method = "\n".join([f"void use({values}) throws Exception {{", *copies, *effects, "}"])
-        secrets = "double secret = 1/3;\ndouble waits(double[] secret) { return sum(secret); }"
+        secrets = """double secret = 1/3;
+            double waits(double[] secret) { return sum(secret); }
+            var idle = Experiment.ring(3).consensusOnly().algorithm(new Idle()).schedule(new CosineDecay(977)).run(1);
+            System.out.println("a hint");"""
+        method += """
+            record Idle() implements Algorithm<GossipSgd.State> {
+                public GossipSgd.State init(NDArray X) { return new GossipSgd.State(X); }
+                public GossipSgd.State step(GossipSgd.State s, Round r) { return init(r.mix(s.models())); }
+            }"""
         hidden = graded("hidden", f"// BEGIN HIDDEN TESTS\n{secrets}\n// END HIDDEN TESTS")
         answer = labelled("answer", "int n = 1;", solution=True)
         self.write("a.ipynb", labelled("answer", "int n = 10^2;"))
@@ -252,7 +260,8 @@ class GradeFolderTest(unittest.TestCase):
         returned = {grade_id(cell): cell.outputs for cell in nbformat.read(self.folder / "graded/a.ipynb", 4).cells}
         self.assertEqual(copies, [output.data["text/plain"].split("\n")[1].strip() for output in returned["open"]])
         self.assertIn("not a power", str(returned["answer"]))
-        self.assertNotIn("secret", str(returned["hidden"]))
+        self.assertNotRegex(str(returned["hidden"]), "secret|977")
+        self.assertIn("a hint", str(returned["hidden"]))
 
     @without_the_solutions_run
     def test_a_students_run_draws_its_picture_and_those_of_the_teacher_draw_none(self):
@@ -411,13 +420,15 @@ class GradeFolderTest(unittest.TestCase):
 
     @without_the_solutions_run
     def test_an_error_does_not_quote_a_hidden_test(self):
-        lines = ['undeclared.equals("secret")', '"secret".length() / 0']
+        unseen = 'System.err.println("secret"); Check.same(1, 2); int after;'
+        lines = ['undeclared.equals("secret")', '"secret".length() / 0', unseen]
         tests = [graded(f"q{i}", f"// BEGIN HIDDEN TESTS\n{line}\n// END HIDDEN TESTS") for i, line in enumerate(lines)]
         self.write("a.ipynb")
         (grade,) = grade_folder(self.folder, self.write("assignment.ipynb", *tests))
         returned = (self.folder / "graded/a.ipynb").read_text("utf-8")
         self.assertEqual(0, grade.points)
         self.assertIn("by zero", returned)
+        self.assertRegex(returned, "A check failed .* Not yet: 2 is expected")
         self.assertNotIn("secret", returned)
 
     @without_the_solutions_run

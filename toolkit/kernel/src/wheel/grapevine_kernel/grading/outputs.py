@@ -1,4 +1,4 @@
-"""Shortens what a cell printed, without losing the verdicts of Check and Laws among a student's debugging output."""
+"""Shortens or removes what a cell printed, without losing the verdicts of Check and Laws among a student's debugging output."""
 
 from __future__ import annotations
 
@@ -14,6 +14,15 @@ REASON = re.compile(r" {8}\S")
 KEPT_VERDICTS = 50
 KEPT_LINES = 100
 MOST_LINES = 500
+
+
+def remove_warnings(cell: NotebookNode) -> None:
+    """Removes the text on stderr, apart from the report of failed checks, which comes last."""
+    for output in cell.outputs:
+        if output.get("name") == "stderr":
+            output.text = "".join(output.text.partition("A check failed")[1:])
+            if output.text:
+                return
 
 
 def shorten_output(cell: NotebookNode) -> None:

@@ -21,7 +21,7 @@ from .helpers import PUBLIC_TEXT, helper_names, restore_helpers
 from .marks import compile_errors, no_points, settle_test, take_failed_checks
 from .merge import INCOMPLETE, NO_ANSWER, merge
 from .notebooks import InputError, grade_id, is_test, new_notebook, read_cells, without_hidden_tests
-from .outputs import shorten_output
+from .outputs import remove_warnings, shorten_output
 from .pictures import attach_pictures, limit_pictures
 from .solution import SolutionReport, solution_cells, summarize
 from .workspace import Files, Workspace, supplementary_files, temporary_workspace
@@ -149,6 +149,8 @@ class ExecuteSubmission(Execute):
             if any(output.get("ename") == "CellTimeoutError" for output in outputs):
                 notes.append(f"timed out: {grade_id(cell) or f'cell {index + 1}'}")
             if is_test(cell):
+                if without_hidden_tests(cell) != cell.source:
+                    remove_warnings(cell)  # those of a run quote its settings
                 settle_test(cell, failed, finished=index < self.finished)
                 if cell.metadata.get(INCOMPLETE) and determine_grade(cell)[0]:
                     notes.append(f"passes although an answer is missing: {grade_id(cell)}")
@@ -190,7 +192,7 @@ class ExecuteSubmission(Execute):
 class HideTests(NbGraderPreprocessor):
     """Removes hidden tests, which may hold a solution, and the tracebacks and warnings that quote them.
 
-    What they print stays.
+    What they print to System.out stays.
     """
 
     def preprocess_cell(self, cell: NotebookNode, resources: Resources, index: int) -> tuple[NotebookNode, Resources]:
