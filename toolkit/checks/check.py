@@ -12,7 +12,7 @@ from release import Release
 from sources import new_files
 from tools import HERE, NoHistory, Unavailable
 
-LAST_RELEASE = "7711a0ecf7563c1baabc1f3dd80958ebdd581365"  # its public API must not break; see RELEASING.md
+LAST_RELEASE = "d82c5c07b751334ae93b6d3c5c816e9b073481d4"  # its public API must not break; see RELEASING.md
 SKIPPED = 77  # the exit status of a check that cannot run here, as in Automake
 LINTERS = {
     "error-prone": linters.error_prone,
