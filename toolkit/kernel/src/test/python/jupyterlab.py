@@ -3,6 +3,7 @@
 LAB_BROWSER names the browser's program, and LAB_SERVER another Python with JupyterLab. Pictures go into build/notebooks.
 The tests share a page and a kernel, except with LAB_LONG=yes.
 """
+import base64
 import os
 import pathlib
 import re
@@ -33,6 +34,8 @@ KERNEL = """async () => {
   await panel.sessionContext.ready;
   await panel.sessionContext.session.kernel.info;
 }"""
+SERIF = ROOT / "toolkit/core/target/classes/grapevine/charts/fonts/LiberationSerif-Regular.ttf"
+ADD_SERIF = "async file => { document.fonts.add(await new FontFace('Liberation Serif', `url(data:font/ttf;base64,${file})`).load()); }"
 # Replaces the open notebook by another one, with the same kernel.
 SWITCH = """async path => {
   const before = window.jupyterapp.shell.currentWidget, id = before.sessionContext.session.kernel.id;
@@ -267,6 +270,7 @@ class JupyterLab(ControlTests, unittest.TestCase):
         self.addCleanup(self.page.set_viewport_size, self.page.viewport_size)
         chart = 'Experiment.ring(4).consensusOnly().run(5).chart("consensusDistance").legend(Legend.RIGHT)'
         self.open_cells(chart + r'.names("a$\\rule{3em}{1ex}$b").y(y -> y.range(1, 10)).style(Style.SERIF.math(true))')
+        self.page.evaluate(ADD_SERIF, base64.b64encode(SERIF.read_bytes()).decode())  # a server may have no font like Times
         self.run_cells(1)
         self.assert_live(1)
         self.page.wait_for_selector(".legend path.formula")
