@@ -33,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Meetings and virtual time, from the front door. */
-@Tag("slow")
 class AsynchronousTest {
     private static final Experiment TALK = Experiment.ring(6).consensusOnly().engine("PyTorch");
     private static final Experiment LEARN = Experiment.ring(5)
@@ -331,6 +330,7 @@ class AsynchronousTest {
     @ParameterizedTest
     @MethodSource("lonely")
     @Timeout(120)
+    @Tag("slow")
     void aRunInWhichNobodyCanMeetEndsWithASentence(Experiment lonely) {
         String message =
                 assertThrows(IllegalStateException.class, () -> lonely.run(100)).getMessage();

@@ -138,6 +138,7 @@ class ByzantineLawTest {
 
     @ParameterizedTest
     @MethodSource("operators")
+    @Tag("slow")
     void aRobustOperatorStaysNearTheHonestRows(Consensus operator, String engine) {
         int fewest = operator.equals(BUCKETS) ? 4 * F + 1 : 2 * F + 1;
         for (DataType type : List.of(DataType.FLOAT32, DataType.FLOAT64))
@@ -234,6 +235,7 @@ class ByzantineLawTest {
 
     @ParameterizedTest
     @MethodSource("attackedRuns")
+    @Tag("slow")
     void aDefendedRunLearnsUnderExtremeMessages(Experiment defence, Attack attack) {
         Dataset blobs = new Dataset("blobs", List.of(3), List.of("a", "b", "c"), blobs(1), blobs(2));
         long seed = EXTREME.indexOf(attack); // chooses the attackers

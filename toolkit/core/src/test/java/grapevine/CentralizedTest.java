@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The upper bound: everything in one place, beside SGD and Adam in plain Java. */
-@Tag("slow")
 class CentralizedTest {
     private static final float[] FEATURES = {1, 0, 0.5f, 2, -1, 1, 0, -2, 1.5f, 0.5f, -0.5f, -1};
     private static final int[] LABELS = {0, 1, 2, 0, 1, 2};
@@ -94,6 +93,7 @@ class CentralizedTest {
     }
 
     @Test
+    @Tag("slow")
     void oneClientHasEverythingAndSendsNothing() {
         Experiment pooled = SMALL.shards(2).centralized();
         assertEquals(Topology.single(), pooled.topology());

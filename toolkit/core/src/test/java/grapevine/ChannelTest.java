@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Graphs that change, delay, loss and gossip that goes on, from the front door. */
-@Tag("slow")
 class ChannelTest {
     private static final Experiment SMALL = Experiment.ring(4)
             .data(new Digits(200, 100, 0))
@@ -129,6 +128,7 @@ class ChannelTest {
 
     @ParameterizedTest
     @MethodSource("rough")
+    @Tag("slow")
     void aSavedRunGoesOnAsIfItHadNotStopped(Experiment experiment, @TempDir Path folder) throws IOException {
         try (Run whole = experiment.run(7);
                 Run saved = experiment.run(3)) {

@@ -21,6 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class ClaimElsewhereTest {
     }
 
     @Test
+    @Tag("slow")
     void aClusterGivesTheSameJudgementAndGetsAllReadyRunsAtOnce() {
         Backwards cluster = new Backwards();
         assertEquals(claim(RING).run().data, claim(RING).on(cluster).run().data);
@@ -107,6 +109,7 @@ class ClaimElsewhereTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyTheRunsThatAPublishedClaimLacksAreComputed() throws IOException {
         Path file = folder.resolve("runs.csv");
         Judgement first = claim(RING).run().publish(file);

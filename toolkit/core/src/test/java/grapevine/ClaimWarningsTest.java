@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class ClaimWarningsTest {
     }
 
     @Test
+    @Tag("slow")
     void aCollapsedRivalGetsTheWarningOfASweepAlsoFromFiles() throws IOException {
         List<String> expected = warningsOf(() -> Sweep.of(RING)
                 .algorithm("rival", e -> e.gossipSgd(20))

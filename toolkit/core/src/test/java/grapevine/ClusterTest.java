@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sweeps whose runs are done elsewhere. What is sent is unpacked as on another machine: with classes of its own. */
-@Tag("slow")
 public class ClusterTest {
     /** Does the jobs here, the last one first. */
     public static final Cluster BACKWARDS = (ready, answered) -> {
@@ -87,6 +86,7 @@ public class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void anAlgorithmOfTheNotebookTakesItsVariablesAlong() throws IOException {
         try (NotebookCells cells = new NotebookCells()) {
             cells.run(
@@ -143,6 +143,7 @@ public class ClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void jobsInAFileAreDoneOneByOne() throws IOException {
         Path file = folder.resolve("sweep.jobs");
         Sweep sweep = SWEEP.rates(0.1, 0.3);

@@ -46,7 +46,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Algorithms learn at their defaults, or with the one setting that their Javadoc asks for. The long tests use all of
  * MNIST; the others are small cases of what has failed there.
  */
-@Tag("slow")
 class DefaultsTest {
     private static final int STEPS = 200;
     private static final double LEAD = 0.15; // in accuracy, over clients that train alone
@@ -206,6 +205,7 @@ class DefaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void algorithmsThatNeedASettingLearnFarMoreWithIt() {
         Algorithm<?> langevin = new GossipLangevin(30 * new GossipLangevin().learningRate()); // as on 60,000 examples
         for (Algorithm<?> algorithm : List.of(new CurriculumFedAvg(), new ParallelSgd(), langevin)) {
@@ -216,6 +216,7 @@ class DefaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void fedGelaSaysThatItFailsWithoutAHiddenLayer() {
         Experiment linear = skewed(new FedGela()).data(DIGITS).model("softmax");
         assertEquals(
@@ -227,6 +228,7 @@ class DefaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void diLoCoOscillatesWithOneLocalStepAndNotWithMany() {
         Experiment one = skewed(new DiLoCo())
                 .data(DIGITS)

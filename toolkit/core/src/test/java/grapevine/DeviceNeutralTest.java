@@ -33,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The paths that a GPU takes, taken on the CPU. */
-@Tag("slow")
 class DeviceNeutralTest {
     private static void switchOn() {
         System.setProperty(RawMemory.DEVICE_NEUTRAL, "true");
@@ -98,6 +97,7 @@ class DeviceNeutralTest {
 
     @ParameterizedTest
     @MethodSource("experiments")
+    @Tag("slow")
     void aRunGivesTheSameModelsWithoutRawMemory(Experiment experiment) {
         double[][] direct = models(experiment);
         switchOn();

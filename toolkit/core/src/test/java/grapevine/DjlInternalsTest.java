@@ -78,9 +78,9 @@ class DjlInternalsTest {
         assertTrue(PinnedOperands.possible());
     }
 
-    @Tag("slow")
     @Test
     @SuppressWarnings("deprecation") // later versions of ASM have a constructor with an API level
+    @Tag("slow")
     void aVersionWithOtherNamesGivesTheSameLossOnTheGeneralPath(@TempDir Path changed) throws Exception {
         for (var field : FIELDS.entrySet()) {
             String name = Type.getInternalName(field.getKey());
@@ -92,9 +92,9 @@ class DjlInternalsTest {
         assertTrainsAlike(changed, "layer 1 (LambdaBlock) cannot be read in this version");
     }
 
-    @Tag("slow")
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("slow")
     void aPyTorchWithoutTheRoutineGivesTheSameLossOnTheGeneralPath(@TempDir Path changed) throws Exception {
         String name = "grapevine/machine/internal/vector/NativeRoutines";
         String code = new String(read(name), StandardCharsets.ISO_8859_1);

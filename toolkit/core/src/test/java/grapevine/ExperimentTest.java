@@ -34,14 +34,12 @@ import grapevine.tasks.Agreement;
 import grapevine.tasks.Quadratic;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Experiments as values, and how runs go on, are compared and are closed. */
-@Tag("slow")
 class ExperimentTest {
     static final Experiment SMALL =
             Experiment.ring(4).data(new Digits(200, 100, 0)).batch(8).evaluateEvery(2);

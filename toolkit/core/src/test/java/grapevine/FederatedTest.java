@@ -24,6 +24,7 @@ import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class FederatedTest {
     }
 
     @Test
+    @Tag("slow")
     void faultsAndResumingGoWithAServer(@TempDir Path folder) {
         Experiment plain = DIGITS.localSteps(2);
         for (Experiment experiment : List.of(

@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +111,7 @@ class ForkTest {
 
     @ParameterizedTest
     @MethodSource("experiments")
+    @Tag("slow")
     void aForkWithoutAChangeEqualsGoingOn(Experiment experiment) {
         try (Run first = experiment.run(7);
                 Run whole = experiment.run(16)) {
@@ -263,6 +265,7 @@ class ForkTest {
     }
 
     @Test
+    @Tag("slow")
     void randomForksResumeAndRepeatBitForBit() {
         Random random = new Random(0);
         for (int k = 0; k < 60; k++) {
@@ -290,6 +293,7 @@ class ForkTest {
     }
 
     @Test
+    @Tag("slow")
     void theCodeOfRandomForksMakesThemAgain() throws IOException {
         Random random = new Random(1);
         List<Run> runs = new ArrayList<>();

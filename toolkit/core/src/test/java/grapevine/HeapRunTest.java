@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code engine("Java")} at the front door. */
-@Tag("slow")
 class HeapRunTest {
     private static final double[][] CURVATURE = {{1, 2}, {3, 1}, {0.5, 1}, {2, 2}};
     private static final double[][] CENTER = {{1, 0}, {-1, 2}, {3, 3}, {0, -2}};
@@ -48,6 +47,7 @@ class HeapRunTest {
     }
 
     @Test
+    @Tag("slow")
     void allEnginesAgreeUpToRounding() {
         int rounds = TestSize.LONG ? 30 : 6;
         for (Experiment experiment : experiments())

@@ -309,6 +309,7 @@ class InPlaceStepsTest {
 
     @ParameterizedTest
     @MethodSource("sizes")
+    @Tag("slow")
     void aRandomStepGivesWhatDoublesGive(Parabolas task) {
         IntStream.range(0, task.fused ? 12 : 4).forEach(seed -> check(task, seed));
     }

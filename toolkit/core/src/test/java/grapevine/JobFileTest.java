@@ -19,7 +19,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A sweep in a job file, done by the commands that it prints. */
-@Tag("slow")
 class JobFileTest {
     /** Does what sbatch does with an array of one task. */
     private static final String SBATCH = "sbatch() { SLURM_ARRAY_TASK_ID=${1#--array=} sh -c \"$3\"; }\n";
@@ -64,6 +63,7 @@ class JobFileTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs a POSIX shell")
+    @Tag("slow")
     void thePrintedCommandsWorkAsPrintedAndAFailedJobExitsWithOne() throws Exception {
         Sweep sweep = BOWL.algorithm("wild", e -> e.gossipSgd(1e200))
                 .algorithm("broken", e -> e.algorithm(new SweepTest.Broken(1)))

@@ -13,12 +13,10 @@ import grapevine.tasks.GaussianMean;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that sample a posterior, from the front door. */
-@Tag("slow")
 class LangevinDoorTest {
     private static final Experiment RING = Experiment.ring(3);
     private static final Experiment LEARN =

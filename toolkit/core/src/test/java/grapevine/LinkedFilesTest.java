@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever is written goes to where a symbolic link leads, and the link stays one. */
 @DisabledOnOs(OS.WINDOWS) // which lets few people make links
-@Tag("slow")
 class LinkedFilesTest {
     private static final Experiment FOUR = Experiment.ring(4).consensusOnly().engine("Java");
     private static Run run;
@@ -92,6 +91,7 @@ class LinkedFilesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("writers")
+    @Tag("slow")
     void aLinkThatLeadsNowhereOrToNoPlainFileIsRefused(String name, Writer writer) throws IOException {
         Path round = Files.createSymbolicLink(folder.resolve("round-" + name), Path.of("round-" + name));
         refused(round + ": java.nio.file.FileSystemLoopException: " + round, () -> writer.write(round));

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -139,6 +140,7 @@ class LookInsideTest {
 
     @ParameterizedTest
     @MethodSource("watched")
+    @Tag("slow")
     void askingChangesNoNumber(Experiment experiment) {
         Run run = experiment.run(3), plain = experiment.run(6);
         run.received(1);

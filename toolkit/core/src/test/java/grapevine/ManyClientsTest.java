@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManyClientsTest {
 
     @Test
+    @Tag("slow")
     void clientsOfALargeRingAverageWithTheirNeighbours() {
         int n = 100_000;
         try (Run run = Experiment.ring(n).consensusOnly().run(0)) {
@@ -68,6 +70,7 @@ class ManyClientsTest {
     }
 
     @Test
+    @Tag("slow")
     void upToAMillionClientsHaveWeights() {
         int side = TestSize.LONG ? 1000 : 300, n = side * side;
         MixingMatrix W = MixingMatrix.metropolis(Topology.torus(side, side));
@@ -118,6 +121,7 @@ class ManyClientsTest {
     }
 
     @Test
+    @Tag("slow")
     void softmaxRegressionOfManyClientsResumesBitForBit(@TempDir Path folder) {
         Experiment many =
                 Experiment.ring(300).data(new Digits(600, 20, 0)).batch(8).model("softmax");

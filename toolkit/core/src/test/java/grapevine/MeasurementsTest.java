@@ -13,11 +13,9 @@ import grapevine.core.Round;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Quadratic;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When and what a run measures. */
-@Tag("slow")
 class MeasurementsTest {
     @Test
     void aMetricOfOnesOwnIsMeasured() {

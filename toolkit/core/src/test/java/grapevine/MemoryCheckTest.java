@@ -20,7 +20,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What cannot fit into memory is refused before it is allocated. */
-@Tag("slow")
 class MemoryCheckTest {
     private static final String PROPERTY = "grapevine.memory";
 
@@ -101,6 +100,7 @@ class MemoryCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void theRunsOfAComparisonCountTogether() {
         limit(90);
         String message = refusal(() -> Experiment.compare(RING, RING.seed(1), RING.seed(2)));
@@ -112,6 +112,7 @@ class MemoryCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void aSavedRunIsRefusedBeforeItsArraysAreRead(@TempDir Path folder) {
         Path saved = folder.resolve("large.run");
         large(Experiment.ring(50)).run(0).save(saved).close();

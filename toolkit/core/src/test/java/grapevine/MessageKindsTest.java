@@ -51,6 +51,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +139,7 @@ class MessageKindsTest {
     }
 
     @Test
+    @Tag("slow")
     void exactMethodsStayExactUnderStaleness() {
         Experiment late = STAR.channel(c -> c.staleness(2));
         for (Algorithm<?> exact : List.of(new GradientTracking(0.1), new Extra(0.1), new D2(0.1)))
@@ -150,6 +152,7 @@ class MessageKindsTest {
     }
 
     @Test
+    @Tag("slow")
     void pushSumFindsTheMeanWhereItsJavadocSaysSo() {
         Experiment churn = PUSH.availability(a -> a.churn(0.1));
         for (Experiment faulty : List.of(
@@ -329,6 +332,7 @@ class MessageKindsTest {
     }
 
     @Test
+    @Tag("slow")
     void timeAndBytesAreThoseOfTheMessagesSent() {
         Experiment linked = AVERAGING.timing(t -> t.link(new ConstantTime(0.25)));
         assertEquals(4 * 5 * 0.25, last(linked.algorithm(new DFedSam(5)), 4).time());

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mixing in place is mixing, however clients talk and however large they are. */
-@Tag("slow")
 class MixInPlaceTest {
     private static final int CLIENTS = 16,
             LARGE = 70_000; // together more than 2^20 numbers: one pass, where W is sparse
@@ -144,6 +143,7 @@ class MixInPlaceTest {
 
     @ParameterizedTest
     @EngineSource({"Java", "MXNet", "PyTorch"})
+    @Tag("slow")
     void largeModelsToo(String engine) {
         assertSame(Experiment.ring(CLIENTS), engine, LARGE);
         assertSame(Experiment.ring(CLIENTS).channel(c -> c.drop(0.3)), engine, LARGE);

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients can learn: models, data and tasks in any order of calls. */
-@Tag("slow")
 class ModelsAndDataTest {
     @Test
     void aBlockOfOnesOwnIsAModel() {
@@ -47,6 +46,7 @@ class ModelsAndDataTest {
     }
 
     @Test
+    @Tag("slow")
     void bothEnginesLearn() {
         for (String engine : TestEngines.NATIVE)
             try (Run run = Experiment.complete(3)
@@ -71,6 +71,7 @@ class ModelsAndDataTest {
     }
 
     @Test
+    @Tag("slow")
     void dataWithMasksAreSegmentedByAUNet(@TempDir Path folder) {
         Experiment experiment = Experiment.ring(4)
                 .data(new Polyps(40, 10, 16, 0))
@@ -180,6 +181,7 @@ class ModelsAndDataTest {
     }
 
     @Test
+    @Tag("slow")
     void aUNetFindsWhatTheColorsDoNotTell() {
         // where a logistic regression on the colors reaches less than 0.4; see PolypsTest
         try (Run run = Experiment.complete(2)
@@ -210,6 +212,7 @@ class ModelsAndDataTest {
     }
 
     @Test
+    @Tag("slow")
     void clientsOfOneExampleTrainWithAllOthers() {
         for (int clients : new int[] {8, 16})
             for (Experiment skewed : List.of(
@@ -234,6 +237,7 @@ class ModelsAndDataTest {
     }
 
     @Test
+    @Tag("slow")
     void picturesShowWhatTheBestAndTheWorstClientFind() {
         Experiment polyps =
                 Experiment.star(3).data(new Polyps(12, 6, 16, 0)).batch(2).klAdam();

@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tech.tablesaw.api.Table;
@@ -110,6 +111,7 @@ class OriginTest {
     }
 
     @Test
+    @Tag("slow")
     void aPictureOfASweepMakesTheSameNumbersAgain() {
         Sweep sweep = Sweep.of(SMALL)
                 .setting("iid", e -> e)
@@ -193,6 +195,7 @@ class OriginTest {
     }
 
     @Test
+    @Tag("slow")
     void everyKindOfPictureFromAnotherSystemAgreesUpToRoundingAndNamesBoth() throws IOException {
         saved(SMALL);
         assertAgrees(7, picture -> Run.from(picture).close());
@@ -332,6 +335,7 @@ class OriginTest {
     }
 
     @Test
+    @Tag("slow")
     void aRecordTypedIntoACellIsRefusedWhereNoCellHasDefinedIt() throws IOException {
         try (NotebookCells cells = new NotebookCells()) {
             cells.run(
@@ -374,6 +378,7 @@ class OriginTest {
     }
 
     @Test
+    @Tag("slow")
     void aStrangersTextIsRefusedInOneSentence() throws IOException {
         saved(SMALL);
         String damaged = "Run.from(path) needs a picture as chart.save(path) wrote it, got "

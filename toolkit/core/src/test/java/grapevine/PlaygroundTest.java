@@ -148,8 +148,8 @@ public class PlaygroundTest {
         private Shared() {}
     }
 
-    @Tag("slow")
     @Test
+    @Tag("slow")
     void afterRandomClicksThePrintedCodeGivesTheSameModels() throws IOException {
         List<Experiment> experiments = List.of(
                 POINTS.channel(c -> c.staleness(1)),

@@ -96,6 +96,7 @@ class PrivacyWarningTest {
     }
 
     @Test
+    @Tag("slow")
     void filesWithClientsAndTestExamplesAreCovered() throws IOException {
         check(rows -> on(tested(rows, "label").texts("text")));
         check(rows -> on(images(rows)));

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Results that others extend without the data, and without repeating a run. */
-@Tag("slow")
 class PublishedSweepTest {
     private static final Experiment BOWLS = Experiment.ring(3)
             .task(Quadratic.of(new double[][] {{1}, {2}, {3}}, new double[][] {{1}, {0}, {5}}))
@@ -61,6 +60,7 @@ class PublishedSweepTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyNewRunsAreComputedAndTheFileStaysAsItIs() throws IOException {
         SWEEP.run(9).publish(file());
         byte[] before = Files.readAllBytes(file());

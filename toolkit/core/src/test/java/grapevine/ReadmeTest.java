@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the pages for users say is so. */
-@Tag("slow")
 class ReadmeTest {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
     private static final int LARGEST_PICTURE = 100_000, LARGEST_ANIMATION = 1_000_000; // bytes
@@ -62,6 +61,7 @@ class ReadmeTest {
     /** Two rounds show as much as fifty. */
     @ParameterizedTest
     @MethodSource("pages")
+    @Tag("slow")
     void theJavaOfAPageRunsAsItStands(String page, @TempDir Path folder) throws IOException {
         Files.copy(ROOT.resolve("notebooks/my.csv"), folder.resolve("my.csv"));
         String text = Files.readString(ROOT.resolve(page)).replaceAll("run\\(\\d+\\)", "run(2)");

@@ -29,12 +29,10 @@ import grapevine.tasks.Models;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls that make no sense are refused where they are typed. */
-@Tag("slow")
 class RefusedCallsTest {
     @Test
     void whatCannotBeIsRefusedWhereItIsTyped(@TempDir Path folder) {

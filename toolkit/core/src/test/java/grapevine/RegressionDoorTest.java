@@ -29,7 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Numbers to be predicted, and dropout, through the front door. */
-@Tag("slow")
 class RegressionDoorTest {
     private static final Experiment SINE = Experiment.ring(5)
             .data(new Sine(400, 100, 0.1, 0))
@@ -43,6 +42,7 @@ class RegressionDoorTest {
 
     @ParameterizedTest
     @MethodSource("engines")
+    @Tag("slow")
     void aSineIsLearnedByTheStandardModelAndNotByALine(String engine) {
         Experiment sine = Experiment.ring(5)
                 .data(new Sine(2_000, 500, 0.1, 0))
@@ -103,6 +103,7 @@ class RegressionDoorTest {
 
     @ParameterizedTest
     @MethodSource("engines")
+    @Tag("slow")
     void aSavedRunGoesOnBitForBitAlsoWithDropout(String engine, @TempDir Path folder) {
         Path file = folder.resolve("run");
         Experiment dropout = Experiment.ring(3)

@@ -33,6 +33,7 @@ import org.apache.commons.io.FileUtils;
 import org.apache.pdfbox.Loader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,7 @@ class ReproductionTest {
     }
 
     @Test
+    @Tag("slow")
     void runsWithTheUsersCodeAreComputedEveryTimeAndTheOthersOnce() throws IOException {
         Sweep own = sweep.rates(0.1).seeds(0).algorithm("own", e -> e.metric(Metric.of("one", snapshot -> 1)));
         assertEquals(3, paper.run("table-1", own, 2).computed());
@@ -138,6 +140,7 @@ class ReproductionTest {
     }
 
     @Test
+    @Tag("slow")
     void sweepsShareRunsAndOtherScalesLeaveTheFolderAlone() {
         Sweep few = TestSize.LONG ? sweep : sweep.rates(0.1).seeds(0);
         new Reproduction(folder, Scale.QUICK).run("table-1", few, 2);
@@ -150,6 +153,7 @@ class ReproductionTest {
     }
 
     @Test
+    @Tag("slow")
     void ratesThatWereTunedForAnotherMetricAreTunedAgain() {
         if (!TestSize.LONG) sweep = sweep.seeds(0);
         Results byLoss = paper.run("loss", sweep.lowest("loss"), 2);
@@ -200,6 +204,7 @@ class ReproductionTest {
     }
 
     @Test
+    @Tag("slow")
     void figuresAndTablesAreWrittenUnderThePapersNumbersAndTextStaysText() throws IOException {
         Path out = root.resolve("figures");
         Reproduction writing = paper.figuresTo(out);

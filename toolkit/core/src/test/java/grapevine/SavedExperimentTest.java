@@ -39,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs that are saved and go on later. */
-@Tag("slow")
 class SavedExperimentTest {
     private static final Experiment NARROW = SMALL.model("mlp(4)");
 
@@ -60,6 +59,7 @@ class SavedExperimentTest {
     }
 
     @Test
+    @Tag("slow")
     void aSavedRunGoesOnBitForBit(@TempDir Path folder) {
         Path file = folder.resolve("deep/er/ring.run");
         for (String engine : TestSize.LONG ? TestEngines.NATIVE : List.of("PyTorch")) {
@@ -82,6 +82,7 @@ class SavedExperimentTest {
     }
 
     @Test
+    @Tag("slow")
     void everyShippedPartIsFoundAgainInASavedRun(@TempDir Path folder) {
         Path file = folder.resolve("run");
         List<Experiment> experiments = List.of(
@@ -120,6 +121,7 @@ class SavedExperimentTest {
     }
 
     @Test
+    @Tag("slow")
     void whatIsKeptBetweenRoundsIsSavedOnBothEngines(@TempDir Path folder) {
         Path file = folder.resolve("run");
         List<Experiment> experiments = List.of(

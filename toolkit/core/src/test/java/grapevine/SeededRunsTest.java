@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -153,6 +154,7 @@ class SeededRunsTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> aSeededRunEndsWhereItEndedBefore() throws IOException {
         Map<String, String> known = new TreeMap<>();
         if (!RECORD) for (String line : Files.readAllLines(FILE)) known.put(line.split(",")[0], line);

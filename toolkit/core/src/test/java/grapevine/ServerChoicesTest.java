@@ -33,6 +33,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +103,7 @@ class ServerChoicesTest {
     }
 
     @Test
+    @Tag("slow")
     void scaffoldReachesTheOptimumOfTheServersWeights() {
         Experiment scaffold = BOWLS.algorithm(new Scaffold(0.1)).localSteps(2);
         assertServer(15 / 4.0, scaffold.graphs(IN_TURN), 300);

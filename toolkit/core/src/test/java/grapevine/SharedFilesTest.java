@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that are read, merged and replaced lose nothing if several processes or threads do so at once. */
-@Tag("slow")
 class SharedFilesTest {
     private static final int EACH = 40;
 
@@ -47,6 +46,7 @@ class SharedFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void twoProcessesKeepAllRunsOfASweepFile() throws IOException, InterruptedException {
         Path file = folder.resolve("sweep.json");
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

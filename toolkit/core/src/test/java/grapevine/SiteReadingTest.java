@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -127,6 +128,7 @@ class SiteReadingTest {
     }
 
     @Test
+    @Tag("slow")
     void whetherARowIsAnExampleDoesNotDependOnItsPlace() {
         Csv plan = sample(k -> k % 3 == 2 ? "average" : "good");
         List<String> good = rows(",", k -> "good");

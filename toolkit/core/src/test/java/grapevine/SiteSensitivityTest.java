@@ -46,6 +46,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -145,6 +146,7 @@ class SiteSensitivityTest {
     }
 
     @Test
+    @Tag("slow")
     void anExtremeRowStopsNoRunAndLeavesTheOthersAlone() {
         Experiment study = study(sample());
         Experiment dropout = study.model(new WithDropout());

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +140,7 @@ class StoppingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"softmax", "resNet8"})
+    @Tag("slow")
     void validationScoresAreThoseOfTheExamplesThatNobodyTrainsOn(String model, @TempDir Path folder) {
         Experiment plain = RING.model(model).batch(4), held = plain.validation(0.2);
         Set<Integer> trained = trained(held);
@@ -170,6 +172,7 @@ class StoppingTest {
     }
 
     @Test
+    @Tag("slow")
     void theTrainingLossIsThatOfAClientsOwnExamples(@TempDir Path folder) {
         Experiment many = Experiment.complete(2)
                 .data(new Digits(700, 50, 0))

@@ -16,12 +16,10 @@ import grapevine.graph.RandomEdges;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sweeps at equal cost, and their heat map. */
-@Tag("slow")
 class SweepBudgetTest {
     /** A round of gossip sends 6 messages of 8 bytes. */
     private static final Experiment RING =

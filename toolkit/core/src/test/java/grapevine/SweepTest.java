@@ -23,11 +23,9 @@ import grapevine.graph.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which runs a sweep does, and what becomes of those that fail. */
-@Tag("slow")
 class SweepTest {
     /** x^2 / 2 for three clients that start at a random point; {@code interrupts} counts gradients until an interrupt. */
     static final class Bowl implements Task {

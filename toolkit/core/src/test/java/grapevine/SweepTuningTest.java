@@ -11,11 +11,9 @@ import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Samples;
 import java.util.Arrays;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a sweep chooses learning rates. */
-@Tag("slow")
 class SweepTuningTest {
     @Test
     void theRateThatComesFarthestOnTheTuningSeedIsTaken() {

@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,7 @@ class TrainWithTest {
 
     @ParameterizedTest
     @MethodSource("runs")
+    @Tag("slow")
     void aResumedRunHasTheSameBits(Experiment experiment) {
         Path file = folder.resolve("saved.run");
         experiment.run(3).save(file).close();
@@ -124,6 +126,7 @@ class TrainWithTest {
 
     @ParameterizedTest
     @MethodSource("partial")
+    @Tag("slow")
     void shortcutsForParticipantsAndLoopsGiveTheSameModels(Experiment experiment) {
         double[][] expected = models(experiment.algorithm(new AllRows()), 4);
         assertClose(expected, models(experiment, 4));

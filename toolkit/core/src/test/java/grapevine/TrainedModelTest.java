@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,7 @@ class TrainedModelTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"softmax", "mlp(8, 8)", "convNet", "leNet", "resNet8"})
+    @Tag("slow")
     void classifiersHaveTheLossThatTheRunMeasured(String name) {
         try (Run run = RING.model(name).run(1)) {
             assertEquals(run.value("meanModelLoss"), loss(reloaded(run.model())), 1e-5);

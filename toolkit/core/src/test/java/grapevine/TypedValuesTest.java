@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,7 @@ public class TypedValuesTest {
 
     /** Homework rewrites what there is, and its runs go on with the homework. */
     @Test
+    @Tag("slow")
     void aTypedValueIsNeverTakenForTheToolkitsOfTheSameName(@TempDir Path folder) throws IOException {
         try (NotebookCells cells = new NotebookCells()) {
             MADE.clear();
@@ -112,6 +114,7 @@ public class TypedValuesTest {
     }
 
     @Test
+    @Tag("slow")
     void aTypedValuePrintsRunsSweepsAndResumesInAnotherSession(@TempDir Path folder) throws IOException {
         List<Experiment> today;
         double[][][] ends = new double[20][][];

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +148,7 @@ class UntrainedParametersTest {
     }
 
     @Test
+    @Tag("slow")
     void measuringAndResumingChangeNothingDespiteDropout() {
         Experiment experiment = Experiment.ring(3)
                 .model(() -> new SequentialBlock()
@@ -189,6 +191,7 @@ class UntrainedParametersTest {
 
     @ParameterizedTest
     @MethodSource("engines")
+    @Tag("slow")
     void aFrozenLayerIsNeitherTrainedNorSentNorInX(String engine) {
         try (Run run =
                 Experiment.ring(3).engine(engine).model(() -> twoLayers(true)).run(0)) {
@@ -268,6 +271,7 @@ class UntrainedParametersTest {
 
     @ParameterizedTest
     @MethodSource("engines")
+    @Tag("slow")
     void embeddingsLearnWhatTheNumbersThemselvesDoNotTell(String engine) {
         List<Supplier<Block>> kinds = List.of(() -> Models.embedding(10, 4), () -> new IdEmbedding.Builder()
                 .setDictionarySize(10)

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Experiments whose clients learn pictures. */
-@Tag("slow")
 class VaeRunTest {
     private static final Experiment PAINTERS = Experiment.ring(4)
             .data(new Digits(60, 20, 0))
@@ -31,6 +30,7 @@ class VaeRunTest {
             .euclideanAdam(0.01);
 
     @Test
+    @Tag("slow")
     void clientsLearnToPaintAndAResumedRunGoesOnBitForBit(@TempDir Path folder) {
         for (String engine : TestEngines.NATIVE)
             try (Run run = PAINTERS.engine(engine).run(20).save(folder.resolve("run"));
@@ -91,6 +91,7 @@ class VaeRunTest {
     }
 
     @Test
+    @Tag("slow")
     void whatCannotBePaintedIsRefused() {
         try (Run classes = PAINTERS.model("softmax").run(0);
                 Run three = PAINTERS.model("vae(4, 3)").run(0)) {

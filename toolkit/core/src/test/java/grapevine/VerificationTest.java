@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,7 @@ class VerificationTest {
 
     @ParameterizedTest
     @CsvSource({"6, loss, 1.0001", "4, accuracy, 1.001", "2, consensusDistance, 0.999", "6, bytes, 2"})
+    @Tag("slow")
     void anEditedNumberIsFoundAndNamed(int round, String column, double factor) throws IOException {
         paper().run("table-1", SWEEP, 6);
         edit(round, column, number -> factor * number);
@@ -174,6 +176,7 @@ class VerificationTest {
     }
 
     @Test
+    @Tag("slow")
     void aLongRunIsRecomputedToItsFirstTrainedMeasurement() throws IOException {
         Sweep slow = Sweep.of(RING.schedule(new SlowStart()))
                 .algorithm("SGD", e -> e.gossipSgd())

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The Java of every page compiles as notebook cells, and its links lead somewhere. */
-@Tag("slow")
 class ManualTest {
     private static final Path ROOT = Path.of("../..");
     private static JShell shell; // one for all pages, since each import takes as long to compile as a line of a page
@@ -66,6 +65,7 @@ class ManualTest {
     /** Most pages also compile as one block, which is quicker than statement by statement. */
     @ParameterizedTest
     @MethodSource("pages")
+    @Tag("slow")
     void theJavaOfAPageCompiles(Path page) throws IOException {
         List<String> cells = cells(page);
         if (!errors(List.of("{" + String.join("\n", cells) + "}")).isEmpty()) assertEquals(List.of(), errors(cells));
@@ -101,6 +101,7 @@ class ManualTest {
 
     @ParameterizedTest
     @MethodSource("pages")
+    @Tag("slow")
     void linksLeadToFilesAndHeadings(Path page) throws IOException {
         for (String link : matches("\\]\\((?!https?:)([^)\\s]+)\\)", page)) {
             String[] parts = link.split("#", 2);

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -117,6 +118,7 @@ class TableTest {
     }
 
     @Test
+    @Tag("slow")
     void theGrowthOfARoundIsTheSlopeBetweenLogarithms() {
         // fewer clients do not count; then ten times as many take 100 times as long
         Growth growth =

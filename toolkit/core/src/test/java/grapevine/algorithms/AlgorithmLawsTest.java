@@ -41,7 +41,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +48,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What every algorithm of this package obeys; the package is scanned, so a new file is tested by being there. */
-@Tag("slow")
 class AlgorithmLawsTest {
     private static final JavaClasses PACKAGE = new ClassFileImporter().importPackages("grapevine.algorithms");
     private static final int N = 8;

@@ -48,7 +48,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What every algorithm obeys where clients meet in pairs. */
-@Tag("slow")
 class AsynchronousLawsTest {
     private static final int N = 8;
     private static final Timing CLOCKS = new Timing().clocks(Clocks.clients(1));
@@ -86,6 +85,7 @@ class AsynchronousLawsTest {
 
     @ParameterizedTest
     @MethodSource("algorithms")
+    @Tag("slow")
     void sameSeedSameRun(Algorithm<?> algorithm) {
         double[][] once = SmallTasks.models(plan(algorithm, Topology.ring(N), differing(N), BUSY, 0.2), 60);
         double[][] again = SmallTasks.models(plan(algorithm, Topology.ring(N), differing(N), BUSY, 0.2), 60);
@@ -122,6 +122,7 @@ class AsynchronousLawsTest {
 
     @ParameterizedTest
     @MethodSource("exact")
+    @Tag("slow")
     void withoutGradientsTheClientsAgreeOnTheMeanOfTheStart(Algorithm<?> algorithm) {
         double[][] start = SmallTasks.random(N, 1);
         Task still = new Bowls(start, start, 0);
@@ -137,6 +138,7 @@ class AsynchronousLawsTest {
     /** Up to the moment 60 the ring is two lines, which agree each for itself; then all do. */
     @ParameterizedTest
     @MethodSource("exact")
+    @Tag("slow")
     void aGraphInPiecesHeals(Algorithm<?> algorithm) {
         double[][] start = SmallTasks.random(N, 1);
         Plan torn = torn(ring(algorithm, new Bowls(start, start, 0), CLOCKS), 0, 60, 0, 1, 2, 3);
@@ -187,6 +189,7 @@ class AsynchronousLawsTest {
 
     @ParameterizedTest
     @MethodSource("exact")
+    @Tag("slow")
     void aSharedOptimumIsReached(Algorithm<?> algorithm) {
         double[][] centers = new double[N][];
         Arrays.fill(centers, SmallTasks.random(1, 3)[0]);
@@ -217,6 +220,7 @@ class AsynchronousLawsTest {
     /** {@link FaultsOnEnginesTest} resumes meetings on the native engines in the default run. */
     @ParameterizedTest
     @MethodSource("algorithms")
+    @Tag("slow")
     void anInterruptedAndResumedRunEqualsAnUninterruptedOne(Algorithm<?> algorithm, @TempDir Path folder)
             throws IOException {
         for (String engine : TestSize.LONG ? TestEngines.ALL : List.of("Java")) {

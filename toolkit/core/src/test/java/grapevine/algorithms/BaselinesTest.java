@@ -33,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the scanned laws cannot say of the standard baselines: some send nothing, some need a tree or a compressor. */
-@Tag("slow")
 class BaselinesTest {
     private static final Experiment TREE = Experiment.on(Topology.tree(7, 2)).task(bowls(7));
 
@@ -123,6 +122,7 @@ class BaselinesTest {
 
     @ParameterizedTest
     @MethodSource("faultyTrees")
+    @Tag("slow")
     void relaySumLearnsUnderFaultsAndResumes(Experiment experiment, @TempDir Path folder) {
         Path file = folder.resolve("half.run");
         try (Run whole = experiment.evaluateEvery(1000).run(7).save(file).run(5);

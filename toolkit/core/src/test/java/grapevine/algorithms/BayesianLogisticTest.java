@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** That the reference which samplers are held to is right itself. */
-@Tag("slow")
 class BayesianLogisticTest {
     private static final BayesianLogistic SMALL = BayesianLogistic.random(200, 10, 0, 0.5, 1, -1);
 
@@ -43,6 +42,7 @@ class BayesianLogisticTest {
     }
 
     @Test
+    @Tag("slow")
     void theChainFindsTheMomentsOfTheIntegral() {
         // few points, so that the posterior is skewed and Laplace is far off
         BayesianLogistic two = BayesianLogistic.random(12, 4, 3, 1, 2);

@@ -47,7 +47,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What graphs that change, delay and loss do to every algorithm, and what they leave alone. */
-@Tag("slow")
 class ChannelLawsTest {
     private static final int N = 8;
     private static final double ONCE = Double.POSITIVE_INFINITY;
@@ -86,6 +85,7 @@ class ChannelLawsTest {
 
     @ParameterizedTest
     @MethodSource("algorithms")
+    @Tag("slow")
     void sameSeedSameRunAlsoWhereMessagesAreLateOrLost(Algorithm<?> algorithm) {
         double[][] once = models(algorithm, ROUGH, 12);
         assertArrayEquals(once, models(algorithm, ROUGH, 12));
@@ -103,6 +103,7 @@ class ChannelLawsTest {
 
     @ParameterizedTest
     @MethodSource("algorithms")
+    @Tag("slow")
     void whatIsUnderWayIsSavedToo(Algorithm<?> algorithm, @TempDir Path folder) throws IOException {
         for (String engine : TestSize.LONG ? TestEngines.ALL : List.of("Java"))
             for (int saved : new int[] {1, 7}) {
@@ -123,6 +124,7 @@ class ChannelLawsTest {
 
     @ParameterizedTest
     @MethodSource("algorithms")
+    @Tag("slow")
     void anInterruptedRoundSendsNothing(Algorithm<?> algorithm) {
         boolean[] interrupt = {false};
         Task task = new SmallTasks.Field(SmallTasks.random(N, 10), X -> {
@@ -148,6 +150,7 @@ class ChannelLawsTest {
 
     @ParameterizedTest
     @MethodSource("exact")
+    @Tag("slow")
     void onRandomGraphsClientsAgreeOnTheMeanOfTheStart(Algorithm<?> algorithm) {
         double[][] start = SmallTasks.random(N, 1);
         Plan plan = plan(algorithm, RING, still(start), channel(new RandomEdges(0.4), 0, 0), ONCE);
@@ -183,6 +186,7 @@ class ChannelLawsTest {
 
     @ParameterizedTest
     @MethodSource("algorithms")
+    @Tag("slow")
     void messagesAreThoseOfTheLinksThatAreThere(Algorithm<?> algorithm) {
         int rounds = TestSize.LONG ? 200 : 80;
         long whole = messages(plan(algorithm, RING, differing(), SmallTasks.Network.PERFECT, ONCE), rounds);

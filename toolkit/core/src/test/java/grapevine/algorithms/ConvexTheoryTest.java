@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Measured beside what convex theory predicts, on parabolas whose curvatures and centers differ between clients: with
  * equal curvatures the gradients at the clients' models average to that at their mean, which then stops at x* itself.
  */
-@Tag("slow")
 class ConvexTheoryTest {
     private static final int N = 8, D = 3;
     private static final double[][] CURVATURE = new double[N][D], CENTER = new double[N][D];
@@ -65,6 +64,7 @@ class ConvexTheoryTest {
 
     @ParameterizedTest
     @MethodSource("networks")
+    @Tag("slow")
     void withAConstantStepTheMeanFallsAtTheRateOfTheEigenvalues(MixingMatrix W) {
         double eta = eta(W);
         GossipTheory theory = theory(W, eta);
@@ -111,6 +111,7 @@ class ConvexTheoryTest {
 
     @ParameterizedTest
     @MethodSource("networks")
+    @Tag("slow")
     void withAConstantStepTheMeanStopsInANeighbourhoodLinearInTheStep(MixingMatrix W) {
         boolean exact = W.topology().equals(Topology.complete(N)); // then everyone has the mean, and no bias is left
         double[] steps = new double[3], radii = new double[3];
@@ -223,6 +224,7 @@ class ConvexTheoryTest {
 
     @ParameterizedTest
     @CsvSource({"0, 5.295e-3", "1, 5.246e-3", "2, 2.072e-2", "3, 1.310e-2"})
+    @Tag("slow")
     void klAdamsAverageIterateFallsFasterThanOneOverTAndEuclideanAdamsStops(int network, double scaled) {
         MixingMatrix W = networks().toList().get(network);
         Schedule schedule = new InverseDecay(20);

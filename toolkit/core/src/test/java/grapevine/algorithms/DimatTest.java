@@ -44,6 +44,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -165,6 +166,7 @@ class DimatTest {
         "batchNorm, PyTorch",
         "batchNorm, MXNet"
     })
+    @Tag("slow")
     void aPermutedCopyMergesBackToTheSameFunction(String name, String engine) {
         try (Task task = task(name, engine)) {
             double[] model = randomModel(task);

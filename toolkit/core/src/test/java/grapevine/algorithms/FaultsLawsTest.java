@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What faults, clients that are away, and messages that say less than all do to every algorithm. */
-@Tag("slow")
 class FaultsLawsTest {
     private static final int N = 8;
     private static final double INFINITE = Double.POSITIVE_INFINITY;
@@ -111,6 +110,7 @@ class FaultsLawsTest {
 
     @ParameterizedTest
     @MethodSource("roughRuns")
+    @Tag("slow")
     void sameSeedSameRunWhateverGoesWrong(Algorithm<?> algorithm, SmallTasks.Network channel) {
         double[][] once = models(algorithm, channel, 12);
         assertArrayEquals(once, models(algorithm, channel, 12));
@@ -121,6 +121,7 @@ class FaultsLawsTest {
 
     @ParameterizedTest
     @MethodSource("roughRuns")
+    @Tag("slow")
     void aSavedRunGoesOnAsIfItHadNotStopped(Algorithm<?> algorithm, SmallTasks.Network channel, @TempDir Path folder)
             throws IOException {
         Plan plan = plan(algorithm, RING, differing(), channel);
@@ -141,6 +142,7 @@ class FaultsLawsTest {
 
     @ParameterizedTest
     @MethodSource("roughRuns")
+    @Tag("slow")
     void anInterruptedRoundSaysNothing(Algorithm<?> algorithm, SmallTasks.Network channel) {
         boolean[] interrupt = {false};
         Task task = new SmallTasks.Field(SmallTasks.random(N, 10), X -> {
@@ -206,6 +208,7 @@ class FaultsLawsTest {
 
     @ParameterizedTest
     @MethodSource("meansKept")
+    @Tag("slow")
     void absenceAndCompressionKeepTheMean(Algorithm<?> algorithm, SmallTasks.Network channel) {
         double[][] start = SmallTasks.random(N, 1);
         double[][] after = SmallTasks.models(plan(algorithm, RING, still(start), channel), 60);
@@ -224,6 +227,7 @@ class FaultsLawsTest {
 
     /** Of all shares that push-sum hands out none gets lost where they are late, overtaken, or wait for who is away. */
     @Test
+    @Tag("slow")
     void pushSumKeepsTheMeanButWhereSharesAreLostOrCountedTwice() {
         int[][] links = {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 6}, {6, 7}, {7, 0}, {0, 2}, {0, 4}, {3, 6}};
         MixingMatrix P = MixingMatrix.columnStochastic(Topology.directed(links));
@@ -258,6 +262,7 @@ class FaultsLawsTest {
 
     @ParameterizedTest
     @MethodSource("agreements")
+    @Tag("slow")
     void clientsAgreeWhateverGoesWrong(Algorithm<?> algorithm, SmallTasks.Network channel) {
         double[][] start = SmallTasks.random(N, 1);
         double[][] after = SmallTasks.models(plan(algorithm, RING, still(start), channel), 400);
@@ -279,6 +284,7 @@ class FaultsLawsTest {
     }
 
     @Test
+    @Tag("slow")
     void whatTopKLeavesOutIsSaidLater() {
         double[][] start = SmallTasks.random(N, 1);
         for (double fraction : new double[] {0.2, 0.4, 1}) {
@@ -388,6 +394,7 @@ class FaultsLawsTest {
     /** In rounds 0 to 99 the ring is two lines, which agree each for itself; then all do. */
     @ParameterizedTest
     @MethodSource("linear")
+    @Tag("slow")
     void aGraphInPiecesHeals(Algorithm<?> algorithm) {
         double[][] start = SmallTasks.random(N, 1);
         Availability torn = new Availability().split(0, 400, 0, 1, 2, 3);
@@ -503,6 +510,7 @@ class FaultsLawsTest {
 
     /** Bowls of equal curvature: the optimum is the mean of their centers. */
     @Test
+    @Tag("slow")
     void gradientTrackingIsExactAlsoWhereClientsAreAwayAndNotWhereMessagesAreLost() {
         double[] optimum = SmallTasks.mean(SmallTasks.random(N, 11));
         Algorithm<?> tracking = new GradientTracking(0.05);
@@ -531,6 +539,7 @@ class FaultsLawsTest {
     /** As near to the optimum as without faults, or half as near as they began. */
     @ParameterizedTest
     @MethodSource("learners")
+    @Tag("slow")
     void clientsLearnWhateverGoesWrong(Algorithm<?> algorithm, SmallTasks.Network channel) {
         double[] optimum = SmallTasks.mean(SmallTasks.random(N, 11));
         double before = distance(SmallTasks.random(N, 10), optimum);

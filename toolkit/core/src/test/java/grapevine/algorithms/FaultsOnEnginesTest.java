@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What goes wrong goes wrong alike on all engines: so the laws that {@link FaultsLawsTest} holds on Java hold there. */
-@Tag("slow")
 class FaultsOnEnginesTest {
     private static final int N = 8;
 
@@ -44,6 +43,7 @@ class FaultsOnEnginesTest {
 
     @ParameterizedTest
     @MethodSource("meetings")
+    @Tag("slow")
     void theSameGoesWrongInMeetingsAndIsSaved(
             String engine, Algorithm<?> algorithm, SmallTasks.Network channel, @TempDir Path folder)
             throws IOException {
@@ -88,6 +88,7 @@ class FaultsOnEnginesTest {
 
     @ParameterizedTest
     @MethodSource("fewRuns")
+    @Tag("slow")
     void aSavedRunGoesOnAsIfItHadNotStopped(
             String engine, Algorithm<?> algorithm, SmallTasks.Network channel, @TempDir Path folder)
             throws IOException {

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Unequally active clients sample from the exact posterior. Client 0 holds the number 2 four times and three others
  * hold one 0 each, so with the prior N(0, 1) it is N(1, 1/8). A wrong weight of client 0 moves both mean and variance.
  */
-@Tag("slow")
 class GossipLangevinActivityTest {
     private static final int COPIES = 200, ROUNDS = 8000, LOOKS = 30;
     private static final Stragglers SLOW = new Stragglers(new ExponentialTime(0.3), 10, 0);
@@ -93,6 +92,7 @@ class GossipLangevinActivityTest {
 
     @ParameterizedTest
     @MethodSource("settings")
+    @Tag("slow")
     void theMeanOfTheClientsHasThePosteriorsMeanAndVariance(String setting, double decay) {
         try (Run run = experiment(setting, decay).run(ROUNDS / 4)) {
             assertPosterior(run);

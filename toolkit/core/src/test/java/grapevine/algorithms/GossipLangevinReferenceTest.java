@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -57,6 +58,7 @@ class GossipLangevinReferenceTest {
         "MXNet, GossipLangevin-together, 3",
         "PyTorch, GossipLangevin-together, 3"
     })
+    @Tag("slow")
     void javaAndNumPyAgreeToTheTenthDigitInEveryRound(String engine, String name, String steps) throws IOException {
         int[] perClient =
                 Arrays.stream(steps.split(" ")).mapToInt(Integer::parseInt).toArray();

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Gossip Langevin with two and three clients, computed in the comments; the noise is read from the streams of the seed. */
-@Tag("slow")
 class GossipLangevinTest {
     private static final double FLAT = Double.POSITIVE_INFINITY;
     private static final Topology TWO = Topology.complete(2), ROW = Topology.of(new int[][] {{0, 1}, {1, 2}});

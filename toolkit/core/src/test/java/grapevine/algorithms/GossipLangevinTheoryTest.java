@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * independent given who meets, so their spread is measured with a known error; all bounds are four of its standard
  * deviations, five where many numbers are compared.
  */
-@Tag("slow")
 class GossipLangevinTheoryTest {
     private static final double FLAT = Double.POSITIVE_INFINITY;
 
@@ -142,6 +141,7 @@ class GossipLangevinTheoryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void everyMeetingMovesTheLawOfAllModelsAsTheEquationsSay(boolean inPairs) {
         // five clients of 2, 4, 1, 4 and 2 points, who do 1, 2, 3, 1 and 2 steps; S = 2, v = 0.7
         double[][] points = {{1, 2}, {0, -1, 1, 3}, {4}, {2, 2, 1, 0}, {-2, 0}};
@@ -226,6 +226,7 @@ class GossipLangevinTheoryTest {
 
     @ParameterizedTest
     @CsvSource({"1, 0.5", "1, 0.2", "4, 0.5"})
+    @Tag("slow")
     void togetherTheAverageIsAsWideAsThePosteriorAndAClientWider(int steps, double beta) {
         // Metropolis weights of a ring have the eigenvalues 1/3 + 2/3 cos(2 pi k / n); with lambda = 1 - 2 beta + 2
         // beta
@@ -253,6 +254,7 @@ class GossipLangevinTheoryTest {
     }
 
     @Test
+    @Tag("slow")
     void onACompleteGraphAClientHasTheAveragesVarianceAndThatOfItsLastNoiseBeside() {
         // lambda = 1 once and 0 otherwise: C / (1 - alpha L / 2) + 2 alpha (n - 1)
         double precision = 60 + 1, alpha = 0.2 / precision;
@@ -267,6 +269,7 @@ class GossipLangevinTheoryTest {
     }
 
     @Test
+    @Tag("slow")
     void withoutTheFactorNTheAverageWouldBeNTimesTooNarrow() {
         // the temperature 1 / n takes the factor n away
         double precision = 60 + 1, alpha = 0.2 / precision;
@@ -353,6 +356,7 @@ class GossipLangevinTheoryTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.1, 1, FLAT})
+    @Tag("slow")
     void thePriorIsHonoured(double prior) {
         // six points of variance 4, one per client: L = 6/4 + 1/v, and the mean is drawn to zero by the prior
         int copies = 4000, looks = 5;

@@ -10,11 +10,9 @@ import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import grapevine.simulation.Simulation;
 import grapevine.tasks.Quadratic;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What gradient tracking promises where clients differ, beside those that do not. */
-@Tag("slow")
 class GradientTrackingTest {
     private static final MixingMatrix RING = MixingMatrix.metropolis(Topology.ring(5));
     private static final Quadratic TASK = Quadratic.of(

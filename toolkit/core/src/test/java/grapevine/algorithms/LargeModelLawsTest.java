@@ -44,7 +44,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The shortcuts for large models, fused algebra and rounds of the participants alone, change no result. */
-@Tag("slow")
 class LargeModelLawsTest {
     private static final Dataset DATA = new Digits(240, 20, 0).load();
     private static final MixingMatrix SERVER = MixingMatrix.server(Topology.served(6, 0, 1, 2), 1, 1, 1, 1, 1, 1);
@@ -183,6 +182,7 @@ class LargeModelLawsTest {
 
     @ParameterizedTest
     @MethodSource("served")
+    @Tag("slow")
     void theParticipantsAloneGiveTheModelsOfAllClients(Algorithm<?> algorithm) {
         assertLikeWhole(sized(Experiment.federated(6, 3), "mlp(10)"), algorithm);
     }
@@ -194,6 +194,7 @@ class LargeModelLawsTest {
 
     @ParameterizedTest
     @MethodSource("underChurn")
+    @Tag("slow")
     void thePresentClientsAloneGiveTheModelsOfAllClients(Algorithm<?> algorithm) {
         assertLikeWhole(sized(Experiment.ring(6), "mlp(2)").availability(a -> a.churn(0.4)), algorithm);
     }
@@ -211,6 +212,7 @@ class LargeModelLawsTest {
 
     @ParameterizedTest
     @MethodSource("settings")
+    @Tag("slow")
     void soTheyDoUnderFaultsAndAlone(Experiment experiment) {
         for (Algorithm<?> algorithm : List.of(new GossipSgd(), new Scaffold(), new FedFix()))
             assertLikeWhole(experiment, algorithm);
@@ -233,6 +235,7 @@ class LargeModelLawsTest {
 
     @ParameterizedTest
     @MethodSource("wellConditioned")
+    @Tag("slow")
     void fusedAlgebraGivesTheModelsOfTheEnginesOperators(Algorithm<?> algorithm) {
         Experiment ring = sized(Experiment.ring(6), "mlp(11)").localSteps(2).algorithm(algorithm);
         assertSameRun(ring, ring, () -> System.setProperty(RawMemory.DEVICE_NEUTRAL, "true"));
@@ -263,6 +266,7 @@ class LargeModelLawsTest {
 
     @ParameterizedTest
     @MethodSource("servedWithOneUnit")
+    @Tag("slow")
     void aFewOfManyClientsGiveTheModelsOfAllHoweverSmallTheModel(Algorithm<?> algorithm) {
         Experiment many = Experiment.federated(50, 4)
                 .data(new Digits(240, 20, 0))
@@ -299,6 +303,7 @@ class LargeModelLawsTest {
 
     @ParameterizedTest
     @MethodSource("onThreadsOfTheirOwn")
+    @Tag("slow")
     void theNumberOfThreadsChangesNoBit(Algorithm<?> algorithm) {
         Experiment ring = sized(Experiment.ring(6), "mlp(11)")
                 .localSteps(1)
@@ -354,6 +359,7 @@ class LargeModelLawsTest {
 
     @ParameterizedTest
     @MethodSource("resumable")
+    @Tag("slow")
     void aResumedRunHasTheBitsOfAnUninterruptedOne(Experiment experiment, @TempDir Path folder) {
         Experiment saved = experiment
                 .data(new Digits(240, 20, 0))

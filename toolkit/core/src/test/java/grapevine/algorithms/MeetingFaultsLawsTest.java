@@ -50,7 +50,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What clients who meet make of messages that are overtaken, build on earlier ones, or go over narrow links. */
-@Tag("slow")
 class MeetingFaultsLawsTest {
     private static final int N = 8;
     private static final long SEED = 7;
@@ -123,6 +122,7 @@ class MeetingFaultsLawsTest {
 
     @ParameterizedTest
     @MethodSource("roughRuns")
+    @Tag("slow")
     void sameSeedSameRunWhateverGoesWrong(Algorithm<?> algorithm, SmallTasks.Network channel) {
         double[][] once = SmallTasks.models(ring(algorithm, channel), 60);
         assertArrayEquals(once, SmallTasks.models(ring(algorithm, channel), 60));
@@ -132,6 +132,7 @@ class MeetingFaultsLawsTest {
 
     @ParameterizedTest
     @MethodSource("roughRuns")
+    @Tag("slow")
     void aSavedRunGoesOnAsIfItHadNotStopped(Algorithm<?> algorithm, SmallTasks.Network channel, @TempDir Path folder)
             throws IOException {
         Plan plan = ring(algorithm, channel);
@@ -155,6 +156,7 @@ class MeetingFaultsLawsTest {
 
     @ParameterizedTest
     @MethodSource("roughRuns")
+    @Tag("slow")
     void anInterruptedMeetingSaysNothing(Algorithm<?> algorithm, SmallTasks.Network channel) {
         boolean[] interrupt = {false};
         Task task = new SmallTasks.Field(SmallTasks.random(N, 10), X -> {
@@ -180,6 +182,7 @@ class MeetingFaultsLawsTest {
 
     @ParameterizedTest
     @MethodSource("algorithms")
+    @Tag("slow")
     void whatNeverHappensChangesNothing(Algorithm<?> algorithm) {
         Plan plain = ring(algorithm, SmallTasks.Network.PERFECT);
         Channel never = new Channel().reorder(1e-300);
@@ -190,6 +193,7 @@ class MeetingFaultsLawsTest {
     /** What listeners know is known to all, so that two who meet and two in a round know the same. */
     @ParameterizedTest
     @MethodSource("algorithms")
+    @Tag("slow")
     void twoClientsWhoMeetDoARoundAlsoOfMessagesThatBuildOnEarlierOnes(Algorithm<?> algorithm) {
         Topology two = Topology.complete(2);
         double[][] met = SmallTasks.models(plan(algorithm, two, differing(2), saying(new TopK(0.4)), CLOCKS), 20);
@@ -199,6 +203,7 @@ class MeetingFaultsLawsTest {
 
     @ParameterizedTest
     @MethodSource("linear")
+    @Tag("slow")
     void topKKeepsTheMeanAndLeavesNothingOut(Algorithm<?> algorithm) {
         double[][] start = SmallTasks.random(N, 1);
         double[][] after = SmallTasks.models(plan(algorithm, RING, still(start), saying(new TopK(0.4)), CLOCKS), 6000);
@@ -210,6 +215,7 @@ class MeetingFaultsLawsTest {
 
     @ParameterizedTest
     @MethodSource("exact")
+    @Tag("slow")
     void clientsAgreeThoughMessagesAreOvertaken(Algorithm<?> algorithm) {
         double[][] start = SmallTasks.random(N, 1);
         double[][] after =
@@ -320,6 +326,7 @@ class MeetingFaultsLawsTest {
      * as averaging, and done so.
      */
     @Test
+    @Tag("slow")
     void pushSumKeepsTheMeanThoughSharesAreOvertaken() {
         double[][] start = SmallTasks.random(N, 1);
         Plan plan = plan(new PushSum(), RING, still(start), SmallTasks.Network.of(OVERTAKEN), CLOCKS);

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
 class NonlinearGossipTest {
     private static final MixingMatrix RING = MixingMatrix.metropolis(Topology.ring(10));
 
@@ -65,6 +64,7 @@ class NonlinearGossipTest {
     }
 
     @Test
+    @Tag("slow")
     void theSignIsThereInTimeTheLinearLaterTheSuperlinearLast() {
         double[][] start = new double[10][1];
         Random random = new Random(6);

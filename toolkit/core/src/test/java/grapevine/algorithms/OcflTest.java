@@ -6,6 +6,7 @@ import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.data.ClassesPerClient;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How many clusters OCFL finds. */
@@ -22,6 +23,7 @@ class OcflTest {
     }
 
     @Test
+    @Tag("slow")
     void clientsWithIidDataStayTogether() {
         for (int seed = 0; seed < 3; seed++)
             assertEquals(1, clusters(Experiment.complete(10).seed(seed)));

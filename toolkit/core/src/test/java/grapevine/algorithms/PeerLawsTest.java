@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which algorithms run row by row, so that each client can be a process of its own. */
@@ -55,6 +56,7 @@ class PeerLawsTest {
 
     /** FZooS makes its first queries as long as any client has made none. */
     @Test
+    @Tag("slow")
     void everyShippedAlgorithmOnAGraphButFzoosRunsRowByRow() {
         TreeMap<String, String> refused = new TreeMap<>();
         List<Algorithm<?>> all = AlgorithmLawsTest.algorithms()
@@ -116,6 +118,7 @@ class PeerLawsTest {
     }
 
     @Test
+    @Tag("slow")
     void trainingOptionsAndNetworksWithDropoutRunRowByRow() {
         for (Experiment experiment : List.of(
                 RING.trainWith(new Momentum(0.9), new LocalEpochs(1), new LocalLayers(1))

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With DP-SGD, the data reach no algorithm's models except through the clipped gradients. */
@@ -33,6 +34,7 @@ class PrivacyLawsTest {
     }
 
     @Test
+    @Tag("slow")
     void eachAlgorithmIsRefusedOrLearnsTheSameFromAnyDataIfTheGradientsAreOnlyNoise() {
         TreeSet<String> refused = new TreeSet<>();
         List<Algorithm<?>> onGraph = AlgorithmLawsTest.algorithms().toList();

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What push-sum promises where links go one way. */
-@Tag("slow")
 class PushSumTest {
 
     /** Everyone sends to the next one, and client 0 to two more. */
@@ -53,6 +52,7 @@ class PushSumTest {
 
     @ParameterizedTest
     @MethodSource("graphs")
+    @Tag("slow")
     void aSharedOptimumIsReached(Topology graph) {
         int n = graph.clients();
         double[][] centers = new double[n][];

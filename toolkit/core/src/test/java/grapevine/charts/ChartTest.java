@@ -36,7 +36,6 @@ import tech.tablesaw.plotly.traces.HeatmapTrace;
 import tech.tablesaw.plotly.traces.PieTrace;
 import tech.tablesaw.plotly.traces.ScatterTrace;
 
-@Tag("slow")
 class ChartTest {
 
     private static final Pattern REMOTE =
@@ -201,6 +200,7 @@ class ChartTest {
     }
 
     @Test
+    @Tag("slow")
     void barsStandBesideOrOnTopOfEachOtherAndFit() throws Exception {
         BufferedImage beside = image(bars(Layout.BarMode.GROUP)), stacked = image(bars(Layout.BarMode.STACK));
         assertTrue(height(beside, "#0072B2") > 1.8 * height(stacked, "#0072B2"));

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DrawingsTest {
@@ -124,6 +125,7 @@ class DrawingsTest {
     }
 
     @Test
+    @Tag("slow")
     void largeDrawingsHaveSmallDiscsAndSayWhichPartOfTheLinksTheyShow() throws Exception {
         JsonNode json = json(TopologyDrawing.of("all", Topology.complete(300).neighbors()));
         assertEquals(

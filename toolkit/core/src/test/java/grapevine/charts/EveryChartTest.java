@@ -26,7 +26,6 @@ import tech.tablesaw.plotly.components.Figure;
 import tech.tablesaw.plotly.traces.HistogramTrace;
 
 /** The calls that style curves work on all other charts too, or say why they cannot. */
-@Tag("slow")
 class EveryChartTest {
     private static final String OURS = "ours $\\beta$";
     private static final Style MATH = Style.SERIF.math(true);
@@ -65,6 +64,7 @@ class EveryChartTest {
     }
 
     @Test
+    @Tag("slow")
     void barsAndBoxesTakeTheColoursOfTheirNames() {
         for (Chart chart : List.of(BARS, BOXES))
             for (Chart painted : List.of(

@@ -17,12 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class FormulaTest {
     private static final Style MATH = Style.SANS.math(true);
     private static final Chart CHART = Curves.of(SampleHistories.two(), "accuracy", "rounds");

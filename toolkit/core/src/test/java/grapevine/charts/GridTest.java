@@ -18,12 +18,10 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class GridTest {
 
     private static final Chart ROUNDS = Curves.of(SampleHistories.two(), "accuracy", "rounds");

@@ -29,7 +29,6 @@ import tech.tablesaw.plotly.components.Figure;
 import tech.tablesaw.plotly.traces.HistogramTrace;
 
 /** A figure shows no number that was not measured, and ignores no call in silence. */
-@Tag("slow")
 class HonestFiguresTest {
     private static final Chart CHART = Curves.of(SampleHistories.two(), "accuracy", "rounds");
 
@@ -199,6 +198,7 @@ class HonestFiguresTest {
     }
 
     @Test
+    @Tag("slow")
     void aFigureThatIsTooNarrowGetsASmallerFontAndSaysSoOnce() {
         Chart loss = SampleHistories.chart(SampleHistories.of("loss", new double[] {1}, new double[] {2}));
         Chart narrow = Chart.row(CHART, loss, CHART, loss).size(Size.inches(1.5, 2));

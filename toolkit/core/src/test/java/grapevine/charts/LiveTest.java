@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LiveTest {
@@ -116,6 +117,7 @@ class LiveTest {
     }
 
     @Test
+    @Tag("slow")
     void theAxisBelowReachesToTheLastRoundFromTheFirstFrame() throws Exception {
         Experiment slow = Experiment.ring(3)
                 .task(Agreement.from(1, 2, 3))

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A round allocates no more late in a run than early, also with the chart that a notebook draws after each call. */
-@Tag("slow")
 class LongRunsTest {
     private static final Experiment CHEAP = Experiment.ring(3).consensusOnly().evaluateEvery(1);
     private static final int EARLY = 1000, LATE = 10_000; // rounds
@@ -69,6 +68,7 @@ class LongRunsTest {
     }
 
     @Test
+    @Tag("slow")
     void singleRoundsAndValuesInALoopCopyNoHistory() {
         for (Experiment experiment : List.of(CHEAP, CHEAP.evaluateEvery(2)))
             try (Run run = experiment.run(0)) {
@@ -82,6 +82,7 @@ class LongRunsTest {
     }
 
     @Test
+    @Tag("slow")
     void theRoundsOfAComparisonCopyNoHistory() {
         try (Comparison one = Experiment.compare(CHEAP)) {
             assertSteady(one::run, () -> one.run(100));
@@ -89,6 +90,7 @@ class LongRunsTest {
     }
 
     @Test
+    @Tag("slow")
     void theChartAfterASingleRoundDoesNotGrow() {
         drawLastCharts();
         try (Run run = CHEAP.run(0);
@@ -99,6 +101,7 @@ class LongRunsTest {
     }
 
     @Test
+    @Tag("slow")
     void aSweepAllocatesInProportionToItsRounds() {
         Sweep sweep = Sweep.of(CHEAP)
                 .algorithm("it", e -> e)

@@ -15,12 +15,10 @@ import org.apache.pdfbox.pdmodel.common.PDRectangle;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.apache.pdfbox.text.TextPosition;
 import org.apache.pdfbox.util.Matrix;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Long texts in a chart that is one column wide. */
-@Tag("slow")
 class OneColumnTest {
     private static final String LONG = "variance of the network average / posterior variance";
     private static final Chart CHART =

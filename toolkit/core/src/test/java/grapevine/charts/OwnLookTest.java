@@ -14,13 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Titles, names, legends and axes that are changed in a finished chart. */
-@Tag("slow")
 class OwnLookTest {
 
     private static final Chart CHART = Curves.of(SampleHistories.two(), "accuracy", "rounds");

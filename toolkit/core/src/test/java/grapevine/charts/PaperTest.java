@@ -38,7 +38,6 @@ import tech.tablesaw.plotly.components.Layout;
 import tech.tablesaw.plotly.traces.BarTrace;
 import tech.tablesaw.plotly.traces.ScatterTrace;
 
-@Tag("slow")
 class PaperTest {
 
     private static Map<String, Chart> kinds() {
@@ -147,6 +146,7 @@ class PaperTest {
     }
 
     @Test
+    @Tag("slow")
     void aChartOfManyCurvesMayBeHigherThanAnyPaper() throws Exception {
         Layout high = Layout.builder("high").width(300).height(12_000).build();
         double[] places = {1, 2};

@@ -24,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the lines of runs, comparisons and sweeps count. */
@@ -117,6 +118,7 @@ class ProgressLineTest {
     }
 
     @Test
+    @Tag("slow")
     void aRunningLineNamesTheRunAndItsOwnRound() {
         Experiment.compare(RING, inRoundThree(ProgressLineTest::waitForTheNextLine))
                 .run(5)

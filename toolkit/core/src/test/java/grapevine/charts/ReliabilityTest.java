@@ -15,7 +15,6 @@ import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -51,7 +50,6 @@ class ReliabilityTest {
     }
 
     @Test
-    @Tag("slow")
     void inPrintTheCountsCoverNoDiscNoLineAndNoOtherCount() {
         Chart chart = Reliability.of(
                 "", new int[] {422, 657, 859, 651, 1215}, new double[] {0.55, 0.65, 0.75, 0.85, 0.96}, new double[] {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.fixtures.PrintedChart;
 import java.awt.geom.Rectangle2D;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tech.tablesaw.plotly.components.Axis;
 import tech.tablesaw.plotly.components.Figure;
@@ -17,7 +16,6 @@ import tech.tablesaw.plotly.traces.HistogramTrace;
 import tech.tablesaw.plotly.traces.ScatterTrace;
 
 /** Histograms, box plots, horizontal bars and second axes on paper, measured along their own ticks. */
-@Tag("slow")
 class TablesawPlotsTest {
     private static final String BLUE = "#0072B2", ORANGE = "#E69F00";
 

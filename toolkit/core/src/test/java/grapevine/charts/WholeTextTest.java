@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All text of a saved chart is whole, on the page, and clear of other text. */
-@Tag("slow")
 class WholeTextTest {
     private static final List<String> WORDS = List.of(
             "SGD",
@@ -70,6 +69,7 @@ class WholeTextTest {
     }
 
     @Test
+    @Tag("slow")
     void anyNamesSizesAndPanelsCanBeRead() {
         int cases = TestSize.LONG ? 600 : 30;
         for (int seed = 0; seed < cases; seed++) {

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class SavedFileTest {
     private static final long LITTLE = 8_000_000; // bytes, where the file claims billions
 
@@ -95,6 +94,7 @@ class SavedFileTest {
     }
 
     @Test
+    @Tag("slow")
     void everyByteThatIsFlippedIsNoticed() throws IOException {
         Path file = saved();
         byte[] whole = Files.readAllBytes(file), flipped = whole.clone();
@@ -112,6 +112,7 @@ class SavedFileTest {
     }
 
     @Test
+    @Tag("slow")
     void everyFileThatIsCutOrGoesOnIsNoticed() throws IOException {
         Path file = saved();
         byte[] whole = Files.readAllBytes(file);

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Crosses every shipped algorithm with graphs, servers, faults, compression, attacks and defences. The system properties
  * {@code grapevine.firstSeed} and {@code grapevine.seeds} choose other cases.
  */
-@Tag("slow")
 class CombinationsTest {
 
     private static final long FIRST = Long.getLong("grapevine.firstSeed", 0);
@@ -54,6 +53,7 @@ class CombinationsTest {
     }
 
     @Test
+    @Tag("slow")
     void aCombinationIsRightOrWarnsOrIsRefused(@TempDir Path folder) {
         LongStream.range(FIRST, FIRST + SEEDS)
                 .forEach(seed -> StandardError.linesOf(() -> checkSeed(seed, folder.resolve("run"))));

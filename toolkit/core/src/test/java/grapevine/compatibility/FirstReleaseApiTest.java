@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ class FirstReleaseApiTest {
     private static final Pattern PARAMETER_NAME = Pattern.compile(" ([a-zA-Z]\\w*)(?:,|$)");
 
     @Test
+    @Tag("slow")
     void everyPublicMemberCanBeUsed(@TempDir Path folder) throws IOException {
         String api = FirstRelease.read("api.txt")
                 .replaceAll("\\.core\\.(" + String.join("|", MOVED_TO_CHANNEL) + ")\\b", ".channel.$1");

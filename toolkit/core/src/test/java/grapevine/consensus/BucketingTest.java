@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ class BucketingTest {
     private static final double[][] FIVE = {{0}, {2}, {8}, {32}, {128}};
 
     @Test
+    @Tag("slow")
     void everyWayToFormBucketsIsEquallyLikely() {
         // 15 ways: the row that is alone, and three pairings of the others. The medians of the three means:
         // 0 alone: 5, 17, 20;  2: 4, 16, 20;  8: 8, 16, 17;  32: 32, 32, 32;  128: 20, 17, 16

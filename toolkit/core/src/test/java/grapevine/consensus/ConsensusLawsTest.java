@@ -33,7 +33,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What every merge of this package obeys; the package is scanned, so a new file is tested by being there. */
-@Tag("slow")
 public class ConsensusLawsTest {
     private static final JavaClasses PACKAGE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -190,6 +189,7 @@ public class ConsensusLawsTest {
 
     @ParameterizedTest
     @MethodSource("means")
+    @Tag("slow")
     void whatIsMergedLiesWithinTheRangeOfWhatWasHeard(Consensus how) {
         for (long seed = 0; seed < 40; seed++) {
             Heard heard = Heard.random(seed);

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class WholeFileTest {
     }
 
     @Test
+    @Tag("slow")
     void aFileThatStaysOpenIsKeptAndTheErrorSaysWhy() throws IOException {
         assertEquals(
                 "another program may have figure.pdf open, or it is write-protected. It is unchanged; close it there and try again",

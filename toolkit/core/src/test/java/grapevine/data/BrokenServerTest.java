@@ -21,14 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers that break off, hang, lie and go round in circles. */
 @Timeout(120)
-@Tag("slow")
 class BrokenServerTest {
 
     private static final byte[] CONTENT = new byte[4000];

@@ -26,6 +26,7 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import org.apache.commons.csv.QuoteMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class CsvDialectsTest {
     }
 
     @Test
+    @Tag("slow")
     void aTableIsReadAlikeInEveryDialect() throws IOException {
         for (int seed = 0; seed < Integer.getInteger("grapevine.tables", 200); seed++) {
             random = new Random(new SplittableRandom(seed).nextLong());

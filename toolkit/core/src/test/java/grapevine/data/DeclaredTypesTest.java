@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -235,6 +236,7 @@ class DeclaredTypesTest {
     }
 
     @Test
+    @Tag("slow")
     void durationsAreSecondsWhateverTheirUnit() {
         Csv shards = written("durations");
         double[] seconds = {1, 90, 3600, 7};

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DigitPairsTest {
@@ -27,6 +28,7 @@ class DigitPairsTest {
 
     /** Each half is nearest to the mean picture of the digit that the number has there, for most examples. */
     @Test
+    @Tag("slow")
     void theLeftHalfIsTheFirstDigitAndTheRightHalfTheSecond() {
         Samples all = new DigitPairs(1000, 1, 0).load().train();
         for (int side = 0; side < 2; side++) {

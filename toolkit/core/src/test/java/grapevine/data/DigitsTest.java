@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DigitsTest {
@@ -78,6 +79,7 @@ class DigitsTest {
     }
 
     @Test
+    @Tag("slow")
     void aLinearModelIsNotEnough() {
         double accuracy = SoftmaxRegression.accuracy(new Digits().load());
         assertTrue(accuracy > 0.80 && accuracy < 0.95, "softmax regression reaches " + accuracy);

@@ -44,7 +44,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Fetching from a server on this machine. */
-@Tag("slow")
 @ExtendWith(NoRetryPauses.class)
 class DownloadTest {
 
@@ -151,6 +150,7 @@ class DownloadTest {
     }
 
     @Test
+    @Tag("slow")
     void aShortPauseThatTheServerAsksForIsKept() throws Exception {
         Download download = busy(1, 429, "Retry-After: 1");
         PrintStream err = System.err;
@@ -175,6 +175,7 @@ class DownloadTest {
                 "Retry-After: 999999999999999999 | 1 | try again in 999999999999999999 s",
                 "RateLimit: \"resolvers\";r=0;t=200 | 1 | try again in 200 s"
             })
+    @Tag("slow")
     void attemptsAndPausesAreBounded(String header, int attempts, String advice) {
         Download download = busy(100, 503, header);
         String message =

@@ -22,6 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +70,7 @@ class FetchTogetherTest {
     }
 
     @Test
+    @Tag("slow")
     void twoProcessesFetchOnceAndTheSecondSaysThatItWaits() throws Exception {
         try (RawServer server = new RawServer(this::slowly)) {
             Process one = start(server, "one");
@@ -85,6 +87,7 @@ class FetchTogetherTest {
     }
 
     @Test
+    @Tag("slow")
     void whatAKilledProcessFetchedIsKept() throws Exception {
         try (RawServer server = new RawServer(this::slowly, RawServer.good(CONTENT))) {
             Process killed = start(server, "killed");

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Servers that never have the file, and what is said of them; none of them is waited for without end. */
 @Timeout(120)
-@Tag("slow")
 @ExtendWith(NoRetryPauses.class)
 class HopelessServerTest {
 
@@ -51,6 +50,7 @@ class HopelessServerTest {
     }
 
     @Test
+    @Tag("slow")
     void aServerWithoutTheFileIsAskedFourTimes() throws Exception {
         for (String status : List.of("401 No", "403 No", "404 None", "204 Empty", "304 Same", "500 Oh", "429 Slow"))
             says(
@@ -61,6 +61,7 @@ class HopelessServerTest {
     }
 
     @Test
+    @Tag("slow")
     void redirectsLeadNowhereElse() throws Exception {
         for (String place : List.of("file:///etc/passwd", "ftp://localhost/data.bin", "jar:file:/a.jar!/b"))
             says("a redirect to an address without https", 4, redirect(place));
@@ -81,6 +82,7 @@ class HopelessServerTest {
     }
 
     @Test
+    @Tag("slow")
     void aServerThatSendsTooMuchIsStopped() throws Exception {
         byte[] much = new byte[1 << 16];
         RawServer.Say endless = (out, from) -> {
@@ -93,6 +95,7 @@ class HopelessServerTest {
     }
 
     @Test
+    @Tag("slow")
     void aServerThatHangsIsLeft() throws Exception {
         patience = Duration.ofMillis(300);
         RawServer.Say silent = (out, from) -> Thread.sleep(60_000);

@@ -25,6 +25,7 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class HostileArchiveTest {
     }
 
     @Test
+    @Tag("slow")
     void whatGrowsBeyondMeasureIsStopped() throws Exception {
         byte[] zeros = new byte[11_000_000];
         String limit = "more than 10 MB when unpacked, 20 times its size; unpack it yourself if that is right";
@@ -110,6 +112,7 @@ class HostileArchiveTest {
     }
 
     @Test
+    @Tag("slow")
     void aCutArchiveIsRefusedWhereverItIsCut() throws Exception {
         for (Path whole : List.of(zip("a.txt", "hello", "b/c.txt", "world"), goodTar())) {
             byte[] bytes = Files.readAllBytes(whole);
@@ -121,6 +124,7 @@ class HostileArchiveTest {
     }
 
     @Test
+    @Tag("slow")
     void aChangedByteChangesNoContent() throws Exception {
         for (Path whole : List.of(zip("a.txt", "hello"), goodTar())) {
             byte[] bytes = Files.readAllBytes(whole);

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,6 +102,7 @@ class HostileTablesTest {
     }
 
     @Test
+    @Tag("slow")
     void aColumnOfNamesIsNoColumnOfLabels() throws Exception {
         String rows = IntStream.range(0, 100_000)
                 .mapToObj(i -> i % 7 + ",name" + i + "\n")

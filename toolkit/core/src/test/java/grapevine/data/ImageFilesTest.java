@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,7 @@ class ImageFilesTest {
 
     /** 20 MB of zeros are 20 kB packed. */
     @Test
+    @Tag("slow")
     void aGzipFileThatGrowsBeyondMeasureIsNotReadOn() throws Exception {
         files.idx("mnist");
         byte[] much = new byte[20_000_000];
@@ -108,6 +110,7 @@ class ImageFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void aGzipFileWithinMeasureIsReadWhateverItShrankTo() throws Exception {
         String rows = "length,kind\n" + ("1." + "0".repeat(200) + ",a\n3,b\n").repeat(45_000);
         assertTrue(rows.length() > 9_000_000 && rows.length() < 10_000_000);

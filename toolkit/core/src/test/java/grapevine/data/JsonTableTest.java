@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +139,7 @@ class JsonTableTest {
     }
 
     @Test
+    @Tag("slow")
     void recordsThatCompressWellAreRead() throws IOException {
         Csv answers = packed("{\"" + "a long question ".repeat(40) + "\":%d,\"label\":%b}\n", 20_000);
         assertTrue(40 * Files.size(answers.file()) < 13_000_000); // which is its size when unpacked

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,7 @@ class NpzTest {
     }
 
     @Test
+    @Tag("slow")
     void aChangedBitIsNeverReadAsOtherNumbers() throws IOException {
         byte[] whole = Files.readAllBytes(ARRAYS.resolve("keras.npz"));
         String right = new Npz(ARRAYS.resolve("keras.npz")).load().checksum();

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class ParquetTest {
     }
 
     @Test
+    @Tag("slow")
     void aFileTooWideForTheMemoryIsRefusedWithAdviceThatHelps() throws SQLException {
         String columns =
                 IntStream.range(0, 3000).mapToObj(c -> "0.5::DOUBLE AS x" + c).collect(Collectors.joining(", "));

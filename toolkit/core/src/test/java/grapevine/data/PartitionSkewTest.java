@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How much the clients differ, partition by partition. */
@@ -46,6 +47,7 @@ class PartitionSkewTest {
      * C alpha) in expectation. Few clients of equal sizes cannot differ as much: 8 of them hold 1.25 classes each, at best 0.8^2 + 0.2^2.
      */
     @Test
+    @Tag("slow")
     void dirichletSkewIsThatOfTheory() {
         for (double alpha : new double[] {0.01, 0.1, 1, 100})
             assertEquals((1 + alpha) / (1 + 10 * alpha), skew(alpha, 64), 0.09, "64 clients, alpha = " + alpha);

@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -328,6 +329,7 @@ class SiteTablesTest {
 
     /** Each site has its own dialect, codes, unit and gap mark; corrected, they give the data of one tidy file. */
     @Test
+    @Tag("slow")
     void correctedSitesAreReadAsTheirTidyTwin() throws IOException {
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(new SplittableRandom(seed).nextLong());

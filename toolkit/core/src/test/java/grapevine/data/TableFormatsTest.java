@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +75,7 @@ class TableFormatsTest {
                 "lines.jsonl",
                 "fruit.arff"
             })
+    @Tag("slow")
     void whatPandasAndOthersWriteIsReadLikeItsCsvUnderAnyName(String name) throws IOException {
         Csv csv = written("fruit.csv").fillMissing(true);
         Path renamed = Files.copy(written(name).file(), folder.resolve("renamed.csv"));
@@ -91,6 +93,7 @@ class TableFormatsTest {
     }
 
     @Test
+    @Tag("slow")
     void aRandomTableIsTheSameInEveryFormat() throws IOException, SQLException {
         for (int seed = 0; seed < 4; seed++) {
             Random random = new Random(seed);

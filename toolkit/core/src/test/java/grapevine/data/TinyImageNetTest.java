@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tiny ImageNet from small files in its layout. */
-@Tag("slow")
 class TinyImageNetTest {
     private static final String PLACE = "tiny-imagenet/tiny-imagenet-200/";
     private static final String AGAIN = "; delete the folder of this data set and load it again";

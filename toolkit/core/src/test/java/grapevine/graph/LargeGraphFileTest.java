@@ -8,6 +8,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,11 +49,13 @@ class LargeGraphFileTest {
     }
 
     @Test
+    @Tag("slow")
     void aLargeGmlFileLoads() throws IOException {
         assertEquals(Integer.toString(CLIENTS), readRing(64));
     }
 
     @Test
+    @Tag("slow")
     void aGraphThatDoesNotFitIsRefusedWithAdvice() throws IOException {
         String told = readRing(24);
         assertTrue(

@@ -39,6 +39,7 @@ class LargeGraphTest {
     }
 
     @Test
+    @Tag("slow")
     void spectralGapsOfLargeSymmetricGraphsAreThoseOfTheClosedForms() {
         // of a torus, waves along the longer side agree last: 1 - (3 + 2 cos(2 pi / 200)) / 5
         assertEquals(0.8 * Math.pow(Math.sin(Math.PI / 200), 2), gap(Topology.torus(100, 200)), 1e-15);
@@ -61,6 +62,7 @@ class LargeGraphTest {
     }
 
     @Test
+    @Tag("slow")
     void iterationAndAllEigenvaluesGiveTheSameGap() {
         Topology graph = random(200, 2);
         double[] samples = IntStream.rangeClosed(1, 200).asDoubleStream().toArray();

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -233,6 +234,7 @@ class HeapArrayTest {
 
     @ParameterizedTest
     @MethodSource("binary")
+    @Tag("slow")
     void twoArraysStretchToEachOther(String name) {
         for (long[][] shapes : STRETCHING)
             for (DataType type : List.of(DataType.FLOAT64, DataType.FLOAT32))

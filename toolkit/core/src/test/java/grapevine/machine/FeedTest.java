@@ -12,6 +12,7 @@ import grapevine.fixtures.TestEngines.EngineSource;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,6 +45,7 @@ class FeedTest {
 
     @ParameterizedTest
     @EngineSource({"MXNet", "PyTorch"})
+    @Tag("slow")
     void aThousandBatchesTakeTheMemoryOfOne(String engine) {
         float[] numbers = new float[100_000];
         try (NDManager manager = Engines.manager(engine)) {

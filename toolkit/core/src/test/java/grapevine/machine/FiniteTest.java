@@ -14,6 +14,7 @@ import grapevine.fixtures.TestEngines.EngineSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -31,6 +32,7 @@ class FiniteTest {
 
     @ParameterizedTest
     @MethodSource("everywhere")
+    @Tag("slow")
     void oneOddNumberIsFoundWhereverItIs(String engine, DataType type, Shape shape) {
         int size = (int) shape.size();
         double largest = type == DataType.FLOAT32 ? Float.MAX_VALUE : Double.MAX_VALUE;
@@ -49,6 +51,7 @@ class FiniteTest {
 
     @ParameterizedTest
     @ValueSource(floats = {Float.NaN, Float.NEGATIVE_INFINITY, Float.MAX_VALUE, 1})
+    @Tag("slow")
     void oneNumberAmongMillionsDecidesEvenIfItsSquareOverflows(float number) {
         int size = (1 << 22) + 3;
         for (int place : new int[] {0, size / 2, size - 1})

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The pass is forced on arrays of all sizes. */
-@Tag("slow")
 class RowSumsTest {
     private static final List<DataType> TYPES = List.of(DataType.FLOAT32, DataType.FLOAT64);
 
@@ -73,6 +72,7 @@ class RowSumsTest {
 
     @ParameterizedTest
     @MethodSource("everywhere")
+    @Tag("slow")
     void sumsAreTheProductWhateverTheGraphAndTheWidth(String engine, DataType type) {
         double unit = type == DataType.FLOAT32 ? 0x1p-23 : 0x1p-52;
         try (NDManager manager = Engines.manager(engine)) {
@@ -89,6 +89,7 @@ class RowSumsTest {
 
     @ParameterizedTest
     @MethodSource("everywhere")
+    @Tag("slow")
     void momentsAreTheSumsAndTheSquaresAroundThem(String engine, DataType type) {
         double unit = type == DataType.FLOAT32 ? 0x1p-23 : 0x1p-52;
         try (NDManager manager = Engines.manager(engine)) {
@@ -131,6 +132,7 @@ class RowSumsTest {
 
     @ParameterizedTest
     @EngineSource({"MXNet", "PyTorch", "Java"})
+    @Tag("slow")
     void whatTheEngineStillComputesIsWaitedFor(String engine) {
         RowSums sums = new RowSums(MixingMatrix.metropolis(Topology.ring(4)).weights());
         try (NDManager manager = Engines.manager(engine)) {

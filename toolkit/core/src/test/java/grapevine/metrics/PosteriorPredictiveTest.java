@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import tech.tablesaw.api.Table;
 
-@Tag("slow")
 class PosteriorPredictiveTest {
     private static final Experiment SMALL = Experiment.ring(4)
             .data(new Digits(400, 200, 0))
@@ -174,6 +173,7 @@ class PosteriorPredictiveTest {
 
     @ParameterizedTest
     @EngineSource({"MXNet", "PyTorch"})
+    @Tag("slow")
     void measuringLeavesTheRunAsItIs(String engine) {
         Experiment experiment = SMALL.engine(engine).klAdam().evaluateEvery(2);
         try (Run plain = experiment.run(6);
@@ -191,6 +191,7 @@ class PosteriorPredictiveTest {
     }
 
     @Test
+    @Tag("slow")
     void wrongAnswersAreGivenWithMoreDoubt() {
         double[] softmax = entropies(digits("softmax"), 200, new PosteriorPredictive(20, 0));
         // 1.20 times after 80 rounds, 1.27 after 400
@@ -221,6 +222,7 @@ class PosteriorPredictiveTest {
     }
 
     @Test
+    @Tag("slow")
     void behindAHiddenLayerThePosteriorIsTooWideToAverageOverUnlessItIsCooled() {
         PosteriorPredictive warm = new PosteriorPredictive(20, 0);
         try (Run run = digits("mlp(64)").run(80)) {

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,6 +112,7 @@ class ClippedGradientsTest {
     /** The second backward pass has to see the masks and the noise of the first. */
     @ParameterizedTest
     @CsvSource({"convNet", "patchResNet", "vae"})
+    @Tag("slow")
     void oneExampleGivesAGradientOfExactlyTheClippingNorm(String model) {
         Experiment each = clients().topology(Topology.ring(EXAMPLES)).model(model);
         for (double[] row : gradients(each.trainWith(new DpSgd(0.01, 0))))

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Test;
 import tech.tablesaw.api.Table;
 
 /** The recovery of training images from a message. */
-@Tag("slow")
 class CuriousImagesTest {
     private static final Experiment RING =
             Experiment.ring(4).data(new Digits(400, 20, 0)).model("mlp(16)").batch(1);
@@ -67,6 +66,7 @@ class CuriousImagesTest {
     }
 
     @Test
+    @Tag("slow")
     void oneExampleIsRecoveredExactlyFromEveryAlgorithmThatIsAccepted() {
         for (Experiment experiment : List.of(
                 RING,
@@ -96,6 +96,7 @@ class CuriousImagesTest {
     }
 
     @Test
+    @Tag("slow")
     void localStepsWeightDecayAndClippingHideNothing() {
         assertRecovered(
                 4,
@@ -108,6 +109,7 @@ class CuriousImagesTest {
     }
 
     @Test
+    @Tag("slow")
     void noiseLowersTheScoreToThatOfTheControl() {
         Table scores = curious(RING.batch(32).trainWith(new DpSgd(1, 1)), 1).imageScores(1);
         assertTrue(mean(scores, "correlation") < 0.15, scores.toString());

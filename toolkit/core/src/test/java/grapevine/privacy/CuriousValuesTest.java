@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -124,6 +125,7 @@ class CuriousValuesTest {
     }
 
     @Test
+    @Tag("slow")
     void roundsAfterTheClientsAgreeDoNotSpoilTheEstimates() {
         Experiment random = Experiment.erdosRenyi(100, 0.06, 1).consensusOnly().evaluateEvery(1000);
         Table table = curious(random, 1000, 0).values();

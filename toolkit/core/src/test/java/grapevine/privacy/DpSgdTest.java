@@ -49,6 +49,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.correlation.PearsonsCorrelation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,6 +158,7 @@ class DpSgdTest {
     }
 
     @Test
+    @Tag("slow")
     void eachExampleIsDrawnIndependentlyAndClippedAndTheSumIsDividedByTheExpectedBatch() {
         int rounds = 2000;
         double[] sizes = new double[rounds], times = new double[20];

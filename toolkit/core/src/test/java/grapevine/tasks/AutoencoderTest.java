@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,7 @@ class AutoencoderTest {
     }
 
     @Test
+    @Tag("slow")
     void bothEnginesSeeTheSameNoiseInTrainingAndInTests() {
         TestEngines.assumeMxnet();
         for (String model : List.of("vae(6, 2)", "convVae(4, 4, 3)")) {

@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -56,6 +57,7 @@ class ClassificationTest {
         "resNet8, MXNet, 3, 8",
         "resNet8, PyTorch, 3, 8"
     })
+    @Tag("slow")
     void theGradientIsTheSlopeOfTheLoss(String model, String engine, int channels, int size) {
         try (Classification task = task(model, images(channels, size), engine);
                 NDManager m = Engines.manager(engine)) {

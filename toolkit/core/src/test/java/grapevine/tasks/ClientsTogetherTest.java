@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** However clients are computed, stacked, one after the other or side by side, each gets the gradient that it would get alone. */
-@Tag("slow")
 class ClientsTogetherTest {
     private static final int CLIENTS = 11, BATCH = 3; // 11 are a stack of 8 and one of 3
 
@@ -142,6 +141,7 @@ class ClientsTogetherTest {
 
     @ParameterizedTest
     @MethodSource("models")
+    @Tag("slow")
     void eachClientGetsTheGradientThatItWouldGetAlone(String model, String engine) {
         try (Task task = task(model, engine);
                 NDManager manager = Engines.manager(engine)) {
@@ -163,6 +163,7 @@ class ClientsTogetherTest {
 
     @ParameterizedTest
     @MethodSource("modelsOnTheOtherEngine")
+    @Tag("slow")
     void theNumberOfThreadsChangesNoBit(String model, String engine) {
         float[][] gradients = new float[3][];
         for (int threads = 1; threads <= 3; threads++) {
@@ -180,6 +181,7 @@ class ClientsTogetherTest {
     /** A first gradient that fails teaches nothing about what layers draw. */
     @ParameterizedTest
     @EngineSource({"MXNet", "PyTorch"})
+    @Tag("slow")
     void afterAGradientThatWasInterruptedTheOthersAreAsEver(String engine) {
         try (Task task = task("convNet", engine);
                 Task fresh = task("convNet", engine);

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +29,7 @@ class ClippedSumsTest {
     /** The clipping norm is the median norm. */
     @ParameterizedTest
     @MethodSource("models")
+    @Tag("slow")
     void clippedSumsAreThoseOfTheExamplesOneByOne(String model) {
         try (NDManager manager = Engines.manager("PyTorch");
                 Task task = DirectNetworkTest.task(

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -90,6 +91,7 @@ class ConvNetTest {
      */
     @ParameterizedTest
     @EngineSource({"MXNet", "PyTorch", "'PyTorch, layer by layer'"})
+    @Tag("slow")
     void halfOfTheFirstChannelsAndOfTheHiddenUnitsAreDropped(String way) {
         String engine = way.split(",", -1)[0];
         try (Classification task =

@@ -41,6 +41,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -186,6 +187,7 @@ class DirectNetworkTest {
 
     @ParameterizedTest
     @MethodSource("known")
+    @Tag("slow")
     void gradientsStepsAndScoresAreThoseOfTheEngine(String name) {
         try (Task task = task(KNOWN.get(name).get());
                 Task reference = task(new Hidden().add(KNOWN.get(name).get()))) {

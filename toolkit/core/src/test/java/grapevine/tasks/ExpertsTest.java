@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,7 @@ class ExpertsTest {
 
     @ParameterizedTest
     @EngineSource({"PyTorch", "MXNet"})
+    @Tag("slow")
     void theSparseMixtureHasTheLossAndTheGradientsOfItsEquations(String engine) {
         try (Task task = task(SPARSE.get(), engine);
                 NDManager scope = Engines.manager(engine)) {

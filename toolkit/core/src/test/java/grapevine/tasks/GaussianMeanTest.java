@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +131,7 @@ class GaussianMeanTest {
     }
 
     @Test
+    @Tag("slow")
     void miniBatchesAreUnbiasedAndTheNoiseOfCopiesIsUncorrelated() {
         // five points of mean 3.2 and variance (10.24 + 4.84 + 1.44 + 0.64 + 33.64) / 5 = 10.16; a batch of two has
         // variance 10.16 / 2 (5 - 2) / (5 - 1) = 3.81

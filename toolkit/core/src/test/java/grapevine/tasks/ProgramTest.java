@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A program computes what the block's layers would have computed one by one. */
-@Tag("slow")
 class ProgramTest {
     private static final List<Integer> IMAGE = List.of(2, 14, 15);
     private static final int BATCH = 5, CLASSES = 3;
@@ -178,6 +177,7 @@ class ProgramTest {
 
     @ParameterizedTest
     @MethodSource("blocks")
+    @Tag("slow")
     void aProgramComputesTheGradientsAndAnswersOfItsLayers(String name) {
         for (int clients : new int[] {1, 3})
             try (NDManager manager = Engines.manager("PyTorch");
@@ -198,6 +198,7 @@ class ProgramTest {
 
     @ParameterizedTest
     @MethodSource("blocks")
+    @Tag("slow")
     void aStepOfGradientDescentHasTheBitsOfItsGradients(String name) {
         for (boolean hide : new boolean[] {false, true})
             try (NDManager manager = Engines.manager("PyTorch");
@@ -215,6 +216,7 @@ class ProgramTest {
 
     @ParameterizedTest
     @MethodSource("blocks")
+    @Tag("slow")
     void aNumberThatIsNoneIsNotSwallowed(String name) {
         try (NDManager manager = Engines.manager("PyTorch");
                 Network network = network(manager, BLOCKS.get(name).get())) {
@@ -243,6 +245,7 @@ class ProgramTest {
 
     @ParameterizedTest
     @MethodSource("blocks")
+    @Tag("slow")
     void whereAModelLiesInMemoryChangesNoBit(String name) {
         try (NDManager manager = Engines.manager("PyTorch");
                 Network network = network(manager, BLOCKS.get(name).get())) {

@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
 class ResNetTest {
     private static final List<Integer> CIFAR = List.of(3, 32, 32);
     private static final Map<String, Layout> LAYOUTS = new HashMap<>();
@@ -108,6 +107,7 @@ class ResNetTest {
 
     @ParameterizedTest
     @MethodSource("imageSizes")
+    @Tag("slow")
     void imagesOfAnySizeGiveOneNumberPerClass(int channels, int height, int width) {
         List<Integer> image = List.of(channels, height, width);
         try (NDManager manager = Engines.manager("PyTorch");
@@ -120,6 +120,7 @@ class ResNetTest {
     }
 
     @Test
+    @Tag("slow")
     void layersAreOfTheKindThatTheirParametersAre() {
         List<Layout.Slice> slices = layout("resNet50", 10).slices();
         // 53 convolutions (1 + 3 of each of 16 blocks + 4 projections) with two norm rows each, and the linear layer
@@ -166,6 +167,7 @@ class ResNetTest {
      */
     @ParameterizedTest
     @MethodSource("blocksAndEngines")
+    @Tag("slow")
     void theGradientOfEachLayerIsTheSlopeOfTheLoss(String blocks, String engine) {
         try (NDManager m = Engines.manager(engine);
                 Network network = network(m, narrow(blocks), List.of(3, 8, 8), 3)) {
@@ -236,6 +238,7 @@ class ResNetTest {
 
     @ParameterizedTest
     @EngineSource({"resNet8, MXNet, 0.02", "resNet8, PyTorch, 0.02"})
+    @Tag("slow")
     void twoClientsLowerTheirTrainingLoss(String model, String engine, double learningRate) {
         Random random = new Random(3);
         float[] features = new float[8 * 3 * 16 * 16];

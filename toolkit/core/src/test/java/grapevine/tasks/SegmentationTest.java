@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -57,6 +58,7 @@ class SegmentationTest {
         "uNet, MXNet",
         "uNet, PyTorch"
     })
+    @Tag("slow")
     void theGradientIsTheSlopeOfTheLoss(String model, String engine) {
         try (Segmentation task = task(model, engine);
                 NDManager m = Engines.manager(engine)) {

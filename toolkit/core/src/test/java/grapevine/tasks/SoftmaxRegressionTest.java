@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many clients get the gradients that automatic differentiation gives. */
@@ -88,6 +89,7 @@ class SoftmaxRegressionTest {
     }
 
     @Test
+    @Tag("slow")
     void gradientsAndStepsAreThoseOfAutomaticDifferentiation() {
         try (Task task = task(Models.softmax(10));
                 Task reference =

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Typical wrong solutions of "write gossip SGD": each breaks the law that names its mistake. */
-@Tag("slow")
 class LawsTest {
 
     interface Homework extends Algorithm<Homework.Models> {
@@ -274,6 +273,7 @@ class LawsTest {
 
     @ParameterizedTest
     @MethodSource("right")
+    @Tag("slow")
     void anUnusualRightSolutionKeepsAllLaws(Algorithm<?> right) {
         assertEquals(Set.of(), broken(right));
     }
@@ -320,6 +320,7 @@ class LawsTest {
 
     @ParameterizedTest
     @MethodSource("wrong")
+    @Tag("slow")
     void aWrongSolutionBreaksTheLawThatNamesItsMistake(Algorithm<?> wrong, Law law) {
         assertEquals(false, Laws.of(wrong).hold(law));
     }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -89,6 +90,7 @@ class LocalEpochsTest {
     }
 
     @Test
+    @Tag("slow")
     void unequalEpochsLeadFedAvgToAnotherOptimumButNotFedNova() {
         int[] steps = {6, 2, 8, 2}, once = {1, 1, 1, 1};
         Experiment all = on(Experiment.federated(4, 4), new SizedTask(SIZES));

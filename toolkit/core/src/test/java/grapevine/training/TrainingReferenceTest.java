@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -76,6 +77,7 @@ class TrainingReferenceTest {
                 "adam",
                 "fedprox"
             })
+    @Tag("slow")
     void optionsGiveTheModelsOfTorchOnEveryEngine(String name) throws IOException {
         for (String engine : TestEngines.ALL)
             assertLikeTorch(name, experiment(name).engine(engine));

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class AssistantTest {
 
     private static Evaluator evaluator;
@@ -145,6 +144,7 @@ class AssistantTest {
     }
 
     @Test
+    @Tag("slow")
     void halfCodeAndStrangeCursorsBreakNothing() {
         List<String> codes = List.of(
                 "",

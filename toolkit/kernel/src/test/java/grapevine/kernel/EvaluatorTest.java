@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Public, so that cells can call it. */
-@Tag("slow")
 public class EvaluatorTest {
 
     /** What cells and tests hand to each other. */
@@ -120,6 +119,7 @@ public class EvaluatorTest {
     }
 
     @Test
+    @Tag("slow")
     void aCompileErrorPointsAtTheLineOfTheCell() {
         assertEquals(
                 """

@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class ImportsTest {
 
     private final Evaluator evaluator = new Evaluator(Settings.of(Map.of()));
@@ -32,6 +31,7 @@ class ImportsTest {
     }
 
     @Test
+    @Tag("slow")
     void whatIsCompiledForACellDoesNotGrowWithTheNumberOfVariables() {
         value("int sum = 0;");
         int declaration = compiled("int first = 1000;");

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.dflib.jjava.jupyter.kernel.display.DisplayData;
 import org.dflib.jjava.jupyter.kernel.display.mime.MIMEType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ class InspectorTest {
     }
 
     @Test
+    @Tag("slow")
     void theSourcesBesideAJarExplainItsTypes() throws Exception {
         String source =
                 """
@@ -86,6 +88,7 @@ class InspectorTest {
     }
 
     @Test
+    @Tag("slow")
     void aMethodWithoutCommentHasThatOfTheMethodItOverrides() throws Exception {
         String source =
                 """

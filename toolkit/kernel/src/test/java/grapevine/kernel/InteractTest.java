@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Controls, and the outputs that follow them. */
+@Tag("slow")
 class InteractTest {
     /** The texts below a cell after these requests, as a front end keeps them. */
     private static List<String> shown(String... requests) throws IOException, InterruptedException {
@@ -42,7 +43,6 @@ class InteractTest {
                 .collect(Collectors.toSet());
     }
 
-    @Tag("slow")
     @Test
     void theLabelTheTextTheDisplaysAndTheErrorFollowTheSlider() throws IOException, InterruptedException {
         assertEquals(List.of("<n>: 2", "of 2", "2", "3"), shown("interact"));
@@ -54,14 +54,12 @@ class InteractTest {
                 List.of("<n>: 1", "of 1", "6"), shown("interact", "interact at 1", "interact at 2", "interact at 3"));
     }
 
-    @Tag("slow")
     @Test
     void aCellThatRunsAgainClosesItsWidgets() throws IOException, InterruptedException {
         assertFalse(comms("interact", "comm_open").isEmpty());
         assertEquals(comms("interact", "comm_open"), comms("interact again", "comm_close"));
     }
 
-    @Tag("slow")
     @Test
     void aProgramThatRunsTheNotebookGetsNoWidgetsButTheError() throws IOException, InterruptedException {
         FrontEnd frontEnd = FrontEnd.protocol();

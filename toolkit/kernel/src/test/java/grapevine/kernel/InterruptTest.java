@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Public, so that cells can call it. */
 @Timeout(TestKernels.PATIENCE)
-@Tag("slow")
 public class InterruptTest {
 
     /** Cells say here that they run. */
@@ -119,11 +118,13 @@ public class InterruptTest {
                 "synchronized (a) { a.wait(); }",
                 "new java.util.concurrent.CountDownLatch(1).await();",
             })
+    @Tag("slow")
     void theCellsOwnCodeEndsByItself(String endless) throws Exception {
         assertEndsByItself(endless, TestKernels.LONG ? COMPILED_MILLIS : 30);
     }
 
     @Test
+    @Tag("slow")
     void aCountedLoopEndsByItselfAfterItWasCompiled() throws Exception {
         assertEndsByItself("while (true) for (int i = 0; i < Integer.MAX_VALUE; i++) n += i ^ n;", COMPILED_MILLIS);
     }
@@ -152,6 +153,7 @@ public class InterruptTest {
     }
 
     @Test
+    @Tag("slow")
     void threadsThatTheCellStartedEndWithItAndOlderOnesGoOn() throws Exception {
         value("var done = new java.util.concurrent.atomic.AtomicBoolean();");
         value(
@@ -171,6 +173,7 @@ public class InterruptTest {
     }
 
     @Test
+    @Tag("slow")
     void cleaningUpMayWaitForOthers() throws Exception {
         // Once beforehand, since loading classes takes processor time.
         value("int cleaned = 0;\ngrapevine.kernel.InterruptTest.waitForOthers();");
@@ -187,6 +190,7 @@ public class InterruptTest {
     }
 
     @Test
+    @Tag("slow")
     void codeThatLooksAtTheInterruptEndsByItselfAndTheRestIsNotRun() throws Exception {
         value("int ended = 0;\nint rest = 0;\nimport static grapevine.kernel.InterruptTest.*;");
         interrupted("awaitInterrupt();\nended = 1;");
@@ -228,6 +232,7 @@ public class InterruptTest {
     }
 
     @Test
+    @Tag("slow")
     void codeThatCannotBeStoppedIsLeftBehindAndTheSessionGoesOn() throws Exception {
         enough = false;
         Object thread = value("Thread.currentThread()");
@@ -258,6 +263,7 @@ public class InterruptTest {
     }
 
     @Test
+    @Tag("slow")
     void aLibraryMayFinishTheInitialisationOfAClass() throws Exception {
         Object thread = value("int rest = 0;\nThread.currentThread()");
         interrupted("boolean ready = grapevine.kernel.InterruptTest.Slow.READY;\nrest = 1;");

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -85,6 +86,7 @@ class LabTest {
 
     @Test
     @Timeout(TestKernels.PATIENCE)
+    @Tag("slow")
     void aStalledDownloadEndsTheBuildAndFreesTheLock() throws Exception {
         program("mvn", "echo 'Downloading from test: file:/a.pom'; exec sleep 600");
         String said = String.join("\n", lab());
@@ -104,6 +106,7 @@ class LabTest {
 
     @Test
     @Timeout(TestKernels.PATIENCE)
+    @Tag("slow")
     void theLockNeedsNoLinksAndIsTakenFromAProcessThatHasEnded() throws Exception {
         program("ln", "exit 1");
         Process ended = new ProcessBuilder("true").start();
@@ -137,6 +140,7 @@ class LabTest {
     }
 
     @Test
+    @Tag("slow")
     void jemallocIsFetchedWhereAJdkIsThereAlready() throws Exception {
         Files.writeString(file("pom.xml"), "<version>1</version>");
         for (String jar : List.of(
@@ -191,6 +195,7 @@ class LabTest {
     }
 
     @Test
+    @Tag("slow")
     void javasOptionsDoNotChangeTheArchiveOfClasses() throws Exception {
         pretendBuilt();
         lab("exec", Map.of("JDK_JAVA_OPTIONS", "-Xmx1g"));
@@ -201,6 +206,7 @@ class LabTest {
     }
 
     @Test
+    @Tag("slow")
     void allCommandsAndTheKernelUseOneCache() throws Exception {
         pretendBuilt();
         String cache = folder.toRealPath().resolve("build/private/cache").toString();
@@ -211,6 +217,7 @@ class LabTest {
     }
 
     @Test
+    @Tag("slow")
     void whatTheUsersOwnCacheHasIsFoundAndLeftAsItIs() throws Exception {
         pretendBuilt();
         String both = "huggingface/hub/models--a--both/", only = "huggingface/hub/models--a--only";

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class MagicsTest {
 
     private static Evaluator evaluator;
@@ -69,6 +68,7 @@ class MagicsTest {
     }
 
     @Test
+    @Tag("slow")
     void aSleepOfOneAndAHalfSecondsIsMeasured() {
         long start = System.nanoTime();
         String printed = run("%time Thread.sleep(1500)").printed();

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs scripts as a user does, with a home, Maven settings and a repository of the test's own: no network is used. */
-@Tag("slow")
 class MavenTest {
 
     @TempDir
@@ -126,6 +125,7 @@ class MavenTest {
     }
 
     @Test
+    @Tag("slow")
     void artifactsComeThroughTheProxyWithThePasswordThatAJarOffers() throws Exception {
         HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         String login = "Basic " + Base64.getEncoder().encodeToString("me:word".getBytes(StandardCharsets.UTF_8));
@@ -179,6 +179,7 @@ class MavenTest {
     }
 
     @Test
+    @Tag("slow")
     void cellsSeeTheirOwnVersionsOfTheResolversLibraries() throws Exception {
         assertEquals(
                 new Ended("added 1 jar\n9\n", ""),
@@ -212,6 +213,7 @@ class MavenTest {
     }
 
     @Test
+    @Tag("slow")
     void anArtifactThatChangedOnItsWayIsRefusedUntilItIsRight() throws Exception {
         Path jar = repository.resolve("test/inner/1.0/inner-1.0.jar"), sum = Path.of(jar + ".sha1");
         Files.writeString(sum, "0".repeat(40));
@@ -229,6 +231,7 @@ class MavenTest {
     }
 
     @Test
+    @Tag("slow")
     void aPomThatChangedOnItsWayIsRefused() throws Exception {
         Files.writeString(repository.resolve("test/inner/1.0/inner-1.0.pom.sha1"), "0".repeat(40));
         String refused = exec("%maven test:outer:1.0").err();
@@ -251,6 +254,7 @@ class MavenTest {
     }
 
     @Test
+    @Tag("slow")
     void withoutANetworkTheLocalRepositoryIsUsed() throws Exception {
         exec("%maven test:outer:1.0");
         mirror("http://127.0.0.1:1/");
@@ -326,6 +330,7 @@ class MavenTest {
 
     @Test
     @Timeout(TestKernels.PATIENCE)
+    @Tag("slow")
     void aSilenceEndsTheSearchOfAllRepositories() throws Exception {
         try (StallingRepository server = new StallingRepository(repository, ".pom", Fault.NO_ANSWER)) {
             mirrorOnlyCentral();
@@ -348,6 +353,7 @@ class MavenTest {
 
     @Test
     @Timeout(TestKernels.PATIENCE)
+    @Tag("slow")
     void anInterruptEndsAStalledFetchAndTheNextTryWorks() throws Exception {
         try (StallingRepository server = new StallingRepository(repository, ".jar", Fault.HALF)) {
             mirror(server.url());

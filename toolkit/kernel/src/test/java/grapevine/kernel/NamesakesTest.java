@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class NamesakesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"record Point(int x, int y) {}", "class Point {}", "interface Point {}", "enum Point {A}"})
+    @Tag("slow")
     void aTypeTakesTheNameOfAnOlderImport(String type) {
         value(IMPORT);
         value("int kept = 3;");
@@ -133,6 +135,7 @@ class NamesakesTest {
     }
 
     @Test
+    @Tag("slow")
     void namesakesThatJavaTellsApartAreKept() {
         value("import static java.lang.Math.max;");
         value("int max = max(1, 2);");

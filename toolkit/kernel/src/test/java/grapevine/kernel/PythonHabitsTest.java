@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** In the tables, {@code ~} stands for a line break. */
-@Tag("slow")
 class PythonHabitsTest {
     /** What was typed, and the Java form of its first wrong line. */
     private static final String TRANSLATED =
@@ -193,6 +192,7 @@ class PythonHabitsTest {
 
     @ParameterizedTest
     @MethodSource("translated")
+    @Tag("slow")
     void aLineOfPythonGetsOneLineOfJavaThatRuns(String python, String java) {
         assertEquals(
                 List.of(java),
@@ -208,6 +208,7 @@ class PythonHabitsTest {
 
     @ParameterizedTest
     @MethodSource("javaMistakes")
+    @Tag("slow")
     void anOrdinaryMistakeIsNotTakenForPython(String java) {
         assertEquals(List.of(), advice(java));
     }
@@ -241,6 +242,7 @@ class PythonHabitsTest {
     }
 
     @Test
+    @Tag("slow")
     void eachLineOfAMethodGetsItsForm() {
         assertEquals(
                 List.of(

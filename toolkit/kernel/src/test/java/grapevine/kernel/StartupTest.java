@@ -14,6 +14,7 @@ import org.dflib.jjava.jupyter.Extension;
 import org.dflib.jjava.jupyter.kernel.BaseKernel;
 import org.dflib.jjava.jupyter.kernel.display.mime.MIMEType;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +112,7 @@ class StartupTest {
     }
 
     @Test
+    @Tag("slow")
     void refusedSettingsAreReportedAndCellsRun() throws IOException {
         assertEquals(
                 List.of("Ignored: JJAVA_TIMEOUT needs a number and perhaps a unit, got soon;"

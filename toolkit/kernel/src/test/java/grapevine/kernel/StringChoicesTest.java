@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class StringChoicesTest {
     private static Evaluator evaluator;
     private static Assistant assistant;
@@ -112,6 +111,7 @@ class StringChoicesTest {
     }
 
     @Test
+    @Tag("slow")
     void aLibraryThatDoesNotAnswerIsNotWaitedFor() {
         assertEquals(List.of(), offered("menu.queue(\""));
         run("Menu.OPEN.release();");

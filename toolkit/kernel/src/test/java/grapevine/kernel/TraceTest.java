@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a user reads when a cell throws. */
-@Tag("slow")
 class TraceTest {
 
     private static final Evaluator evaluator = new Evaluator(Settings.of(Map.of()));
@@ -125,6 +124,7 @@ class TraceTest {
     }
 
     @Test
+    @Tag("slow")
     void tooMuchMemoryIsAnErrorAndTheSessionLives() {
         String text = failure(
                 "cell",

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("slow")
 class WarningsTest {
     /** A cell, and what its one warning says to write. */
     private static final String TRAPS =
@@ -141,6 +140,7 @@ class WarningsTest {
 
     @ParameterizedTest
     @MethodSource("traps")
+    @Tag("slow")
     void aTrapGetsOneWarningWithItsRemedy(String cell, String remedy) {
         String warnings = warnings(cell);
         assertEquals(
@@ -177,6 +177,7 @@ class WarningsTest {
     }
 
     @Test
+    @Tag("slow")
     void aScriptGetsItsWarningsAndSucceedsInAJavaWithoutOpenedModules(@TempDir Path folder)
             throws IOException, InterruptedException {
         Path script = Files.writeString(folder.resolve("a.jsh"), "int n = 3;\ndouble share = 1 / n;\nshare");

@@ -50,7 +50,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tech.tablesaw.api.Table;
 
 /** Plans, and sites that join them; here each site is a thread. The command's tests use processes. */
-@Tag("slow")
 @Timeout(300)
 class PeerPlanTest {
     private static final List<String> SITES = List.of("north", "south", "east");
@@ -124,6 +123,7 @@ class PeerPlanTest {
 
     /** Scaled by its own statistics, each site would put the threshold elsewhere, and two see only one class. */
     @Test
+    @Tag("slow")
     void sitesLearnOneRuleFromTheirOwnTablesInThePlansEncoding() throws Exception {
         List<Path> tables =
                 List.of(table("north", 100, 10, 19), table("south", 100, 21, 30), table("east", 100, 15, 25));
@@ -166,6 +166,7 @@ class PeerPlanTest {
     }
 
     @Test
+    @Tag("slow")
     void aSiteNeverTrainsOnAlone() throws Exception {
         Experiment three = Experiment.complete(3).task(Agreement.from(0, 3, 9)).algorithm(new Pausing());
         Path plan = plan(Peers.plan(three, 1000).timeout(1), 0);
@@ -190,6 +191,7 @@ class PeerPlanTest {
     }
 
     @Test
+    @Tag("slow")
     void aSiteThatComesLateBeginsAtTheRoundOfTheOthers() throws Exception {
         Experiment three = Experiment.complete(3)
                 .task(Agreement.from(0, 3, 9))
@@ -213,6 +215,7 @@ class PeerPlanTest {
     }
 
     @Test
+    @Tag("slow")
     void aSiteReportsItsOwnEpsilonAndNoLargestOne() throws Exception {
         List<Path> tables =
                 List.of(table("north", 100, 10, 30), table("south", 50, 10, 30), table("east", 100, 10, 30));
@@ -291,6 +294,7 @@ class PeerPlanTest {
     }
 
     @Test
+    @Tag("slow")
     void aNumberIsPredictedInItsOwnUnits() throws Exception {
         List<Path> tables =
                 List.of(table("north", 100, 10, 19), table("south", 100, 21, 30), table("east", 100, 15, 25));
@@ -302,6 +306,7 @@ class PeerPlanTest {
     }
 
     @Test
+    @Tag("slow")
     void aDataSetThatAllCanLoadIsSplitAsInTheSimulation() throws Exception {
         Experiment experiment = Experiment.star(3)
                 .data(new Digits(300, 100, 0))

@@ -45,7 +45,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Peers on this machine, each in a Java process of its own. */
-@Tag("slow")
 @Timeout(600)
 class PeersTest {
     private static final double PATIENT = 300; // seconds
@@ -104,11 +103,13 @@ class PeersTest {
 
     @ParameterizedTest
     @MethodSource("tasks")
+    @Tag("slow")
     void theModelsAreThoseOfTheSimulation(Experiment experiment) {
         assertSameModels(experiment.run(12), peers(experiment, 12), 1e-13);
     }
 
     @Test
+    @Tag("slow")
     void aNetworkWithLocalStepsIsMeasuredAsInTheSimulationButWithRealBytes() {
         Experiment experiment = DIGITS.klAdam().localSteps(3).metric(Metric.of("rows", now -> now.models()
                 .size(0)));
@@ -139,6 +140,7 @@ class PeersTest {
     }
 
     @Test
+    @Tag("slow")
     void aKilledPeerJoinsAgainAndItsLostGradientsCount(@TempDir Path folder) {
         DpSgd privacy = new DpSgd(10, 0.01);
         Experiment experiment = BOWLS.algorithm(new Dying(folder.resolve("died").toString(), 6));
@@ -151,6 +153,7 @@ class PeersTest {
     }
 
     @Test
+    @Tag("slow")
     void theNoiseOfPrivateGradientsDoesNotFollowFromTheSeed() {
         Experiment noisy = BOWLS.trainWith(new DpSgd(1, 5));
         Run simulated = noisy.run(2);
@@ -172,6 +175,7 @@ class PeersTest {
     }
 
     @Test
+    @Tag("slow")
     void anInterruptGivesTheLastMeasurementAndLeavesNoProcessOrFile() throws IOException {
         List<Path> before = folders();
         int[] measured = {0};
@@ -198,6 +202,7 @@ class PeersTest {
     }
 
     @Test
+    @Tag("slow")
     void aPeerThatDivergesEndsTheRunWithItsReason() {
         String message = assertThrows(IllegalStateException.class, () -> peers(BOWLS.gossipSgd(1e20), 100))
                 .getMessage();

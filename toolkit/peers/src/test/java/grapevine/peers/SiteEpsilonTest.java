@@ -41,7 +41,6 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a site knows of its privacy before, during and after a plan. */
-@Tag("slow")
 @Timeout(300)
 class SiteEpsilonTest {
     private static final DpSgd PRIVACY = new DpSgd(1, 1);
@@ -77,6 +76,7 @@ class SiteEpsilonTest {
 
     /** Opacus gives 33.5 for 100 steps at the rate 0.4, and 33.7 with 100 more at 0.04. */
     @Test
+    @Tag("slow")
     void epsilonAddsUpOverThePlansOfAKeyEachAtItsOwnRate() throws Exception {
         sites.save(Peers.plan(study, 100), 2, 80);
         assertEquals(33.5, north(part).value("epsilon"), 0.05);
@@ -92,6 +92,7 @@ class SiteEpsilonTest {
     }
 
     @Test
+    @Tag("slow")
     void epsilonOutlastsCorrectedDataAndTheLossOfEitherCheckpointOrLedger() throws Exception {
         sites.save(Peers.plan(study, 5), 2, 80);
         north(part);
@@ -102,6 +103,7 @@ class SiteEpsilonTest {
     }
 
     @Test
+    @Tag("slow")
     void epsilonCountsTheRoundsThatACrashHasUndoneAlsoAtAMeasuredRound() throws Exception {
         sites.save(Peers.plan(study.algorithm(new TestSites.Scripted()).evaluateEvery(1), 10), 2, 80);
         sites.run((i, peer) -> peer.data(part).waitUpTo(60), i -> stopAfter(4));
@@ -117,6 +119,7 @@ class SiteEpsilonTest {
     }
 
     @Test
+    @Tag("slow")
     void aPreviewChecksTheDataPredictsEpsilonAndWritesNothing() throws Exception {
         sites.save(Peers.plan(study.algorithm(new DFedSam()).localSteps(3), 7), 2, 80);
         Path gap = Files.writeString(
@@ -137,6 +140,7 @@ class SiteEpsilonTest {
     }
 
     @Test
+    @Tag("slow")
     void aSiteStopsAtItsLimitAndGoesOnOnlyWithAHigherOne() throws Exception {
         sites.save(Peers.plan(study, 10).requireAllSites(), 2, 80);
         Peer north = sites.peer(0).data(part), limited = north.epsilonLimit(PRIVACY.epsilon(0.4, 7) - 1e-9);
@@ -327,6 +331,7 @@ class SiteEpsilonTest {
     }
 
     @Test
+    @Tag("slow")
     void aFileThatIsCorrectedBeforeRoundOneIsAcceptedAndHasCostNothing() throws Exception {
         sites.save(Peers.plan(study, 3), 2, 800);
         assertThrows(IllegalStateException.class, sites.peer(0).data(part).waitUpTo(1)::run);
@@ -335,6 +340,7 @@ class SiteEpsilonTest {
 
     /** South's model is the mean of both steps, so it shows north's clipped sum, divided by 2 and the plan's 800. */
     @Test
+    @Tag("slow")
     void oneRowOfTheFileMovesWhatANeighbourSeesByOneClippingNormAtMost() throws Exception {
         sites.save(Peers.plan(open.batch(800).gossipSgd(1).trainWith(new DpSgd(0.1, 0)), 1), 2, 800);
         List<String> rows = new ArrayList<>(Files.readAllLines(whole));

@@ -33,7 +33,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans, throwaway keys and checkpoints that a release wrote; toolkit/core/src/test/resources/stored has the script. */
-@Tag("slow")
 @Timeout(300)
 class StoredPeersTest {
     private static final Path STORED = Path.of("src/test/resources/stored");

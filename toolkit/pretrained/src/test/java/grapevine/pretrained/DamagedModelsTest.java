@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class DamagedModelsTest {
         "resnet-shards, preprocessor_config.json",
         "resnet-shards, model.safetensors.index.json"
     })
+    @Tag("slow")
     void aMutatedFileIsUsedOrRefusedInOneSentence(String model, String name) throws IOException {
         Path folder = copy(model);
         mutate(folder, folder.resolve(name), () -> use(folder, model.contains("bert")));

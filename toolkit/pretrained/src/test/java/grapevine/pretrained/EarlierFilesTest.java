@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Files of release 07a7cf10 whose photos, tokenizer, adapters or last layer are treated differently today. */
-@Tag("slow")
 class EarlierFilesTest {
     private static final Path RESOURCES = Path.of("src/test/resources"), FOLDER = RESOURCES.resolve("stored/07a7cf10");
     private static final Path PHOTO = FOLDER.resolve("photos/rows/7.png");
@@ -64,6 +63,7 @@ class EarlierFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void runsOnPhotosGoOnWithThumbnails() {
         for (String name : List.of("features", "resnet"))
             assertContains(".thumbnails(true)", goesOnAsBefore(name, null));

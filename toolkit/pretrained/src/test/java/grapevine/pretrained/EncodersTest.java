@@ -34,6 +34,7 @@ class EncodersTest {
     /** The timm models are stored as float16 and bfloat16, the others as float32. */
     @ParameterizedTest
     @ValueSource(strings = {"timm-basic", "timm-bottleneck", "resnet-basic", "resnet-shards"})
+    @Tag("slow")
     void aTinyResNetGivesPythonsFeatures(String name) {
         double[][] enlarged = expected("features.json", name, "enlarged");
         PretrainedModel model = TinyModels.model(name);

@@ -36,6 +36,7 @@ class ExportedGradientsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"cnn", "lstm", "transformer", "gru", "regression", "unet", "tied", "operators"})
+    @Tag("slow")
     void aModelHasPythonsOutputsAndGradients(String name) throws IOException {
         agrees(ExportedFixtures.FOLDER, name);
     }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,7 @@ class ExportedMutationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"cnn", "tied", "unet", "lstm", "transformer"})
+    @Tag("slow")
     void changedGraphsAndTensorDescriptionsAreRefusedOrComputed(String name) {
         Map<String, byte[]> original = ExportedFixtures.entries(name);
         SplittableRandom random = new SplittableRandom(name.hashCode());

@@ -36,7 +36,6 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exported models in experiments. */
-@Tag("slow")
 class ExportedTest {
     private static final Digits DIGITS = new Digits(64, 20, 0);
 
@@ -64,6 +63,7 @@ class ExportedTest {
     }
 
     @Test
+    @Tag("slow")
     void theNotebooksModelLearnsTheDigits() {
         Experiment ring = on(Path.of("../../notebooks/models/cnn.pt2")).data(new Digits(600, 200, 0));
         try (Run run = ring.batch(32).klAdam(0.01).evaluateEvery(60).run(60)) {
@@ -126,6 +126,7 @@ class ExportedTest {
     }
 
     @Test
+    @Tag("slow")
     void aSavedSweepIsReusedOnlyForTheSameContent() throws IOException {
         Path model = Files.copy(file("cnn"), folder.resolve("model.pt2")), saved = folder.resolve("sweep.json");
         Sweep sweep = sweep(model, saved);
@@ -223,6 +224,7 @@ class ExportedTest {
     }
 
     @Test
+    @Tag("slow")
     void anEmbeddingTakesItsIndicesAndNamesAnyOtherNumber() {
         try (Run run =
                 tokens(1, 2, 3, 4, 5, 6).euclideanAdam(0.05).evaluateEvery(80).run(80)) {
@@ -255,6 +257,7 @@ class ExportedTest {
     }
 
     @Test
+    @Tag("slow")
     void aBatchBeyondTheExportedRangeIsRefusedInTrainingAndSplitInTests() {
         Path four = ExportedFixtures.edited(
                 folder.resolve("four.pt2"),

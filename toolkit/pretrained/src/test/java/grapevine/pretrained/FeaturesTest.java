@@ -30,6 +30,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -88,6 +89,7 @@ class FeaturesTest {
     }
 
     @Test
+    @Tag("slow")
     void aModelOnFeaturesRefusesWhatWasNotEncoded() throws IOException {
         TrainedModel model = trained(new Features(questions(caches.folder()), TinyModels.model("bert")));
         Path numbers = Files.writeString(caches.folder().resolve("numbers.csv"), "1,".repeat(31) + "1\n");
@@ -98,6 +100,7 @@ class FeaturesTest {
     }
 
     @Test
+    @Tag("slow")
     void newImagesArePredictedLikeTheTestImages() throws IOException {
         SplittableRandom random = new SplittableRandom(0);
         Path photos = caches.folder().resolve("photos");

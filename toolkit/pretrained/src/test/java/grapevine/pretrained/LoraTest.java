@@ -119,6 +119,7 @@ class LoraTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"tied", "llama3"})
+    @Tag("slow")
     void generatedTextIsThatOfTransformers(String name) throws IOException {
         try (Run run = atPeftsAdapters(name).run(0)) {
             assertEquals(
@@ -214,6 +215,7 @@ class LoraTest {
     }
 
     @Test
+    @Tag("slow")
     void theOtherAxesWorkAsForAnyModel() {
         Experiment plain = gossip();
         List<Experiment> experiments = new ArrayList<>(List.of(
@@ -232,6 +234,7 @@ class LoraTest {
     }
 
     @Test
+    @Tag("slow")
     void justOneByteFineTunesEqualAdaptersWithOneBytePerMessage() {
         try (Run run = gossip().topology(Topology.complete(4))
                 .algorithm(new JustOneByte(0.01, 0.01, 1, 0))
@@ -245,6 +248,7 @@ class LoraTest {
     }
 
     @Test
+    @Tag("slow")
     void aSweepChoosesTheRateWithTheLowerPerplexity() {
         int rounds = LONG ? 5 : 2;
         Results results = Sweep.of(gossip())
@@ -260,6 +264,7 @@ class LoraTest {
     }
 
     @Test
+    @Tag("slow")
     void aResumedRunGoesOnBitForBit() {
         Path file = folder.resolve("half.run");
         Experiment experiment = gossip().model(tiny("tied"));

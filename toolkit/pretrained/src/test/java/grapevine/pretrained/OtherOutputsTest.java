@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class OtherOutputsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"one-logit", "labels", "tokens", "classes-first", "gpt2", "mask", "two-channels"})
+    @Tag("slow")
     void scoresAndGradientsAreThoseOfPyTorch(String name) throws IOException {
         JsonObject expected = JsonParser.parseString(Files.readString(FOLDER.resolve("expected.json")))
                 .getAsJsonObject()
@@ -128,6 +130,7 @@ class OtherOutputsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"one-logit", "labels", "classes-first", "two-channels"})
+    @Tag("slow")
     void aTrainedModelIsSavedAndPredictsAsBefore(String name, @TempDir Path folder) {
         try (Run run = Experiment.complete(2)
                 .data(data(name))

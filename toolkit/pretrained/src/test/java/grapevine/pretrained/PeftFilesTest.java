@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class PeftFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void anotherScaleIsRefusedWithTheAlphaThatGivesPeftsLoss() throws IOException {
         configure("plain");
         assertContains(
@@ -92,6 +94,7 @@ class PeftFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void missingSettingsAndDropoutArePointedOut() throws IOException {
         assertContains(
                 "without an adapter_config.json", printed(() -> start(lora).close()));

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The size at which image files reach pretrained and exported models. */
-@Tag("slow")
 class PhotosTest {
     private static final int SIDE = 100;
 
@@ -76,6 +75,7 @@ class PhotosTest {
     }
 
     @Test
+    @Tag("slow")
     void featuresAreThoseOfTheOriginalsAlsoIfThoseOfThumbnailsAreStored() {
         Dataset thumbnails = features(photos.size(32)).imageSize(64).load();
         assertSameExamples(
@@ -89,6 +89,7 @@ class PhotosTest {
     }
 
     @Test
+    @Tag("slow")
     void aSegmenterReadsAFolderWithMasksAtItsOwnSize() throws IOException {
         Path images = photo.getParent(),
                 masks = Files.createDirectory(caches.folder().resolve("masks"));
@@ -126,6 +127,7 @@ class PhotosTest {
     }
 
     @Test
+    @Tag("slow")
     void sourcesAroundTheFolderGetTheOriginals() throws IOException {
         Files.copy(photo, photo.resolveSibling("copy.png"));
         for (UnaryOperator<Source> around : List.<UnaryOperator<Source>>of(
@@ -200,6 +202,7 @@ class PhotosTest {
     }
 
     @Test
+    @Tag("slow")
     void aPublishedSweepWhoseModelsReadThePhotosAtTwoSizesCanBeExtended() {
         Sweep sweep = Sweep.of(Experiment.complete(2).data(photos).batch(2))
                 .setting("thumbnails", e -> e.model("softmax"))

@@ -46,6 +46,7 @@ class PretrainedResNetTest {
     }
 
     @Test
+    @Tag("slow")
     void twoStepsAreThoseOfPyTorchAndFrozenStagesStayOutOfX() throws IOException {
         try (Run run = onOneImage().run(2);
                 SafetensorsReader python = new SafetensorsReader(FIXTURES.resolve("after-two-steps.safetensors"));
@@ -67,6 +68,7 @@ class PretrainedResNetTest {
     }
 
     @Test
+    @Tag("slow")
     void aRunResumesFromItsFileAloneAndItsModelPredictsAsItWasScored() {
         Experiment experiment = Experiment.complete(2)
                 .data(DIGITS)

@@ -158,6 +158,7 @@ class PretrainedSegmenterTest {
     }
 
     @Test
+    @Tag("slow")
     void aSavedModelFindsTheMasksThatWereScoredAndTakesPhotos() throws IOException {
         Path weights = caches.folder().resolve("decoder.safetensors"),
                 photo = caches.folder().resolve("new.png");

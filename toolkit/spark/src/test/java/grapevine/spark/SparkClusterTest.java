@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 
 /** Sweeps on a Spark in this process, and on its embedded cluster, whose executors are processes of their own. */
-@Tag("slow")
 class SparkClusterTest {
     private static final String EMBEDDED = "local-cluster[2,1,2048]";
 
@@ -44,6 +43,7 @@ class SparkClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void aSweepOnSparkIsTheSameAsHere() {
         Cluster spark = new SparkCluster();
         int[] answers = new int[1];
@@ -57,6 +57,7 @@ class SparkClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void aClaimOnSparkIsJudgedAsHere() {
         Experiment ring = Experiment.ring(3).task(Quadratic.of(ONES, CENTERS));
         Claim claim = Claim.that("Gradient tracking gets nearer to the optimum than gossip SGD")

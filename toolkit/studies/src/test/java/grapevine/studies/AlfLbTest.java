@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,7 @@ class AlfLbTest {
     }
 
     @Test
+    @Tag("slow")
     void biasesBalanceAMixtureWhileItLearnsAndAreSavedWithIt(@TempDir Path folder) {
         Dataset data = offCentre();
         BalancedExperts mixture = new AlfLb(3, 1, 0.05).learningRate(0.02).fit(() -> data, 80, 0);

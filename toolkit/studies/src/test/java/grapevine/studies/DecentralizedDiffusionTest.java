@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -45,6 +46,7 @@ class DecentralizedDiffusionTest {
     }
 
     @Test
+    @Tag("slow")
     void expertsLearnTheirClustersAndTheRouterTheirShares() {
         DiffusionExperts model = new DecentralizedDiffusion(2).units(16).fit(twoHeaps(), 400, 0);
         int small = model.clusters()[0];

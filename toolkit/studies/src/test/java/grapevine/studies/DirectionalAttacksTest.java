@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +90,7 @@ class DirectionalAttacksTest {
 
     /** The yield is 2 heat - 30 time, and heat + 100 time must stay below 200: the best is heat 150, time 0.5. */
     @Test
+    @Tag("slow")
     void aModelOfATableIsSearchedInTheUnitsOfItsColumns(@TempDir Path folder) throws IOException {
         StringBuilder text = new StringBuilder("heat,time,yield\n");
         for (int i = 0; i < 100; i++) {

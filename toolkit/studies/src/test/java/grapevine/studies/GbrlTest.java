@@ -12,6 +12,7 @@ import grapevine.studies.internal.gbrl.Trial;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -201,6 +202,7 @@ class GbrlTest {
     }
 
     @Test
+    @Tag("slow")
     void treesKeepThePoleUpForNearlyAllOf500Steps() {
         double earned = Gbrl.on(new CartPole()).train(60_000, 0).greedy().evaluate(new CartPole(), 20, 1);
         assertTrue(earned > 450, "got " + earned); // random: 22

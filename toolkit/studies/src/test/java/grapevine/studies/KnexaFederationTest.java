@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,7 @@ class KnexaFederationTest {
 
     /** Random pairs would choose that teacher in a third of the rounds. */
     @Test
+    @Tag("slow")
     void theMatchmakerLearnsToAvoidATeacherWithRandomLabels() throws IOException {
         List<Exchange> late = farms("abcd", "abcd", "?")
                 .clients(3, "softmax")

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tech.tablesaw.api.Table;
@@ -130,6 +131,7 @@ class MetaInfTest {
     }
 
     @Test
+    @Tag("slow")
     void spellingsOfADescriptionAreOneAndRepeatsAreAveraged() {
         MethodSelector selector = MethodSelector.of(table("t,m,Plain loop,CPU,2", "t,m,plain  loop.,cpu,8"));
         assertEquals("MetaInf on 1 cases and 1 methods", selector.toString());

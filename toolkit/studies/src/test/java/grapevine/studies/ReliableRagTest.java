@@ -121,6 +121,7 @@ class ReliableRagTest {
     }
 
     @Test
+    @Tag("slow")
     void theExtractiveReaderMultipliesProbabilitiesByWeights() {
         var model = new QuestionAnswering(PretrainedModel.of(Path.of("../pretrained/src/test/resources/answers/bert")));
         DecentralizedRag.Reader reader = DecentralizedRag.extractive(model);
@@ -232,6 +233,7 @@ class ReliableRagTest {
     }
 
     @Test
+    @Tag("slow")
     void passagesKeepEveryWordAndAreShort() {
         Random random = new Random(0);
         List<String> parts = List.of("word", "Word", " ", " ", "-1.5", "北", "😀", "é", "\r\n", ". ", "。");

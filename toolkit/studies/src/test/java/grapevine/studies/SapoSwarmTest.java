@@ -79,6 +79,7 @@ class SapoSwarmTest {
 
     /** The model alone hardly ever writes "ok", one of 784 answers; the table has learned to, about half of the time. */
     @Test
+    @Tag("slow")
     void aLanguageModelLearnsFromTheTextOfAnotherKindOfModelAndIsSaved(@TempDir Path folder) {
         List<String> prompts = List.of("a b ", "cd ", "e fg ", "hb ", "c i ", "jk ");
         TextPolicy table =

@@ -27,11 +27,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The types whose names or components stored files hold. It is in this module, which sees those of all others. */
-@Tag("slow")
 class StoredTypesTest {
     private static final Path STORED = Path.of("../core/src/test/resources/stored");
     private static final JavaClasses SHIPPED = new ClassFileImporter()

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,6 +57,7 @@ class StudiesTest {
 
     @ParameterizedTest
     @MethodSource("studies")
+    @Tag("slow")
     void everyMetricHasAnEntryInTheTable(Study study) {
         for (String metric : firstRun(study).metrics())
             assertTrue(MetricTable.of(metric).declared(), metric);
@@ -70,6 +72,7 @@ class StudiesTest {
 
     @ParameterizedTest
     @MethodSource("studies")
+    @Tag("slow")
     void equalSeedsGiveEqualHistoriesAndOthersOthers(Study study) {
         String history = text(firstRun(study));
         assertEquals(history, text(study.run(STEPS, 0)));

@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class ModelFileTest {
     }
 
     @Test
+    @Tag("slow")
     void damagedFilesAreRefusedOrPredictTheSame() throws IOException {
         byte[] whole = Files.readAllBytes(STORED);
         double[] expected = probabilities(STORED);
@@ -72,6 +74,7 @@ class ModelFileTest {
     }
 
     @Test
+    @Tag("slow")
     void forgedDescriptionsWithTheRightChecksumAreRefusedOrGiveProbabilities() throws IOException {
         List<MatchResult> parts = Pattern.compile("\"[^\"]*\"|[-\\w.]+")
                 .matcher(description)

@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Public, so that what is typed can be handed back. */
@@ -123,6 +124,7 @@ public class TextTest {
     }
 
     @Test
+    @Tag("slow")
     void anExperimentThatIsTypedInAsItIsPrintedIsEqual() throws IOException {
         Random random = new Random(5);
         List<Experiment> made = new ArrayList<>();

@@ -10,11 +10,9 @@ import grapevine.Sweep;
 import grapevine.data.Digits;
 import grapevine.data.EachSeed;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a sweep can answer of conferences' checklists. */
-@Tag("slow")
 class ChecklistTest {
     private static final String NUMBER = "\\d+(\\.\\d+)?";
 

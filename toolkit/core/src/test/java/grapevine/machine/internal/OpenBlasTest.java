@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OpenBlasTest {
@@ -33,6 +34,7 @@ class OpenBlasTest {
     }
 
     @Test
+    @Tag("slow")
     void mxnetMultipliesSideBySideIfOpenMpOffersSeveralThreads() throws IOException, InterruptedException {
         TestEngines.assumeMxnet();
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

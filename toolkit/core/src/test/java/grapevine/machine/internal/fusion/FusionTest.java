@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -133,6 +134,7 @@ class FusionTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void aRandomProgramGivesTheEnginesNumbers(int seed) {
         Parallel.alone("PyTorch", SHAPE.size(), () -> compare(seed)); // as in a run
     }
@@ -244,6 +246,7 @@ class FusionTest {
     }
 
     @Test
+    @Tag("slow")
     void aLongChainDoesNotOverflowTheStack() {
         NDArray chain = lazy;
         for (int k = 0; k < 10_000; k++) chain = chain.maximum(0);

@@ -18,6 +18,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Phaser;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** PyTorch keeps the code for each shape of a product until the thread ends, so this cache needs a bound. */
@@ -44,6 +45,7 @@ class GeneratedCodeTest {
     }
 
     @Test
+    @Tag("slow")
     void aThreadThatMultipliedInManyShapesIsReplaced() throws Exception {
         FutureTask<Void> test = new FutureTask<>(GeneratedCodeTest::fillAndGoOn, null);
         new Thread(test).start(); // the other tests keep their thread as it is

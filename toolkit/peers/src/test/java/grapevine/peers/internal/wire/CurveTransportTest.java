@@ -354,6 +354,7 @@ class CurveTransportTest {
     }
 
     @Test
+    @Tag("slow")
     void aNeighbourOfRelease040IsNamedAndFoundOnceItHasUpdated() throws InterruptedException {
         north.transport.close();
         try (ZContext context = new ZContext()) {

@@ -27,6 +27,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -177,6 +178,7 @@ class NeighbourhoodTest {
     }
 
     @Test
+    @Tag("slow")
     void aLateNeighbourIsMissedAndWaitedForAgainOnceItIsHeard() throws Exception {
         Neighbourhood peer = joined(SHORT);
         assertEquals(Map.of(), exchange(peer, 0, FIRST));
@@ -193,6 +195,7 @@ class NeighbourhoodTest {
     }
 
     @Test
+    @Tag("slow")
     void aNeighbourThatKeepsTalkingGetsNoMoreThanTheTimeout() throws Exception {
         Neighbourhood peer = joined(Duration.ofMillis(500));
         CompletableFuture<Map<Integer, Double>> arrived = CompletableFuture.supplyAsync(() -> exchange(peer, 0, FIRST));
@@ -233,6 +236,7 @@ class NeighbourhoodTest {
     }
 
     @Test
+    @Tag("slow")
     void aNeighbourWithAnotherPlanIsNamedAndIsNoAnswer() throws InterruptedException {
         waiting = new Waiting(SHORT, false, missing -> {});
         Neighbourhood peer = connected(FOR_EVER, 0);
@@ -250,6 +254,7 @@ class NeighbourhoodTest {
     }
 
     @Test
+    @Tag("slow")
     void aPeerThatHasLostAllNeighboursStaysInItsRoundAndThenCatchesUp() throws Exception {
         BlockingQueue<List<Integer>> awaited = new LinkedBlockingQueue<>();
         waiting = new Waiting(FOR_EVER, false, awaited::add);

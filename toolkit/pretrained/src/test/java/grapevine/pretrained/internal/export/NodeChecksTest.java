@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +83,7 @@ class NodeChecksTest {
     }
 
     @Test
+    @Tag("slow")
     void aCallThatPassesTheChecksStaysWithinItsBoundAndDoesNotEndTheJvm() {
         int[] computed = {0};
         try (NDManager base = Engines.manager("PyTorch")) {

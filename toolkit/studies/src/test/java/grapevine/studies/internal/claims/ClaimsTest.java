@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tech.tablesaw.api.Table;
 
 /** The published systems and their rivals give the recorded numbers. {@code ./lab claims} records them anew. */
-@Tag("slow")
 class ClaimsTest {
     /**
      * Of 1, of a larger number, or of any that is compared by ratios. Other instruction sets move the numbers by less
@@ -46,6 +45,7 @@ class ClaimsTest {
     }
 
     @Test
+    @Tag("slow")
     void thePageShowsTheSavedJudgements() throws IOException {
         assertEquals(SystemsPage.text(), Files.readString(SystemsPage.FILE), "./lab claims NAME writes it");
     }
@@ -100,6 +100,7 @@ class ClaimsTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> aSystemGivesItsRecordedNumbersAtASmallScale() {
         return Claims.all()
                 .map(claim -> DynamicTest.dynamicTest(
