@@ -41,6 +41,7 @@
     <forkCount>2</forkCount>
     <excludedGroups>long,download</excludedGroups> <!-- tags of tests; the profile "long" runs these too -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <test.reports>${project.build.directory}/surefire-reports</test.reports>
     <test.cache>${project.basedir}/../../target/test-cache</test.cache> <!-- instead of the user's; all modules share it -->
     <!-- Files from elsewhere that go into a module's jar. As a folder of resources, they survive an IDE's rebuild. -->
     <generated.resources>${project.build.directory}/generated-resources</generated.resources>
@@ -172,6 +173,7 @@
           <version>3.5.3</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
+            <reportsDirectory>${test.reports}</reportsDirectory>
             <argLine>${test.jvm} --add-exports=java.base/jdk.internal.module=ALL-UNNAMED</argLine>
             <environmentVariables>
               <no_proxy>localhost,127.0.0.1,::1</no_proxy> <!-- the tests' own servers -->

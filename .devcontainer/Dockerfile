@@ -13,6 +13,6 @@ USER learner
 FROM tools
 WORKDIR /grapevine
 COPY --chown=learner . .
-RUN ./lab run
+RUN ./lab setup && ./lab run
 EXPOSE 8888
 CMD ["./lab", "--no-browser", "--ip=0.0.0.0"]

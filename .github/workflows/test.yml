@@ -11,7 +11,7 @@ permissions:
 
 jobs:
   lab:
-    name: ./lab test
+    name: both tiers of tests
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -22,9 +22,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: | # the last is the default
+            25
+            17
           cache: maven
-      - run: ./lab test
+      - run: .ci/run
       - uses: actions/upload-artifact@v4
         if: always()
         with:

@@ -20,6 +20,7 @@ class Job:
     reports: Path | None = None  # the folder into which it writes JUnit's TEST-*.xml
     environment: Mapping[str, str] = field(default_factory=dict)
     shows_output: bool = False  # whether its output belongs in the report when it passes
+    should_be_fast: bool = False  # whether its tests are those without the tag slow
 
 
 @dataclass(frozen=True)

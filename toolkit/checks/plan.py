@@ -1,17 +1,20 @@
-"""The jobs of ./lab test. Long ones come first, so that the short ones fill the cores at the end."""
+"""The jobs of ./lab test, in two tiers: the fast one, and the rest of what CI runs.
+
+Long ones come first, so that the short ones fill the cores at the end.
+"""
 
 from __future__ import annotations
 
 import os
 import sys
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from check import CHECKS
+from check import CHECKS, SKIPPED
 from jobs import Job
-from tools import FIRST_COMPILER, HERE, MAVEN, SHORT_JVM, maven_environment
+from tools import FIRST_COMPILER, HERE, MAVEN, SHORT_JVM, installed_jdk, maven_environment
 
 MODULES = ["core", "kernel", "studies", "pretrained", "spark", "peers", "benchmarks"]
 PYTHON_TESTS = {
@@ -23,7 +26,13 @@ PYTHON_TESTS = {
 LONG_PYTHON_TESTS = {"peers": ["peer_network"]}
 DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb"]  # the test of verify runs a paper
 COSTLY_NOTEBOOK = "pretrained.ipynb"  # it downloads models, and computes for minutes
-BROWSER_NOTEBOOK = "quickstart.ipynb"
+QUICK_START = "quickstart.ipynb"
+SECOND_TIER_TAGS = "slow,download"
+LATER_JDK = 25
+EDITING_TESTS = "EditedCellsTest,EditSequencesTest,StaleValuesTest"  # editing relies on private fields of JShell
+LEFT_OUT = """\
+Left out: the Java tests tagged slow or download; the other notebooks; the tests of the browser, the grader, the site,
+the commands and pip; the linters and the API check. ./lab test --rest runs these, and ./lab test --all runs both parts."""
 
 
 class WrongName(Exception):
@@ -39,37 +48,68 @@ class Plan:
     long: bool
     at_a_time: int
 
-    def everything(self) -> list[list[Job]]:
-        core, kernel, *others = (self._java(module, "" if self.long else "long") for module in MODULES)
-        chosen = PYTHON_TESTS | (LONG_PYTHON_TESTS if self.long else {})
-        python = [self._python(stage, name) for stage, names in chosen.items() for name in names]
-        return [[core, kernel, *python, *self._checks(lists_new_api=False), *others, self._own_tests(), *self._notebooks()]]
+    def fast(self) -> list[list[Job]]:
+        core, *others = self._fast_java()
+        return [[core, self._format("format"), self._notebook("quickstart", QUICK_START), *others]]
+
+    def rest(self) -> list[list[Job]]:
+        return [self._beside_java([self._java(f"{module}-slow", module, "long", f"-Dgroups={SECOND_TIER_TAGS}") for module in MODULES])]
+
+    def all(self) -> list[list[Job]]:
+        return [*self.fast(), *self.rest()]
 
     def checks(self) -> list[list[Job]]:
-        return [self._checks(lists_new_api=True)]
-
-    def _checks(self, lists_new_api: bool) -> list[Job]:
-        check = [sys.executable, str(HERE / "check.py")]
-        checks = [Job("checks", name, [*check, name], shows_output=lists_new_api and name == "japicmp") for name in CHECKS]
-        return [*checks, Job("checks", "spotless", [*MAVEN, "spotless:check"], environment=maven_environment())]
+        return [[*self._checks(lists_new_api=True), self._format("checks")]]
 
     def stages(self, names: Sequence[str]) -> list[list[Job]]:
-        (jobs,) = self.everything()
+        """These stages, or all without a name. A module's name stands for its tests of both tiers."""
+        java = [self._java(module, module, "" if self.long else "long", alone=list(names) == [module]) for module in MODULES]
+        jobs = [*self._beside_java(java), self._format("checks"), self._notebook("notebooks", QUICK_START)]
+        if not names:
+            return [jobs]
+        whole = {job.stage for job in jobs}
+        jobs += [job for tier in self.all() for job in tier if job.stage not in whole]
         known = dict.fromkeys(job.stage for job in jobs)
         for name in names:
             if name not in known:
                 raise WrongName(f"test needs names of test classes, or of the stages {', '.join(known)}; got {name}")
-        return [[job for job in jobs if job.stage in names]]
+        return [list({job.name: job for job in jobs if job.stage in names}.values())]
 
     def quick(self) -> list[list[Job]]:
-        return [[self._build(MODULES)], [self._java(module, "slow,long") for module in MODULES]]
+        return [[self._build(MODULES)], self._fast_java()]
 
     def named(self, names: Sequence[str]) -> list[list[Job]]:
         """The Java tests that Surefire's patterns choose, with long ones, in the modules that have them."""
         patterns = ",".join(names)
         modules = self._modules(patterns.split(","))
         options = [f"-Dtest={patterns}", "-Dsurefire.failIfNoSpecifiedTests=false"]
-        return [[self._build(modules)], [self._java(module, "", *options) for module in modules]]
+        return [[self._build(modules)], [self._java(module, module, "", *options) for module in modules]]
+
+    def _fast_java(self) -> list[Job]:
+        jobs = (self._java(module, module, f"{SECOND_TIER_TAGS},long") for module in MODULES)
+        return [replace(job, should_be_fast=True) for job in jobs]
+
+    def _beside_java(self, java: Sequence[Job]) -> list[Job]:
+        """The modules' jobs, and all others of the second tier."""
+        core, kernel, *others = java
+        chosen = PYTHON_TESTS | (LONG_PYTHON_TESTS if self.long else {})
+        python = [self._python(stage, name) for stage, names in chosen.items() for name in names]
+        checks = [*self._checks(lists_new_api=False), self._own_tests()]
+        return [core, kernel, self._on_later_jdk(kernel.stage), *python, *checks, *others, *self._notebooks()]
+
+    def _checks(self, lists_new_api: bool) -> list[Job]:
+        check = [sys.executable, str(HERE / "check.py")]
+        return [Job("checks", name, [*check, name], shows_output=lists_new_api and name == "japicmp") for name in CHECKS]
+
+    def _format(self, stage: str) -> Job:
+        return Job(stage, "spotless", [*MAVEN, "spotless:check"], environment=maven_environment())
+
+    def _on_later_jdk(self, stage: str) -> Job:
+        name, home = f"kernel-jdk{LATER_JDK}", installed_jdk(LATER_JDK)
+        if not home:
+            reason = f"it needs a JDK {LATER_JDK}; install one, or name its folder in JAVA_HOME_{LATER_JDK}"
+            return Job(stage, name, ["sh", "-c", f'echo "{reason}"; exit {SKIPPED}'])
+        return replace(self._java(name, "kernel", "long", f"-Dtest={EDITING_TESTS}", f"-Djvm={home}/bin/java"), stage=stage)
 
     def _modules(self, patterns: Sequence[str]) -> list[str]:
         chosen: set[str] = set()
@@ -95,31 +135,31 @@ class Plan:
         command = [*MAVEN, *_reactor(modules), "-T", "2", "test-compile"]
         return Job("build", "build", command, environment=maven_environment())
 
-    def _java(self, module: str, excluded_tags: str, *options: str) -> Job:
+    def _java(self, name: str, module: str, excluded_tags: str, *options: str, alone: bool = False) -> Job:
         # Maven finds the classes of other modules only after their phase compile, in which it has nothing to do here.
         built = [f"-D{step}.skip=true" for step in ("maven.main", "maven.resources", "mdep")]
-        forks = max(1, self.at_a_time // 2) if module == "core" else 1
+        forks = max(1, self.at_a_time // (1 if alone else 2)) if module == "core" else 1
         command = [*MAVEN, *_reactor([module]), "compile", "surefire:test", *built, f"-DforkCount={forks}"]
         command += [f"-Dtest.cache={os.environ['XDG_CACHE_HOME']}", "-Dmaven.test.redirectTestOutputToFile=false"]
+        reports = self.logs / name
+        command += [f"-Dtest.reports={reports}", f"-DtempDir=surefire-{name}"]  # two jobs of a module may run at a time
         command += [f"-DexcludedGroups={excluded_tags}", *options]
         if "long" in excluded_tags:
             command.append(f"-Dtest.jvm={' '.join(SHORT_JVM)}")
-        reports = self.root / "toolkit" / module / "target/surefire-reports"
-        return Job(module, module, command, reports, maven_environment())
+        return Job(name, name, command, reports, maven_environment())
 
     def _notebooks(self) -> list[Job]:
         folder = self.root / "notebooks"
         patterns = ["**/*.ipynb"] if self.long else DEFAULT_NOTEBOOKS
-        left_out = {".ipynb_checkpoints", BROWSER_NOTEBOOK, *([] if self.long else [COSTLY_NOTEBOOK])}
+        left_out = {".ipynb_checkpoints", QUICK_START, *([] if self.long else [COSTLY_NOTEBOOK])}
         found = (path.relative_to(folder) for pattern in patterns for path in folder.glob(pattern))
         paths = sorted(found, key=lambda path: (path.parts[0] == "course", path))  # the lessons are short
+        return [self._notebook("notebooks", path.as_posix(), "--solved", folder / path) for path in paths if left_out.isdisjoint(path.parts)]
+
+    def _notebook(self, stage: str, name: str, *arguments: str | Path) -> Job:
         options = " ".join([*FIRST_COMPILER, os.environ.get("JDK_JAVA_OPTIONS", "")])
         environment = {"LAB_STRICT": "yes"} | ({} if self.long else {"JDK_JAVA_OPTIONS": options})
-        return [
-            Job("notebooks", path.as_posix(), [self.root / "lab", "run", "--solved", folder / path], None, environment)
-            for path in paths
-            if left_out.isdisjoint(path.parts)
-        ]
+        return Job(stage, name, [self.root / "lab", "run", *arguments], None, environment)
 
     def _python(self, stage: str, name: str) -> Job:
         return self._unittest(stage, name, self.root / "toolkit/kernel/src/test/python" / f"{name}.py")

@@ -36,7 +36,7 @@ class Report:
             cpu_seconds = sum(job.cpu_seconds for job in jobs)
             print(stage_line(word, stage, seconds, cpu_seconds, _counts(tests) if tests else ""), flush=True)
 
-    def end(self, seconds: float, names: Sequence[str] = ()) -> bool:
+    def end(self, seconds: float, names: Sequence[str] = (), note: str = "") -> bool:
         """Prints the last lines, and says whether some test passed, none failed, and each of these names ran one."""
         print(stage_line("", "in all", seconds))
         _print_outputs(job for job, _ in self._done if job.job.shows_output and not job.status)
@@ -54,6 +54,8 @@ class Report:
             print(f"lab: no test method has the name {name}; a * stands for any letters")
         if not tests and not unmatched:
             print("lab: no test ran")
+        if note:
+            print(note)
         print(_counts(tests), flush=True)
         return not failures and not unmatched and any(test.outcome == "passed" for test in tests)
 
@@ -69,7 +71,7 @@ def shown(path: Path, root: Path) -> Path:
 
 def _unmatched(names: Sequence[str], tests: Sequence[TestResult]) -> list[str]:
     """The patterns Class#method that chose no test. Surefire ignores them."""
-    ran = {re.split(r"[(\[{]", test.name)[0] for test in tests}
+    ran = {test.method for test in tests}
     unmatched = []
     for pattern in ",".join(names).split(","):
         owner, _, methods = pattern.partition("#")

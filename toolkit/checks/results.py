@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from itertools import takewhile
 from xml.etree import ElementTree
@@ -17,6 +18,12 @@ class TestResult:
     name: str
     outcome: str  # passed, failed or skipped
     reason: str = ""
+    seconds: float = 0  # of one that passed
+
+    @property
+    def method(self) -> str:
+        """The name that all cases of a parameterised test share."""
+        return re.split(r"[(\[{]", self.name)[0]
 
 
 def suites(finished: FinishedJob) -> list[ElementTree.Element]:
@@ -35,7 +42,7 @@ def results(finished: FinishedJob) -> list[TestResult]:
         return [TestResult(name, "skipped", _excerpt(finished))]
     if finished.status and not any(result.outcome == "failed" for result in found):
         return [*found, TestResult(name, "failed", _excerpt(finished) or f"it ended with status {finished.status}")]
-    return found if finished.job.reports or finished.job.stage == "build" else [TestResult(name, "passed")]
+    return found if finished.job.reports or finished.job.stage == "build" else [TestResult(name, "passed", "", finished.end - finished.start)]
 
 
 def _result(case: ElementTree.Element) -> TestResult:
@@ -47,7 +54,7 @@ def _result(case: ElementTree.Element) -> TestResult:
         if child.tag == "skipped":  # Surefire has the reason of a failed assumption only in the stack trace
             reason = child.get("message") or text.partition("\n")[0].partition(": ")[2]
             return TestResult(name, "skipped", reason.removeprefix("Assumption failed: ") or "no reason was given")
-    return TestResult(name, "passed")
+    return TestResult(name, "passed", "", float(case.get("time", 0)))
 
 
 def _excerpt(finished: FinishedJob) -> str:

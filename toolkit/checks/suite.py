@@ -1,7 +1,7 @@
 """Runs the tests for ./lab test, which has set up the tools: suite.py ROOT START SELECTION [NAME ...].
 
-START is when ./lab began, in seconds since 1970. SELECTION is everything, checks or stages, for which ./lab has built the
-project, or quick or named, which build what they need. LAB_LONG=yes in the environment chooses the long run.
+START is when ./lab began, in seconds since 1970. SELECTION is fast, rest, all, checks or stages, for which ./lab has built
+the project, or quick or named, which build what they need. LAB_LONG=yes in the environment chooses the long run.
 """
 
 from __future__ import annotations
@@ -17,16 +17,16 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from jobs import FinishedJob, Job, run_jobs
-from plan import Plan, WrongName
+from plan import LEFT_OUT, Plan, WrongName
 from report import Report, shown, stage_line
-from results import suites
+from timings import untagged_slow_methods, write_times
 
 MOST_JOBS = 4  # at a time; each takes a gigabyte or two
 
 
 def main(root: Path, start: float, selection: str, names: Sequence[str]) -> bool:
     """Whether some test passed and none failed."""
-    logs = root / "build" / "test-logs"
+    logs = root / "build" / "test-logs" / ("rest" if selection == "rest" else "")  # which leaves the logs of the fast tier
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
     plan = Plan(root, logs, os.environ.get("LAB_LONG") == "yes", min(cores, MOST_JOBS))
     batches = _batches(plan, selection, names)
@@ -43,16 +43,15 @@ def main(root: Path, start: float, selection: str, names: Sequence[str]) -> bool
             report.add(job)
         if any(job.status for job in finished if job.job.stage == "build"):
             break
-    passed = report.end(time.time() - start, names if selection == "named" else ())
-    if passed:
-        _write_times(finished, logs / "times.txt")
-    return passed
+    write_times(finished, logs / "times.txt")
+    note = {"fast": LEFT_OUT, "all": untagged_slow_methods(finished)}.get(selection, "")
+    return report.end(time.time() - start, names if selection == "named" else (), note)
 
 
 def _batches(plan: Plan, selection: str, names: Sequence[str]) -> list[list[Job]]:
-    if names:
+    if selection in ("stages", "named"):
         return {"stages": plan.stages, "named": plan.named}[selection](names)
-    return {"everything": plan.everything, "checks": plan.checks, "quick": plan.quick}[selection]()
+    return {"fast": plan.fast, "rest": plan.rest, "all": plan.all, "checks": plan.checks, "quick": plan.quick}[selection]()
 
 
 @contextmanager
@@ -64,13 +63,6 @@ def _only_run(root: Path) -> Iterator[None]:
         except BlockingIOError:
             sys.exit("lab: another ./lab test is running in this folder; wait for its end, or use a copy of the folder")
         yield
-
-
-def _write_times(finished: Sequence[FinishedJob], file: Path) -> None:
-    """The seconds of each test class, and of each job that has none; the slowest come first."""
-    times = [(float(suite.attrib["time"]), suite.attrib["name"]) for job in finished for suite in suites(job)]
-    times += [(job.end - job.start, job.job.name) for job in finished if not job.job.reports]
-    file.write_text("".join(f"{seconds:7.1f} s  {name}\n" for seconds, name in sorted(times, reverse=True)), "utf-8")
 
 
 if __name__ == "__main__":

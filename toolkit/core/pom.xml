@@ -314,8 +314,12 @@
       </dependencies>
     </profile>
     <profile>
-      <id>linux-x86_64</id>
+      <!-- The first build of ./lab run sets this property, since the quick start runs on PyTorch. -->
+      <id>mxnet-linux-x86_64</id>
       <activation>
+        <property>
+          <name>!grapevine.skipMxnet</name>
+        </property>
         <os>
           <name>linux</name>
           <arch>amd64</arch>
@@ -329,6 +333,17 @@
           <classifier>linux-x86_64</classifier>
           <scope>runtime</scope>
         </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>linux-x86_64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>amd64</arch>
+        </os>
+      </activation>
+      <dependencies>
         <dependency>
           <groupId>ai.djl.pytorch</groupId>
           <artifactId>pytorch-native-cpu</artifactId>

@@ -12,21 +12,21 @@ from tools import HERE
 from . import ProjectTest
 
 SETUP = """
-need() { browser=chromium; }
+need() { echo "need $*" >>"$root/needs"; browser=chromium interpreter=python; }
 prepare() { [ "${command:-}" != run ] || { echo "notebook $notebook" >>"$root/calls"; [ "${notebook##*/}" != "$FAILING" ]; exit; }; }
 monitored_mvn() { mvn "$@"; }
 place() { :; }
 load_allocator() { :; }
-command=${1:-} notebook=${3:-}
+command=${1:-} notebook=${3:-quickstart.ipynb}
 """
 MAVEN = """#!/bin/sh
 echo "mvn $* LAB_LONG=$LAB_LONG $JDK_JAVA_OPTIONS" >>calls
 echo "round 1/20"
 case $* in *"$FAILING"*) echo "[ERROR] Maven's reason"; exit 1 ;; esac
-for module in core studies; do
-  case $* in *"toolkit/$module -am"*surefire:test*)
-    mkdir -p toolkit/$module/target/surefire-reports
-    echo '<testsuite name="A" time="1"><testcase classname="b.ClaimsTest" name="c"/></testsuite>' >toolkit/$module/target/surefire-reports/TEST-A.xml ;;
+for argument; do
+  case $argument in -Dtest.reports=*/core* | -Dtest.reports=*/studies*)
+    mkdir -p "${argument#*=}"
+    echo '<testsuite><testcase classname="b.ClaimsTest" name="c" time="60"/></testsuite>' >"${argument#*=}/TEST-A.xml" ;;
   esac
 done
 """
@@ -49,6 +49,9 @@ class LabTest(ProjectTest):
     def setUp(self):
         super().setUp()
         shutil.copy(HERE.parents[1] / "lab", self.root)
+        shutil.copytree(HERE.parents[1] / ".ci", self.root / ".ci")
+        self.write("jdk/release", 'JAVA_VERSION="25.0.1"')
+        self.write("jdk/bin/javac")
         for script in HERE.glob("*.py"):
             self.write(f"toolkit/checks/{script.name}", script.read_text("utf-8"))
         self.write("toolkit/checks/check.py", CHECK)
@@ -70,37 +73,81 @@ class LabTest(ProjectTest):
         for name, script in ("mvn", MAVEN), ("python", f'#!/bin/sh\nexec "{sys.executable}" "$@"'):
             (self.root / self.write(f"build/python/bin/{name}", script)).chmod(0o755)
 
-    def lab(self, *arguments, failing="nothing at all", status=0):
+    def lab(self, *arguments, failing="nothing at all", status=0, program="./lab"):
         """What it prints; self.calls is what it started."""
         self.write("calls")
         environment = {**os.environ, "FAILING": failing, "PATH": f"{self.root}/build/python/bin:{os.environ['PATH']}"}
-        done = subprocess.run(["./lab", *arguments], cwd=self.root, env=environment, capture_output=True, text=True)
+        environment = {name: value for name, value in environment.items() if not name.startswith("JAVA_HOME_")}
+        environment["JAVA_HOME_25"] = str(self.root / "jdk")
+        done = subprocess.run([program, *arguments], cwd=self.root, env=environment, capture_output=True, text=True)
         self.assertEqual(status, done.returncode, done.stdout + done.stderr)
         self.calls = (self.root / "calls").read_text("utf-8")
         return done.stdout + done.stderr
 
-    def test_the_whole_run_builds_once_and_prints_its_stages_but_not_their_output(self):
+    def jobs(self):
+        """What the last call started after its builds, without the folders of the reports."""
+        return sorted(re.sub(r"-Dtest.reports=.*? -D", "-D", call) for call in self.calls.splitlines() if " package " not in call)
+
+    def test_the_fast_tier_has_every_module_the_format_and_the_quick_start_and_says_what_it_left_out(self):
         said = self.lab("test")
-        stages = "benchmarks browser checks commands core homework kernel notebooks peers pretrained set-up site spark studies"
+        stages = "benchmarks core format kernel peers pretrained quickstart set-up spark studies"
         self.assertEqual(stages.split(), sorted(re.findall(r"^ok +(\S+)", said, re.MULTILINE)))
-        self.assertTrue(said.endswith("\n18 passed, 0 failed\n"), said)
+        self.assertEqual(7, self.calls.count("-DexcludedGroups=slow,download,long "))
+        self.assertEqual(["quickstart.ipynb"], re.findall(r"notebook (.*)", self.calls))
+        self.assertEqual("need java maven nbconvert\n", (self.root / "needs").read_text("utf-8"))
+        self.assertRegex(said, r"Left out: .*\n.*--rest.*--all.*\n4 passed, 0 failed\n\Z")
+
+    def test_ci_starts_each_job_of_both_tiers_once_and_keeps_the_logs_of_both(self):
+        self.lab("test", "--all")
+        both = self.jobs()
+        self.assertEqual(len(both), len(set(both)))
+        self.assertEqual(["4", "17"], re.findall(r"^(\d+) passed, 0 failed$", self.lab(program=".ci/run"), re.MULTILINE))
+        self.assertEqual(both, self.jobs())
+        for log in "core.log", "rest/core-slow.log":
+            self.assertTrue((self.root / "build/test-logs" / log).exists())
+
+    def test_ci_runs_both_tiers_and_fails_with_either(self):
+        for part in "quickstart.ipynb", "ruff":
+            said = self.lab(program=".ci/run", failing=part, status=1)
+            self.assertEqual(["0", "1"], sorted(re.findall(r"^\d+ passed, (\d) failed$", said, re.MULTILINE)))
+
+    def test_the_editing_tests_run_on_jdk_25_or_are_reported_as_skipped(self):
+        self.lab("test", "--rest")
+        (names,) = re.findall(rf"-Dtest=(\S+) -Djvm={re.escape(str(self.root))}/jdk/bin/java ", self.calls)
+        for name in names.split(","):
+            self.assertTrue(list(HERE.parent.glob(f"kernel/src/test/**/{name}.java")), name)
+        self.write("jdk/release", 'JAVA_VERSION="21.0.25"')
+        self.assertIn("skipped: kernel-jdk25: it needs a JDK 25", self.lab("test", "--rest"))
+
+    def test_the_whole_run_lists_slow_methods_of_the_fast_tier_and_passes(self):
+        self.assertEqual(["studies", "core"], re.findall(r"60.0 s  (\S+)  ClaimsTest#c", self.lab("test", "--all")))
+
+    def test_the_whole_run_builds_once_and_prints_its_stages_but_not_their_output(self):
+        said = self.lab("test", "--all")
+        stages = "browser checks commands format homework notebooks quickstart set-up site".split()
+        stages += [module + tier for module in "benchmarks core kernel peers pretrained spark studies".split() for tier in ("", "-slow")]
+        self.assertEqual(sorted(stages), sorted(re.findall(r"^ok +(\S+)", said, re.MULTILINE)))
+        self.assertTrue(said.endswith("\n21 passed, 0 failed\n"), said)
         self.assertNotIn("round 1/20", said)
         self.assertNotIn("new in the public API", said)
         self.assertIn("round 1/20", (self.root / "build/test-logs/core.log").read_text("utf-8"))
-        self.assertIn("1.0 s  A", (self.root / "build/test-logs/times.txt").read_text("utf-8"))
-        self.assertEqual((1, 7), (self.calls.count(" package "), self.calls.count("-DexcludedGroups=long ")))
-        self.assertEqual(2, self.calls.count(".ipynb"))
+        self.assertIn("60.0 s  core-slow  ClaimsTest#c", (self.root / "build/test-logs/times.txt").read_text("utf-8"))
+        self.assertEqual((1, 7), (self.calls.count(" package "), self.calls.count("-DexcludedGroups=long -Dgroups=slow,download ")))
+        self.assertEqual(3, self.calls.count(".ipynb"))
 
     def test_the_long_run_has_all_notebooks_and_tags(self):
         self.assertRegex(self.lab("test", "--long"), r"ok +peers .* 1 passed")
-        self.assertEqual((5, 7), (self.calls.count(".ipynb"), self.calls.count("-DexcludedGroups= LAB_LONG=yes")))
+        self.assertEqual((6, 7), (self.calls.count(".ipynb"), self.calls.count("-DexcludedGroups= LAB_LONG=yes")))
 
     def test_options_choose_the_tests(self):
         self.lab("test", "--quick")
-        self.assertEqual(7, self.calls.count("-DexcludedGroups=slow,long "))
+        self.assertEqual(7, self.calls.count("-DexcludedGroups=slow,download,long "))
         self.assertEqual(1, self.lab("test", "--checks").count("new in the public API"))
         self.assertNotIn("surefire", self.calls)
-        self.assertIn("\n3 passed", self.lab("test", "notebooks", "browser"))
+        self.assertIn("\n4 passed", self.lab("test", "notebooks", "browser"))
+        self.assertIn("\n5 passed", self.lab("test", "core-slow", "format", "quickstart", "notebooks"))
+        self.lab("test", "core")
+        self.assertEqual(["long -Dtest.jvm"], re.findall(r"-DexcludedGroups=([^=]*)", self.calls))
         self.lab("claims")
         self.assertRegex(self.calls, "-Dtest=ClaimsTest .* LAB_LONG=yes .*-Dgrapevine.record=true")
 
@@ -114,7 +161,7 @@ class LabTest(ProjectTest):
 
     def test_any_part_that_fails_is_named_and_fails_the_run(self):
         for part, name in ("ruff", "ruff"), ("homework", "homework.Case.test_it"), ("1-a.ipynb", "course/1-a.ipynb"):
-            self.assertRegex(self.lab("test", failing=part, status=1), rf"(?s)failed: {name}\n.*\n17 passed, 1 failed\n\Z")
+            self.assertRegex(self.lab("test", "--all", failing=part, status=1), rf"(?s)failed: {name}\n.*\n20 passed, 1 failed\n\Z")
         self.assertRegex(self.lab("test", failing="toolkit/spark -am", status=1), r"failed: spark\n +\[ERROR\] Maven's")
 
     def test_unformatted_code_fails_the_run(self):
@@ -132,6 +179,8 @@ class LabTest(ProjectTest):
 
     def test_an_unknown_or_misplaced_option_or_name_is_refused(self):
         self.assertIn("got --lnog", self.lab("test", "--lnog", status=1))
+        self.assertIn("got --all core", self.lab("test", "--all", "core", status=1))
+        self.assertIn("got both", self.lab("test", "--long", "--rest", status=1))
         self.assertIn("got A --long", self.lab("test", "A", "--long", status=1))
         self.assertRegex(self.lab("test", "notebook", status=1), "stages core, .*; got notebook")
         self.assertIn("no test class has the name Typo", self.lab("test", "ATest", "Typo", status=1))

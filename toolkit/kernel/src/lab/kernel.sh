@@ -4,8 +4,13 @@
 quoted() { printf '"%s"' "$(printf '%s' "$1" | sed 's/[\\"]/\\&/g')"; } # for JSON and Java's argument files
 
 jars() { # every jar by its name, in order: an archive of loaded classes knows no other class path
-  ls "$build/lib/grapevine.jar" "$build/lib/grapevine-pretrained.jar" "$build/lib/grapevine-studies.jar" "$build/lib/grapevine-kernel.jar" \
-    "$build/lib/grapevine-peers.jar" "$root"/toolkit/core/target/lib/*.jar "$root"/toolkit/pretrained/target/lib/*.jar "$root"/toolkit/kernel/target/lib/*.jar
+  set --
+  for module in $(modules); do
+    [ "$module" = spark ] || set -- "$@" "$build/lib/$(artifact "$module").jar" # Spark's is loaded beside a notebook's Spark
+    lib=$(libraries_of "$module")
+    [ -z "$lib" ] || set -- "$@" "$lib"/*.jar
+  done
+  ls "$@"
 }
 
 java_options() { # java_options FROM TO: java.args has one option per line, after the oldest Java that knows it
@@ -91,6 +96,7 @@ archived() { # is there an archive, or was it tried, for this JDK and these jars
 }
 
 record_classes() {
+  [ -z "$quick_start" ] || [ -e "$archive.key" ] || return 0 # the first archive costs more than one start gains
   archived || [ ! -w "$build" ] && return
   lock
   archived || record

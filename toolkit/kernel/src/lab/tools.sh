@@ -5,6 +5,7 @@ need() { # need TOOL ...: finds these tools or sets them up, asking one source a
   for source in use_own from_pip from_conda from_apt from_pip from_apt; do
     "$source" || continue
     find_all "$@" && return
+    case $missing in *jupyter* | *nbconvert*) need_owner "Jupyter has to be set up" ;; esac
   done
   how_to_install
 }
@@ -62,6 +63,10 @@ find_jupyter() { # sets jupyter: that of build/python or, after pip has had its 
   return 1
 }
 
+find_nbconvert() { # sets interpreter: a Python that runs notebooks, with or without JupyterLab
+  if installed nbconvert; then interpreter=$build/python/bin/python; else find_jupyter; fi
+}
+
 find_interpreter() { # sets interpreter: a Python for exec and job, which need no packages
   for interpreter in "$build/python/bin/python" python3 /usr/bin/python3; do
     "$interpreter" -S -c 'import sys; sys.exit(sys.version_info < (3, 9))' >/dev/null 2>&1 && return
@@ -76,7 +81,7 @@ find_frontend() { # sets frontend
   return 1
 }
 
-find_tests() { installed tests; } # what drives kernels and JupyterLab in ./lab test
+find_tests() { installed tests; } # what drives kernels and JupyterLab in ./lab test --all
 find_linters() { installed linters; }
 find_site() { installed site; }
 find_shellcheck() { has shellcheck; }
@@ -116,7 +121,10 @@ from_pip() {
   [ "$pip_tried" != "$missing" ] && [ -w "$build" ] && find_python || return
   pip_tried=$missing
   lock
-  installed jupyter || load jupyter 'JupyterLab 4' && for tool in $missing; do
+  case $missing in
+    ' nbconvert') load nbconvert "what runs notebooks" ;;
+    *) installed jupyter || load jupyter 'JupyterLab 4' ;;
+  esac && for tool in $missing; do
     case $tool in
       tests) load tests "what only the tests need" ;;
       linters) load linters "ruff and mypy" ;;
@@ -136,12 +144,19 @@ load() { # load THING WORDS
   "load_$1" </dev/null >"$build/$1.log" 2>&1 || { tail -n 1 "$build/$1.log" >&2; say "$2 could not be loaded; is there a network?"; return 1; }
 }
 
-load_jupyter() {
+new_environment() {
   if [ -L "$build/python" ]; then # venv would empty the folder that it points to
     echo "$build/python is a link; remove it, since each checkout needs an environment of its own"
     return 1
   fi
-  "$python" -m venv --clear "$build/python" && load_packages jupyter &&
+  "$python" -m venv --clear "$build/python"
+}
+
+load_nbconvert() { new_environment && load_packages nbconvert; }
+
+load_jupyter() { # it joins nbconvert, which may be running a notebook
+  if [ -e "$build/python/jupyter.key" ] || ! installed nbconvert; then new_environment || return; fi
+  load_packages jupyter &&
     mkdir -p "$build/python/share/jupyter/lab/settings" && # no question about news at the first start
     echo '{"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": false}}' \
       >"$build/python/share/jupyter/lab/settings/overrides.json"
@@ -163,7 +178,7 @@ load_maven() { "$build/python/bin/python" "$root/toolkit/kernel/src/wheel/maven.
 # ---- from conda, and from Debian's packages
 
 from_conda() {
-  case $missing in *java* | *maven* | *jupyter* | *interpreter*) ;; *) return 1 ;; esac # it has no browser, and its JDK would hide the machine's
+  case $missing in *java* | *maven* | *jupyter* | *nbconvert* | *interpreter*) ;; *) return 1 ;; esac # it has no browser, and its JDK would hide the machine's
   for conda in mamba conda micromamba ''; do has "$conda" && break; done
   [ -n "$conda" ] || return
   case $conda in micromamba) set -- create ;; *) set -- env create ;; esac
@@ -206,7 +221,7 @@ debian_packages() {
 how_to_install() {
   cat >&2 <<MISSING
 lab: missing:$missing. Grapevine needs a JDK 17 or later, Maven, and Python 3.9 or later with venv, for JupyterLab in build/;
-./lab test needs Chromium and ShellCheck as well. One of these installs them:
+./lab test --all needs Chromium and ShellCheck as well. One of these installs them:
   apt    sudo apt-get install $(missing='java maven jupyter browser shellcheck' pip_tried='' && debian_packages | paste -s -d ' ' -)
   dnf    sudo dnf install java-21-openjdk-devel maven python3 dejavu-sans-fonts chromium ShellCheck
   brew   brew install openjdk@21 maven python shellcheck && export JAVA_HOME="\$(brew --prefix openjdk@21)/libexec/openjdk.jdk/Contents/Home"

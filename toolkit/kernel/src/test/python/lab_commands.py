@@ -85,6 +85,10 @@ class Commands(LabCase):
         tested = {name.split("_")[1] for name in dir(Commands) + dir(CostlyCommands) if name.startswith("test_")}
         self.assertEqual({"grade", "test"}, commands - tested)
 
+    def test_setup_leaves_jupyterlab_and_all_modules_ready(self):
+        self.assertIn("takes no options", self.lab("setup", "--all", status=1))
+        self.assertEqual("lab: JupyterLab and the whole toolkit are ready\n", self.lab("setup"))
+
     def test_a_mistyped_command_is_refused(self):
         self.assertIn("unknown command 'rnu'", self.lab("rnu", status=1))
         self.assertIn("site takes no options, got --fast", self.lab("site", "--fast", status=1))

@@ -1,6 +1,7 @@
 """Grapevine as pip installs it, used in another folder: pip_commands.py [TEST ...]
 
-The real installations run with ./lab test --long. FromGit also runs on Windows and macOS, with no package but pip.
+One real installation runs with ./lab test --all, and the others with --long.
+FromGit also runs on Windows and macOS, with no package but pip.
 """
 
 import csv
@@ -330,7 +331,7 @@ class Installed(Case):
         cls.shared["PATH"] = os.pathsep.join(map(str, path))
         subprocess.run([sys.executable, "-m", "venv", cls.top / "venv"], check=True)
         scripts = cls.top / "venv" / ("Scripts" if os.name == "nt" else "bin")
-        subprocess.run([scripts / "python", "-m", "pip", "install", "-q", *requirements], env=cls.shared, check=True)
+        subprocess.run([scripts / "python", "-m", "pip", "install", "-q", *requirements], env={**cls.shared, **quick_java()}, check=True)
         cls.command = [scripts / "grapevine"]
 
     def run_ten_lines(self):
@@ -374,6 +375,13 @@ class WheelSize(unittest.TestCase):
         said = "The wheel needs at most 2 MiB for PyPI, got 3.0; its largest files are large.jar (2.0), small.jar (1.0)"
         self.assertEqual(said, ended.exception.code)
         self.assertFalse(wheel.exists())
+
+
+class FromCheckout(Installed):
+    def test_the_readme_runs_outside_the_checkout(self):
+        self.install(ROOT)
+        self.environment = {**self.shared, **quick_java()}
+        self.run_ten_lines()
 
 
 @long

@@ -1,0 +1,96 @@
+"""What the first commands in a checkout set up, in a copy where Maven, Java and Python are scripts that note their arguments."""
+
+import os
+import re
+import shutil
+import subprocess
+
+from tools import HERE
+
+from . import ProjectTest
+
+ROOT = HERE.parents[1]
+MODULES = ["core", "kernel", "pretrained", "peers", "spark", "studies"]
+PROGRAMS = {
+    "python3": """case $* in
+      *maven_monitor.py*) shift; exec "$@" ;;
+      '-m venv --clear '*) rm -rf "$4"; mkdir -p "$4/bin"; cp "$0" "$4/bin/python"; cp "$0" "$4/bin/jupyter"; echo venv >>calls ;;
+      '-m pip '*) [ ! -e offline ] && echo "${7##*/}" >>calls ;;
+    esac""",
+    "mvn": f"""case $* in *'toolkit/core,toolkit/kernel -Dgrapevine.skipMxnet') set -- core kernel ;; *) set -- {" ".join(MODULES)} ;; esac
+    echo "$# modules" >>calls
+    for module; do
+      mkdir -p toolkit/$module/target/lib
+      name=grapevine-$module
+      for jar in lib/a ${{name%-core}}-1 ${{name%-core}}-1-sources; do touch toolkit/$module/target/$jar.jar; done
+    done""",
+    "java": """case $1 in -version) echo 'openjdk version "17"' ;; *) echo archive >>calls; echo >build/kernel.jsa.new ;; esac""",
+    "javac": "",
+}
+NO_OTHER_SOURCES = "\nfrom_conda() { exit 1; }\nload_allocator() { :; }\n"
+
+
+class FirstRunTest(ProjectTest):
+    def setUp(self):
+        super().setUp()
+        shutil.copy(ROOT / "lab", self.root)
+        for folder in "toolkit/kernel/src/lab", "toolkit/kernel/src/wheel/kernelspec":
+            shutil.copytree(ROOT / folder, self.root / folder)
+        script = "toolkit/kernel/src/lab/kernel.sh"
+        self.write(script, (ROOT / script).read_text("utf-8") + NO_OTHER_SOURCES)
+        self.write("notebooks/quickstart.ipynb")
+        for module in MODULES:
+            self.write(f"toolkit/{module}/pom.xml")
+            self.write(f"toolkit/{module}/src/main/A.java")
+        self.write("pom.xml", "<version>1</version>")
+        for name, text in PROGRAMS.items():
+            (self.root / self.write(f"bin/{name}", f"#!/bin/sh\n{text}\n")).chmod(0o755)
+
+    def lab(self, *arguments, check=True):
+        """What it set up."""
+        self.write("calls")
+        environment = {"PATH": f"{self.root}/bin:{os.defpath}", "HOME": str(self.root / "home")}
+        done = subprocess.run(["./lab", *arguments], cwd=self.root, env=environment, capture_output=True, text=True)
+        self.assertFalse(check and done.returncode, done.stderr)
+        return (self.root / "calls").read_text("utf-8").splitlines()
+
+    def class_path(self):
+        return sorted(re.findall(r"build/lib/grapevine-(\w+)", (self.root / "build/settings/java.args").read_text("utf-8")))
+
+    def test_the_quick_start_sets_up_its_part_and_setup_adds_the_rest_once(self):
+        self.assertEqual(["venv", "nbconvert.txt", "2 modules"], self.lab("run"))
+        self.assertEqual(["kernel"], self.class_path())
+        self.assertEqual([], self.lab("run"))
+        self.assertEqual(["jupyter.txt", "6 modules", "archive"], self.lab("setup"))
+        self.assertEqual([], self.lab() + self.lab("exec", "-") + self.lab("run"))
+
+    def test_the_quick_start_takes_no_module_from_a_kernel_that_had_it(self):
+        self.assertEqual(["venv", "jupyter.txt", "6 modules", "archive"], self.lab())
+        self.write("toolkit/studies/src/main/B.java")
+        self.assertEqual(["6 modules", "archive"], self.lab("run"))
+        self.assertEqual(["kernel", "peers", "pretrained", "studies"], self.class_path())
+
+    def test_another_notebook_gets_all_modules_and_stock_jjava_is_installed_for_it(self):
+        self.assertEqual(["venv", "nbconvert.txt", "6 modules", "archive"], self.lab("run", "mine.ipynb"))
+        self.assertEqual(["jupyter.txt"], self.lab("run", "--kernel=java"))
+
+    def test_an_edited_quick_start_gets_all_modules(self):
+        self.lab("run")
+        self.write("notebooks/quickstart.ipynb", "edited")
+        self.assertIn("6 modules", self.lab("run"))
+
+    def test_a_quick_start_in_the_current_folder_gets_all_modules(self):
+        self.write("quickstart.ipynb")
+        self.assertIn("6 modules", self.lab("run"))
+
+    def test_the_quick_start_still_runs_after_jupyterlab_could_not_be_fetched(self):
+        self.lab("run")
+        self.write("offline")
+        self.lab("setup", check=False)
+        self.assertEqual([], self.lab("run"))
+
+    def test_nbconvert_has_the_versions_that_it_has_beside_jupyterlab(self):
+        lists = (ROOT / f"toolkit/kernel/src/lab/{name}.txt" for name in ("nbconvert", "jupyter"))
+        part, whole = (set(re.findall(r"^([\w-]+)\S*==(\S+)", file.read_text("utf-8"), re.MULTILINE)) for file in lists)
+        self.assertIn("nbconvert", dict(part))
+        self.assertLess(part, whole)
