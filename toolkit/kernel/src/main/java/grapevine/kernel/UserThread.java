@@ -26,6 +26,9 @@ final class UserThread {
     private static final long LOOK_MILLIS = 20;
     private static final long REMINDER_NANOS = 50_000_000;
 
+    /** Code gets so many interrupts before it is stopped, since the whole process may pause for its time of grace. */
+    private static final int FEWEST_INTERRUPTS = 4;
+
     private final Duration timeout;
     private final Cancellation cancellation;
     private Lane lane;
@@ -35,6 +38,7 @@ final class UserThread {
     private boolean timedOut;
     private long interruptedAt;
     private long remindedAt;
+    private int interrupts;
     private long graceFrom;
     private volatile Runnable meanwhile = () -> {};
     private volatile ClassLoader loader = ClassLoader.getSystemClassLoader();
@@ -90,6 +94,7 @@ final class UserThread {
         undelivered = false;
         remindedAt = System.nanoTime();
         if (interruptedAt == 0) interruptedAt = graceFrom = remindedAt;
+        interrupts++;
         lane.thread.interrupt();
         cancellation.cancel();
     }
@@ -124,6 +129,7 @@ final class UserThread {
     private synchronized void enter(Runnable task) {
         lane().thread.setContextClassLoader(loader);
         interruptedAt = 0;
+        interrupts = 0;
         lane.add(task);
     }
 
@@ -170,7 +176,7 @@ final class UserThread {
 
     /** Whether the code must be stopped; after it has initialised a class, it gets another full grace period. */
     private synchronized boolean overdue() {
-        if (interruptedAt == 0 || age(graceFrom) < GRACE.toNanos()) return false;
+        if (interrupts < FEWEST_INTERRUPTS || age(graceFrom) < GRACE.toNanos()) return false;
         boolean initialises = initialises(lane.thread.getStackTrace());
         if (initialises) graceFrom = System.nanoTime();
         return !initialises || age(interruptedAt) > PATIENCE.toNanos();
@@ -179,6 +185,7 @@ final class UserThread {
     /** Interrupts again, since some libraries swallow an interrupt and go on. */
     private synchronized void remind() {
         if (interruptedAt == 0 || age(remindedAt) < REMINDER_NANOS) return;
+        interrupts++;
         remindedAt = System.nanoTime();
         lane.thread.interrupt();
     }

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,6 +39,27 @@ class UserThreadTest {
             return 1;
         }));
         assertFalse(thread.interrupted());
+    }
+
+    /** The waiting thread sleeps, as all threads do in a long collection of garbage. */
+    @Test
+    @Tag("slow")
+    void aPauseOfTheProcessDoesNotUseUpTheTimeThatCodeHasToEnd() {
+        CountDownLatch running = new CountDownLatch(1);
+        thread.begin();
+        thread.meanwhile(() -> {
+            if (running.getCount() > 0 || thread.interrupted()) return;
+            thread.interrupt();
+            LockSupport.parkNanos(UserThread.GRACE.plusMillis(100).toNanos());
+        });
+        assertThrows(
+                InterruptedException.class,
+                () -> thread.call(() -> {
+                    running.countDown();
+                    assertThrows(InterruptedException.class, () -> Thread.sleep(100_000));
+                    Thread.sleep(100_000);
+                    return 1;
+                }));
     }
 
     @Test
