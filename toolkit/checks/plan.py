@@ -50,7 +50,7 @@ class Plan:
 
     def fast(self) -> list[list[Job]]:
         core, *others = self._fast_java()
-        return [[core, self._format("format"), self._notebook("quickstart", QUICK_START), *others]]
+        return [[core, self._format("format"), self._quick_start("quickstart"), *others]]
 
     def rest(self) -> list[list[Job]]:
         return [self._beside_java([self._java(f"{module}-slow", module, "long", f"-Dgroups={SECOND_TIER_TAGS}") for module in MODULES])]
@@ -64,7 +64,7 @@ class Plan:
     def stages(self, names: Sequence[str]) -> list[list[Job]]:
         """These stages, or all without a name. A module's name stands for its tests of both tiers."""
         java = [self._java(module, module, "" if self.long else "long", alone=list(names) == [module]) for module in MODULES]
-        jobs = [*self._beside_java(java), self._format("checks"), self._notebook("notebooks", QUICK_START)]
+        jobs = [*self._beside_java(java), self._format("checks"), self._quick_start("notebooks")]
         if not names:
             return [jobs]
         whole = {job.stage for job in jobs}
@@ -86,7 +86,7 @@ class Plan:
         return [[self._build(modules)], [self._java(module, module, "", *options) for module in modules]]
 
     def _fast_java(self) -> list[Job]:
-        jobs = (self._java(module, module, f"{SECOND_TIER_TAGS},long") for module in MODULES)
+        jobs = (self._java(module, module, f"{SECOND_TIER_TAGS},long", "-Dtest.withoutSpark") for module in MODULES)
         return [replace(job, should_be_fast=True) for job in jobs]
 
     def _beside_java(self, java: Sequence[Job]) -> list[Job]:
@@ -154,12 +154,17 @@ class Plan:
         left_out = {".ipynb_checkpoints", QUICK_START, *([] if self.long else [COSTLY_NOTEBOOK])}
         found = (path.relative_to(folder) for pattern in patterns for path in folder.glob(pattern))
         paths = sorted(found, key=lambda path: (path.parts[0] == "course", path))  # the lessons are short
-        return [self._notebook("notebooks", path.as_posix(), "--solved", folder / path) for path in paths if left_out.isdisjoint(path.parts)]
-
-    def _notebook(self, stage: str, name: str, *arguments: str | Path) -> Job:
         options = " ".join([*FIRST_COMPILER, os.environ.get("JDK_JAVA_OPTIONS", "")])
         environment = {"LAB_STRICT": "yes"} | ({} if self.long else {"JDK_JAVA_OPTIONS": options})
-        return Job(stage, name, [self.root / "lab", "run", *arguments], None, environment)
+        return [
+            Job("notebooks", path.as_posix(), [self.root / "lab", "run", "--solved", folder / path], None, environment)
+            for path in paths
+            if left_out.isdisjoint(path.parts)
+        ]
+
+    def _quick_start(self, stage: str) -> Job:
+        """It computes enough for Java's second compiler to pay off."""
+        return Job(stage, QUICK_START, [self.root / "lab", "run"], None, {"LAB_STRICT": "yes"})
 
     def _python(self, stage: str, name: str) -> Job:
         return self._unittest(stage, name, self.root / "toolkit/kernel/src/test/python" / f"{name}.py")

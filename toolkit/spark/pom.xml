@@ -84,13 +84,6 @@
           <systemPropertyVariables>
             <org.slf4j.simpleLogger.defaultLogLevel>error</org.slf4j.simpleLogger.defaultLogLevel>
           </systemPropertyVariables>
-          <additionalClasspathDependencies>
-            <additionalClasspathDependency>
-              <groupId>org.apache.spark</groupId>
-              <artifactId>spark-core_2.13</artifactId>
-              <version>${spark.version}</version>
-            </additionalClasspathDependency>
-          </additionalClasspathDependencies>
         </configuration>
       </plugin>
       <plugin>
@@ -99,4 +92,33 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The fast tests start no cluster, so ./lab test sets this property and spares them the download. -->
+      <id>cluster-tests</id>
+      <activation>
+        <property>
+          <name>!test.withoutSpark</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <additionalClasspathDependencies>
+                <additionalClasspathDependency>
+                  <groupId>org.apache.spark</groupId>
+                  <artifactId>spark-core_2.13</artifactId>
+                  <version>${spark.version}</version>
+                </additionalClasspathDependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -77,6 +77,7 @@ class ResNetTest {
 
     @ParameterizedTest
     @MethodSource("textbook")
+    @Tag("slow")
     void theParametersAreAsManyAsTheTextbookHas(String model, int classes, int parameters) {
         int[] blocks = model.equals("resNet18") ? new int[] {2, 2, 2, 2} : new int[] {3, 4, 6, 3};
         int expansion = model.equals("resNet18") ? 1 : 4;

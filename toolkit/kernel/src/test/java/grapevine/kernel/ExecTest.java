@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ExecTest {
 
     @TempDir
@@ -55,14 +56,12 @@ class ExecTest {
     }
 
     @Test
-    @Tag("slow")
     void exitEndsTheScript() throws Exception {
         assertEquals(new Ended(0, "1\n", ""), exec("System.out.println(1);\n/exit\nnonsense"));
         assertEquals(new Ended(3, "", ""), exec("/exit 3\n"));
     }
 
     @Test
-    @Tag("slow")
     void systemExitSetsTheStatusOfTheScript() throws Exception {
         assertEquals(
                 new Ended(3, "1\n", ""),
@@ -78,7 +77,6 @@ class ExecTest {
 
     /** Asked of a process of its own, since tests run with assertions switched on everywhere. */
     @Test
-    @Tag("slow")
     void assertsCountInAllThatTheUserWritesAndNotInLibraries() throws Exception {
         TestJar.write(
                 folder.resolve("library.jar"),

@@ -239,6 +239,7 @@ class MavenTest {
     }
 
     @Test
+    @Tag("slow")
     void aRepositoryOverPlainHttpIsRefusedAlsoWhereAPomNamesIt() throws Exception {
         String named =
                 "<repositories><repository><id>old</id><url>http://repository.example/</url></repository></repositories>";

@@ -37,6 +37,7 @@ class NamesakesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"record Point(int x, int y) {}", "class Point {}", "interface Point {}", "enum Point {A}"})
+    @Tag("slow")
     void anImportTakesTheNameOfAnOlderType(String type) {
         value(type);
         value("int kept = 3;");
