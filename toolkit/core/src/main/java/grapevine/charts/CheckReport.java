@@ -4,10 +4,12 @@ import grapevine.core.internal.FailedChecks;
 import grapevine.core.internal.FailedChecks.Entry;
 import java.lang.reflect.Field;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.dflib.jjava.jupyter.channels.ReplyEnvironment;
 import org.dflib.jjava.jupyter.kernel.BaseKernel;
 import org.dflib.jjava.jupyter.kernel.DisplayStream;
@@ -62,13 +64,18 @@ final class CheckReport {
         System.err.flush();
         if (failed.isEmpty() || System.getenv("GRAPEVINE_GRADING") == null) return;
         DisplayData data = new DisplayData();
-        data.putData(
-                MIME_TYPE,
-                failed.stream()
-                        .map(check -> Map.of("calls", calls(check), "scored", check.scored()))
-                        .distinct()
-                        .toList());
+        Map<List<?>, List<Entry>> byOrigin = failed.stream()
+                .collect(Collectors.groupingBy(
+                        check -> List.of(calls(check), check.scored()), LinkedHashMap::new, Collectors.toList()));
+        data.putData(MIME_TYPE, byOrigin.values().stream().map(this::report).toList());
         kernel.getIO().display.display(data);
+    }
+
+    /** What the grader gets for the failures of one check, which a loop may have repeated. */
+    private Map<String, Object> report(List<Entry> repeats) {
+        Entry first = repeats.get(0);
+        List<String> texts = repeats.stream().limit(MOST_SHOWN).map(Entry::text).toList();
+        return Map.of("calls", calls(first), "scored", first.scored(), "texts", texts);
     }
 
     /** Such as " in cell 1, line 2, called from cell 6, line 1"; empty if the kernel does not know. */
