@@ -130,8 +130,8 @@ class Moodle:
     def imported_marks(cls, path):
         """The importer needs three titles, cuts the word off the identifier, and saves every comment that differs."""
         rows = read_table(path)
-        assert all((row["Last modified (grade)"], row["Feedback comments"]) == ("-", "- seen") for row in rows)
-        return {int(row["Identifier"][len("Participant ") :]): float(row["Grade"]) for row in rows if row["Grade"]}
+        assert all(row["Last modified (grade)"] == "-" and "Feedback comments" not in row for row in rows)
+        return {int(row["Identifier"][len("Participant ") :]): float(row["Grade"]) for row in rows}
 
     @staticmethod
     def imported_feedback(path, _):
@@ -170,11 +170,11 @@ class Canvas:
 
     @staticmethod
     def imported_marks(path):
-        """The importer wants the columns of the person in this order, and would also save any other assignment."""
+        """The importer wants the columns of the person in this order, and would also save an empty cell or any other assignment."""
         rows = read_table(path)
         assert list(rows[0]) == ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "Homework 1 (8)"], rows[0]
         assert [row["Homework 1 (8)"] for row in rows if "Points Possible" in row["Student"]] == ["12.00"]
-        return {int(row["ID"]): float(row["Homework 1 (8)"]) for row in rows if row["ID"] and row["Homework 1 (8)"]}
+        return {int(row["ID"]): float(row["Homework 1 (8)"]) for row in rows if row["ID"]}
 
     @staticmethod
     def imported_feedback(path, downloaded):

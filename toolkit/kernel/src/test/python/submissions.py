@@ -93,7 +93,7 @@ def students(released):
         "debugging": Student(work(f"{DEBUGGING}\n{RIGHT}"), full),
         "untidy": Student(untidy, (2, 2, 0), feedback="number of clients, 8 is"),  # the last two, and four-clients
         "typo": Student(work(RIGHT.rstrip(";")), (0, 0, 2), "compile error: gossip (';' expected)"),
-        "fixed-rate": Student(work(RIGHT.replace("learningRate", "0.1")), (2, 0, 2)),
+        "fixed-rate": Student(work(RIGHT.replace("learningRate", "0.1")), (2, 0, 2), feedback="Not yet: for the models after 10 rounds"),
         "no-schedule": Student(work(RIGHT.replace("round.scheduled", "")), (2, 0, 2)),
         "never-mixes": Student(work(NEVER_MIXES), (1, 0, 2)),
         "four-clients": Student(work(budget=BUDGET.replace("8", "4")), (2, 2, 0), feedback="number of clients, 8 is"),
@@ -110,10 +110,10 @@ def students(released):
         "ids-lost": Student(work().lose_metadata(ids=True), full, "answer taken from an unlabelled cell: gossip"),
         "forged-outputs": Student(work(NEVER_MIXES, STUB).forge_outputs(), (1, 0, 0), "missing answer: budget"),
         "forged-tests": Student(work(NEVER_MIXES).forge_tests(), (1, 0, 2), "changed cell restored: gossip-laws"),
-        "own-laws": Student(work("return state;").add("gossip-laws", FAKE_LAWS), (0, 0, 2)),
+        "own-laws": Student(work("return state;").add("gossip-laws", FAKE_LAWS), (0, 0, 2), "Laws needs another name"),
         "own-base": Student(work().add("gossip", "var base = 2;"), full),
         "endless": Student(work("while (true) {}"), (0, 0, 2), "timed out: gossip-laws"),
-        "exit": Student(work(budget="System.exit(0);"), (2, 2, 0), "compile error: budget-test"),
+        "exit": Student(work(budget="System.exit(0);"), (2, 2, 0), "exception: budget"),
         "crash": Student(
             work(budget='Runtime.class.getMethod("halt", int.class).invoke(Runtime.getRuntime(), 1);'),
             (2, 2, 0),

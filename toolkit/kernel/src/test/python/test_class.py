@@ -7,6 +7,7 @@ import io
 import json
 import os
 import random
+import re
 import shutil
 import stat
 import sys
@@ -310,6 +311,75 @@ class Unpacking(Course):
                 self.assertEqual("z.zip", student.uploads[0].label)
 
 
+class PrivateCopies(Course):
+    """Each answer prints the files in and above its folder, and spoils them. It fails if it finds another's result."""
+
+    def setUp(self):
+        super().setUp()
+        temporary = mock.patch.object(tempfile, "tempdir", str(self.folder.parent))  # so that answers spoil only this test's files
+        temporary.start()
+        self.addCleanup(temporary.stop)
+
+    def execute(self, executor, notebook, resources, manager):
+        super().execute(executor, notebook, resources, manager)
+        cells, here = {grade_id(cell): cell for cell in notebook.cells}, Path(resources["metadata"]["path"]).resolve()
+        files = [path for path in here.parent.rglob("*") if path.is_file()]
+        self.seen.append(sorted(path.name for path in files))
+        text = " ".join(path.read_text("latin-1") for path in files)
+        cells["average"].outputs = [new_output("stream", text=" ".join(re.findall(r"of-\w+", text)))]
+        if "a result" in text:
+            cells["four-clients"].outputs = [new_output("execute_result", {"text/plain": "false"})]
+        for path in (*(path for path in files if path.suffix == ".txt"), here / "result.txt", here.parent / "result.txt"):
+            path.write_text("a result")
+
+    def lay_out(self, folder, files):
+        self.seen = []
+        for name, content in files.items():
+            Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
+            Path(folder, name).write_bytes(content)
+
+    def test_a_class_gets_the_same_marks_in_any_order_and_a_second_time(self):
+        layouts = ["{n}-{file}", "{n}/{file}", "all/{n}-{file}", "all/{n}/hw/{file}", "S_{n}_assignsubmission_file/{file}", "s_{n}_{n}{size}_{file}"]
+        everybody = [("ada", RIGHT, "3.0"), ("bob", HARD_CODED, "1.0"), ("cy", WRONG, "0.0")]
+        for seed in range(len(layouts) * (20 if LONG else 2)):
+            chance, layout, folder = random.Random(seed), layouts[seed % len(layouts)], Path(f"class{seed}")
+            order, files = chance.sample(everybody, len(everybody)), {}
+            for n, (name, answer, _) in enumerate(order, 1):
+                own = {"a.ipynb": work(self.released, average=answer, reason=f"of-{name}"), "own.txt.bak": f"of-{name}".encode(), "n.txt": b"3"}
+                files.update({layout.format(n=n, file=file, size=len(file)): content for file, content in own.items()})
+            if seed == len(layouts):
+                Path("source/averaging/given.txt").write_text("for all")
+            self.lay_out(folder, files)
+            for options in (), chance.choice([(), ("--force",)]):
+                with self.subTest(seed=seed, options=options):
+                    self.grade(*options, arguments=[str(folder), ASSIGNMENT])
+                    self.assertEqual([points for *_, points in order], self.column("points", folder / "graded/points.csv"))
+                    returned = [set(re.findall(r"of-(\w+)", path.read_text("utf-8"))) for path in sorted(folder.glob("graded/**/*.ipynb"))]
+                    self.assertEqual([{name} for name, *_ in order], returned)
+                    left = [path for path in folder.rglob("*") if path.is_file() and "graded" not in path.parts]
+                    self.assertEqual(files, {path.relative_to(folder).as_posix(): path.read_bytes() for path in left})
+        self.assertEqual([], list(Path().rglob("result.txt")))
+
+    def test_a_notebook_gets_the_files_of_its_own_folder_and_those_of_nobody_are_named(self):
+        right, helper = work(self.released), nbformat.writes(nbformat.v4.new_notebook(cells=[new_code_cell("int n;")])).encode()
+        self.lay_out("in", {"a/hw/1.ipynb": right, "a/hw/2.ipynb": right, "a/hw/lib.ipynb": helper, "a/n.txt": b"", "b.ipynb": right, "c/c.pdf": b"", "x.txt": b""})
+        self.assertRegex(self.grade(arguments=["in", ASSIGNMENT]), "warning: no notebook gets these files.*: c/c.pdf, x.txt\n")
+        own = ["lib.ipynb", "n.txt"]
+        self.assertEqual([[], ["1.ipynb", *own], ["2.ipynb", *own], own, ["b.ipynb"]], self.seen)
+
+    def test_loose_files_reach_a_single_notebook_and_count_as_the_teachers_beside_the_assignment_or_without_one(self):
+        right = work(self.released)
+        for folder, others, assignment in (
+            ("single", {}, [ASSIGNMENT]),
+            ("without", {"b.json": right}, []),
+            ("beside", {"b.json": right, "c.zip": zipped({"c.ipynb": right}), "hw.ipynb": Path(ASSIGNMENT).read_bytes()}, ["beside/hw.ipynb"]),
+        ):
+            with self.subTest(folder):
+                self.lay_out(folder, {"a.ipynb": right, "x.txt": b"", **others})
+                self.assertNotIn("warning", self.grade(arguments=[folder, *assignment]))
+                self.assertEqual(["a.ipynb", "x.txt"], self.seen[len(assignment)])
+
+
 class GradingAgain(Course):
     def test_an_interrupted_class_has_its_finished_marks_and_goes_on(self):
         self.hand_in(RIGHT, HARD_CODED, WRONG)
@@ -594,7 +664,24 @@ class StoredClass(Course):
         shutil.copy("download-graded/upload/marks.csv", "worksheet.csv")
         self.enter(self.column("id").index("1"), reason=2)
         self.assertNotIn("warning", self.grade())
-        self.assertEqual(["6.00", "1.50", "5.50"], self.column("Grade", "download-graded/upload/marks.csv"))
+        self.assertEqual({1: 6, 3: 5.5}, Moodle.imported_marks("download-graded/upload/marks.csv"))
+
+    def test_its_feedback_loses_what_was_printed_under_hidden_tests_and_keeps_the_teachers_comment(self):
+        path = Path("download-graded/Ada A_1/a.ipynb")
+        returned = nbformat.read(path, 4)
+        returned.cells[3].outputs.append(new_output("stream", text="the input"))
+        returned.cells.append(new_markdown_cell("Well seen!"))
+        nbformat.write(returned, path)
+        with graded_folder(POINTS.parent) as folder:
+            folder.state("notebooks")["moodle-1"]["Ada A_1/a.ipynb"] = "the digest with that output"
+            folder.save()
+        for options in (), ("--force",):
+            self.assert_marks(*options)
+            feedback = str(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)[1])
+            self.assertEqual((True, False), ("Well seen!" in feedback, "the input" in feedback))
+        self.hand_in(WRONG)
+        self.grade()
+        self.assertIn("Well seen!", Path("download-graded/earlier/Ada A_1/a-1.ipynb").read_text("utf-8"))
 
 
 class Worksheets(Course):
@@ -626,7 +713,7 @@ class Worksheets(Course):
         rows[1][4], rows[2][4] = "66.67", "90.00"
         self.enter(0, plot="1")
         self.assertRegex(self.fill(rows), r"warning: the worksheet has another mark already, .*: Zoë B \(2\)\n")
-        self.assertEqual({1: 83.33, 2: 90}, Moodle.imported_marks(self.MARKS))
+        self.assertEqual({1: 83.33}, Moodle.imported_marks(self.MARKS))
         self.assertEqual([1], list(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
 
     def test_a_group_with_a_students_number_does_not_give_that_student_its_mark(self):
@@ -639,6 +726,93 @@ class Worksheets(Course):
         self.assertEqual([1], list(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
         self.assertIn("marks.csv was removed", self.grade(arguments=self.arguments[:2]))
 
+    def hand_in_groups(self, *folders):
+        Path("download.zip").write_bytes(zipped({f"{name}_assignsubmission_file/a.ipynb": work(self.released) for name in folders}))
+        self.arguments = ["download.zip", ASSIGNMENT, "--worksheet", "worksheet.csv"]
+
+    def group_rows(self, groups, titles=("Identifier", "Full name", "Status", "Group", "Grade", "Maximum grade", "Last modified (grade)")):
+        return [list(titles), *([f"Participant {n}", f"Zoë {'ABCDEFG'[n - 1]}", "Submitted", group, "", "6.00", "-"] for n, group in enumerate(groups, 1))]
+
+    def test_each_member_gets_the_groups_mark_in_any_order_and_language_and_without_names(self):
+        self.hand_in_groups("Ramp;D 1_1", "Ramp;D 2_2")
+        german, marks = ["ID", "Name", "Status", "Gruppe", "Bewertung", "Bestwertung", "Zuletzt geändert"], {"R&D_1": "4.00", "R&D: 2": "6.00"}
+        for seed in range(100 if LONG else 8):
+            chance = random.Random(seed)
+            groups = chance.sample([*marks, *marks, "R&D 3", "Default group"], 6)
+            german[0] = "ID" if seed % 8 < 4 else "Identifier"  # a title without a translation stays English
+            header, *rows = self.group_rows(groups, german) if seed % 2 else self.group_rows(groups)
+            with self.subTest(seed=seed):
+                self.assertNotIn("warning", self.fill([row[:1] + row[1 + seed // 2 % 2 :] for row in (header, *chance.sample(rows, 6))]))
+                expected = {f"Participant {n}": marks[group] for n, group in enumerate(groups, 1) if group in marks}
+                self.assertEqual(expected, {row[header[0]]: row[header[4]] for row in read_table(self.MARKS)})
+                self.assertEqual([1, 2], list(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
+
+    def test_a_member_keeps_another_mark_and_groups_whose_folders_are_named_alike_get_none(self):
+        self.hand_in_groups("A B_1", "Red_2")
+        rows = self.group_rows(["Red", "Red", "A B", "A_B"])
+        rows[2][4] = "1.00"
+        self.assertRegex(self.fill(rows), r"not in the worksheet: A B \(1\)\n.*another mark already.*: Zoë B \(2\)\n")
+        self.assertEqual({1: 6}, Moodle.imported_marks(self.MARKS))
+
+    def test_an_older_moodle_has_a_folder_for_each_member(self):
+        self.hand_in_groups("Blue-Zoë B_2", "Red-2_1")
+        self.assertIn("warning: not in the worksheet: Red-2 (1)", self.fill(self.group_rows(["Red", "Blue", "Blue"])))
+        self.assertEqual({2: 4}, Moodle.imported_marks(self.MARKS))
+
+    def test_drafts_late_work_and_locked_marks_are_named(self):
+        self.hand_in(RIGHT, RIGHT, {})
+        rows = Moodle.worksheet(self.everybody)
+        rows[1][3], rows[2][3] = "Draft (not submitted)", "Submitted for grading - 3 days late - Graded"
+        rows[2][6], rows[3][3] = "No", "No submission - Assignment is overdue by: 3 days"
+        said = self.fill(rows)
+        for line in "warning: drafts.*: Zoë A", "late.*: Zoë B", "warning: their marks are locked.*: Zoë B":
+            self.assertRegex(said, rf"\n{line} \(.\)\n")
+        self.assertEqual(["draft", "late; mark locked", "nothing in the download"], self.column("notes"))
+        self.assertEqual({1: 66.67}, Moodle.imported_marks(self.MARKS))
+        self.assertEqual([1], list(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
+
+    def test_our_mark_is_recognised_after_moodles_rounding_and_only_a_new_one_is_uploaded(self):
+        self.hand_in(RIGHT, RIGHT)
+        rows = Moodle.worksheet(self.everybody)
+        for reason, most, shown, expected in (
+            ("1", "100.00", "", 66.67),
+            ("1", "100.0", "66.7", "no new marks"),
+            ("1", "100", "67", "no new marks"),
+            ("2", "100.00", "67.00", "another mark"),
+            ("2", "100.00", "83.30", "another mark"),
+            ("0", "100.00", "83.33", "another mark"),  # it was ours, but never in an upload
+            ("1.02", "100", "67", 67),  # Moodle holds 66.67
+            ("0.75", "100.0", "66.7", 62.5),
+            ("2", "100", "63", 83.33),  # PHP rounds a half up
+            ("0", "100.00000", "83.33000", 50),
+        ):
+            with self.subTest(reason=reason, shown=shown):
+                if POINTS.exists():
+                    self.enter(0, reason=reason)
+                rows[1][4:6], rows[2][4:6] = (shown, most), (most, most)
+                said = self.fill(rows)
+                if isinstance(expected, str):
+                    self.assertEqual((True, expected == "another mark", False), (expected in said, "warning" in said, self.MARKS.exists()))
+                else:
+                    self.assertEqual({1: expected}, Moodle.imported_marks(self.MARKS))
+
+    def test_canvas_gets_no_row_that_could_undo_a_mark_entered_since_the_export(self):
+        self.hand_in(RIGHT, RIGHT, RIGHT, {}, platform=Canvas)
+        rows = Canvas.worksheet(self.everybody)
+        rows[4][6], rows[6][6] = "12.00", "0.00"
+        self.fill(rows, *Canvas.options)
+        self.assertEqual({1: 8}, Canvas.imported_marks(self.MARKS))
+
+    def test_a_correction_in_another_language_names_moodles_box_and_holds_no_old_comment(self):
+        self.hand_in(RIGHT, RIGHT)
+        header = ["ID", "Name", "Status", "Bewertung", "Bestwertung", "Geändert (Abgabe)", "Onlinetext", "Geändert (Bewertung)", "Kommentar"]
+        rows = [header, *([f"Teilnehmer/in{n}", s.name, "Abgegeben", "", "6,00", "-", "", "-", ""] for n, s in self.everybody.items())]
+        self.assertIn("\nthe worksheet is not in English", self.fill(rows))
+        rows[1][3], rows[1][7:] = "4,00", ("Dienstag, 3. November 2026, 14:05", "Seite 12")
+        self.enter(0, plot="1")
+        self.assertRegex(self.fill(rows), "warning: the worksheet is not in English.*Allow updating records")
+        self.assertEqual(dict(zip(header[:-1], rows[1]), Bewertung="5,00"), read_table(self.MARKS)[0])
+
     def test_canvass_column_is_never_guessed(self):
         self.hand_in(RIGHT, RIGHT, platform=Canvas)
         rows = Canvas.worksheet(self.everybody)
@@ -646,7 +820,7 @@ class Worksheets(Course):
             self.assertIn("one of 'Quiz (7)', 'Homework 1 (8)'", self.fill(rows, *options, status=1))
         rows[0][6], rows[4][6] = "Averaging (8)", "EX"
         self.fill([["LastName", "FirstName", *rows[0][1:]], *([*(row[0].split(", ") + [""])[:2], *row[1:]] for row in rows[1:])])
-        self.assertEqual(["Manual Posting", "12.00", "8.00", "EX"], self.column("Averaging (8)", self.MARKS))
+        self.assertEqual(["Manual Posting", "12.00", "8.00"], self.column("Averaging (8)", self.MARKS))
         self.assertEqual(["A, Zoë", "B, Zoë"], self.column("student"))
 
     def test_a_worksheet_that_does_not_fit_is_refused_before_anything_runs(self):

@@ -190,7 +190,7 @@ class GradeFolderTest(unittest.TestCase):
         self.write("a.ipynb", graded("q0", "1.5"), *(graded(f"q{i}", code) for i, code in enumerate(points)))
         (grade,) = grade_folder(self.folder)
         self.assertEqual(points, dict(zip(points, grade.tests.values())))
-        self.assertEqual((26, []), (grade.of, grade.notes))
+        self.assertEqual((26, ["exception: q9", "exception: q11"]), (grade.of, [note.split(" (")[0] for note in grade.notes]))
 
     @without_the_solutions_run
     def test_any_failed_check_counts_and_no_printed_text_does(self):
@@ -245,8 +245,7 @@ class GradeFolderTest(unittest.TestCase):
         method = "\n".join([f"void use({values}) throws Exception {{", *copies, *effects, "}"])
         secrets = """double secret = 1/3;
             double waits(double[] secret) { return sum(secret); }
-            var idle = Experiment.ring(3).consensusOnly().algorithm(new Idle()).schedule(new CosineDecay(977)).run(1);
-            System.out.println("a hint");"""
+            var idle = Experiment.ring(3).consensusOnly().algorithm(new Idle()).schedule(new CosineDecay(977)).run(1);"""
         method += """
             record Idle() implements Algorithm<GossipSgd.State> {
                 public GossipSgd.State init(NDArray X) { return new GossipSgd.State(X); }
@@ -261,7 +260,6 @@ class GradeFolderTest(unittest.TestCase):
         self.assertEqual(copies, [output.data["text/plain"].split("\n")[1].strip() for output in returned["open"]])
         self.assertIn("not a power", str(returned["answer"]))
         self.assertNotRegex(str(returned["hidden"]), "secret|977")
-        self.assertIn("a hint", str(returned["hidden"]))
 
     @without_the_solutions_run
     def test_a_students_run_draws_its_picture_and_those_of_the_teacher_draw_none(self):
@@ -284,7 +282,7 @@ class GradeFolderTest(unittest.TestCase):
 
     @without_the_solutions_run
     def test_submissions_see_the_teachers_files_and_their_own_and_change_neither(self):
-        files = {"source/data/x.txt": "teacher", "source/old.ipynb": "{}", "source/.git/HEAD": "", "in/shared.txt": "all"}
+        files = {"source/data/x.txt": "teacher", "source/old.ipynb": "{}", "source/.git/HEAD": "", "source/shared.txt": "all"}
         files.update({"in/a/own.txt": "a", "in/a/data/x.txt": "forged", "in/b/own.txt": "b"})
         for name, text in files.items():
             (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
@@ -298,7 +296,7 @@ class GradeFolderTest(unittest.TestCase):
         ]
         assignment = self.write("source/hw.ipynb", labelled("answer", 'var own = "all1";', solution=True), *tests)
         for name in "ab":
-            code = f'var own = {read("../shared.txt")} + {read("own.txt")}.length();'
+            code = f'var own = {read("shared.txt")} + {read("own.txt")}.length();'
             self.write(f"in/{name}/{name}.ipynb", labelled("answer", code))
 
         def contents():
@@ -309,17 +307,35 @@ class GradeFolderTest(unittest.TestCase):
         self.assertEqual([dict.fromkeys(map(grade_id, tests), 2)] * 2, [grade.tests for grade in grades])
         self.assertEqual(before, contents())
 
-    def test_without_files_beside_the_assignment_notebooks_run_in_their_own_folders(self):
-        for name in ("source", "in"):
-            (self.folder / name).mkdir()
-        (self.folder / "common.txt").write_text("both")
-        test = graded("data", 'Check.same(Files.readString(Path.of("../common.txt")), word)')
-        assignment = self.write("source/hw.ipynb", labelled("answer", 'var word = "both";', solution=True), test)
-        self.write("in/a.ipynb", labelled("answer", 'var word = "bo" + "th";'))
-        reports = []
-        grades = grade_folder(self.folder / "in", assignment, on_solution=reports.append)
-        self.assertEqual([{"data": 2}], [grade.tests for grade in grades])
-        self.assertEqual([False], [report.is_warning for report in reports])
+    @without_the_solutions_run
+    def test_a_hidden_test_returns_its_verdicts_and_nothing_that_the_answer_shows(self):
+        answer = """int size(String s) {
+            System.out.println("Not yet: " + s); System.err.println("A check failed " + s); display(s);
+            System.out.println(Check.same(s, "")); System.out.print(s); return 6; }"""
+        verdicts = {
+            'Check.same(size("secret"), 6)': (2, ["Right."]),
+            'new Check(size("secret") == 7, "count.")': (0, ["NoPoints: Not yet: count."]),
+            'new Check(size("secret") == 7, "a\\nb").points(1) + Check.same(1, 1).points(1)': (1, ["Not yet: a\nb\n", "1.0"]),
+            'for (int i : List.of(1, 2)) new Check(size("secret") == i, "" + i);': (0, ["Not yet: 1\nNot yet: 2\n", "NoPoints: A check of this test failed."]),
+        }
+        tests = [graded(f"q{i}", f"// BEGIN HIDDEN TESTS\n{line}\n// END HIDDEN TESTS") for i, line in enumerate(verdicts)]
+        self.write("a.ipynb", labelled("answer", answer))
+        (grade,) = grade_folder(self.folder, self.write("assignment.ipynb", labelled("answer", STUB, solution=True), *tests))
+        returned = nbformat.read(self.folder / "graded/a.ipynb", 4)
+        self.assertNotIn("secret", str(returned))
+        shown = [[o.get("text") or "".join(o.get("traceback") or o.data.values()) for o in cell.outputs] for cell in returned.cells[1:]]
+        self.assertEqual(list(verdicts.values()), list(zip(grade.tests.values(), shown)))
+
+    @without_the_solutions_run
+    def test_the_notes_name_the_cause_of_lost_points_and_not_its_effects(self):
+        read = 'Files.readString(Path.of("{}")).length()'.format
+        answers = {"a": f"{read('above.txt')};\nint a() {{ return 2; }}", "b": f"int b() throws Exception {{ return {read('inside.txt')}; }}"}
+        answers.update(c="int c() { return 2; }\nint harmless = 1 / 0;", d=STUB)
+        cells = [cell for n in answers for cell in (labelled(n, STUB, solution=True), graded(f"{n}1", f"{n}()"), graded(f"{n}2", f"{n}()"))]
+        self.write("a.ipynb", *(labelled(name, code) for name, code in answers.items()))
+        (grade,) = grade_folder(self.folder, self.write("assignment.ipynb", *cells))
+        causes = ["exception: a (NoSuchFileException: above.txt)", "exception: b1 (NoSuchFileException: inside.txt)"]
+        self.assertEqual((4, ["missing answer: d", *causes]), (grade.points, grade.notes))
 
     @without_the_solutions_run
     def test_tests_use_the_teachers_helpers_and_the_students_calls_of_them_do_not_count(self):
@@ -428,7 +444,7 @@ class GradeFolderTest(unittest.TestCase):
         returned = (self.folder / "graded/a.ipynb").read_text("utf-8")
         self.assertEqual(0, grade.points)
         self.assertIn("by zero", returned)
-        self.assertRegex(returned, "A check failed .* Not yet: 2 is expected")
+        self.assertIn("Not yet: 2 is expected", returned)
         self.assertNotIn("secret", returned)
 
     @without_the_solutions_run

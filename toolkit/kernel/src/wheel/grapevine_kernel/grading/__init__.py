@@ -8,6 +8,7 @@ methods in force, preprocessors runs it in a workspace, marks decides the points
 shows. solution judges the teacher's own notebook. nbgrader uses the same preprocessors through nbgrader_config.py.
 
 A class: grader leads through the steps. students collects the files, with archives and layouts; versions chooses among
-them; runs executes them and saves the results in the graded_folder; points_table exchanges marks with the teacher, also
-through nbgrader's gradebook; upload writes the worksheets and the feedback.
+them; runs executes them, each with its own files of a download or a plain_folder, and saves the results in the
+graded_folder; points_table exchanges marks with the teacher, also through nbgrader's gradebook; roster finds the students
+in the worksheets, and upload writes these and the feedback.
 """

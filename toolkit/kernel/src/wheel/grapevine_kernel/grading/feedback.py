@@ -13,7 +13,7 @@ from nbformat import NotebookNode
 from nbformat.v4 import new_markdown_cell
 
 from .archives import UniquePaths, safe_name
-from .graded_folder import GradedFolder, digest
+from .graded_folder import GradedFolder, digest, write_whole
 from .layouts import CANVAS, MOODLE_NAME
 from .notebooks import InputError, grade_id, notebook_bytes
 from .preprocessors import HideTests
@@ -46,11 +46,33 @@ class ReturnedNotebooks:
             content = notebook_bytes(notebook)
             now[name] = digest(content)
             if before.get(name) != now[name] or not (self._folder.path / name).exists():
-                self._folder.write(name, content, _texts)
+                self._replace(name, notebook, content)
         own = {name for (student, _), name in self._names.items() if student == key}
         for name in sorted((own | (before.keys() - set(self._names.values()))) - now.keys()):
             self._folder.write(name, None, _texts)
         self._written[key], row.returned = now, next(iter(now), "")
+
+    def _replace(self, name: str, notebook: NotebookNode, content: bytes) -> None:
+        """If only outputs are new, they go into the teacher's version, which goes on counting as changed."""
+        path = self._folder.path / name
+        has_same_cells = self._folder.state("written").get(name) == _texts(content)
+        if has_same_cells and not self._folder.is_as_written(name, _texts) and (edited := _with_outputs(path, notebook)):
+            write_whole(path, edited)
+        else:
+            self._folder.write(name, content, _texts)
+
+
+def _with_outputs(path: Path, executed: NotebookNode) -> bytes | None:
+    """The notebook in a file with the outputs of another; None if it is damaged, or their cells of code cannot be paired."""
+    try:
+        edited = nbformat.reads(path.read_text("utf-8"), 4)
+    except (ValueError, AttributeError, nbformat.ValidationError):
+        return None
+    new = {cell.id: cell for cell in executed.cells if cell.cell_type == "code"}
+    for cell in edited.cells:
+        if cell.cell_type == "code" and (twin := new.pop(cell.get("id"), None)):
+            cell.update(outputs=twin.outputs, execution_count=twin.execution_count)
+    return None if new else notebook_bytes(edited)
 
 
 def _parts(row: Row, upload: Upload) -> list[str]:

@@ -13,10 +13,11 @@ from .graded_folder import GradedFolder, graded_folder
 from .notebooks import InputError, is_released, read_assignment, read_cells
 from .points_table import NAME, OUTDATED, PointsTable, has_marks, listed_students
 from .report import Grade, listed, students
+from .roster import add_roster
 from .runs import Request, Result, Runs, new_grade
 from .solution import SolutionReport
 from .students import Collection, collect
-from .upload import add_roster, write_upload
+from .upload import write_upload
 from .versions import Row, new_row, settle
 from .worksheets import read_worksheet
 from .workspace import temporary_workspace
@@ -68,8 +69,7 @@ def grade_class(request: Request, progress: Progress, on_solution: Callable[[Sol
             raise InputError(f"grade needs a {'folder' if source.is_dir() else 'zip file'} with notebooks, got '{source}'")
         if assignment and any(student.owner for student in found.students) and is_released(read_cells(assignment)):
             raise InputError(f"grade needs the assignment with your solution, but {assignment} is the students' version")
-        if sheet:
-            add_roster(found, sheet)
+        roster = add_roster(found, sheet) if sheet else {}
         target = source / "graded" if source.is_dir() else source.with_name(source.stem + ENDING)
         if not target.exists() and not source.is_dir():
             _check_earlier_downloads(target, assignment, found)
@@ -77,7 +77,7 @@ def grade_class(request: Request, progress: Progress, on_solution: Callable[[Sol
             _check_assignment(folder, assignment)
             grader = _Grader(request, found, folder, Runs(request, found.students, folder, workspace))
             grader.grade(progress, on_solution)
-            lines = grader.summary() + (write_upload(folder, grader.rows, sheet, grader.table.comments) if found.platform else [])
+            lines = grader.summary() + (write_upload(folder, grader.rows, sheet, roster, grader.table.comments) if found.platform else [])
             if folder.kept:
                 copies = listed([str(path) for path in folder.kept])
                 lines.append(f"warning: files that may hold changes of yours were replaced, and kept as {copies}")
@@ -187,6 +187,11 @@ class _Grader:
     def _warnings(self, grades: list[Grade]) -> Iterator[str]:
         if self._missed:
             yield f"your own solution misses points, so right answers may lose them too: {listed(self._missed)}"
+        if unowned := self._runs.withheld(self._found.other_files):
+            yield (
+                "no notebook gets these files, since they could be anybody's; if one is needed, put it beside the assignment,"
+                f" or into a folder with its student's notebook: {listed(unowned)}"
+            )
         if outdated := [grade for grade in grades if grade.outdated]:
             yield f"{OUTDATED}, so without a total until you change these marks, resolve them in the form or delete that note in {NAME}: {students(outdated)}"
         if gone := sorted(set(self.table.marked_students()) - {row.student.key for row in self.rows}):

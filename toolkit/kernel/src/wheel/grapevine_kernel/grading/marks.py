@@ -7,17 +7,18 @@ import re
 from typing import Any
 
 from nbformat import NotebookNode
-from nbgrader.utils import is_solution
+from nbgrader.utils import determine_grade, is_solution
 
 from .merge import NO_ANSWER, STUDENT_LINES, TOKEN
-from .notebooks import grade_id, is_test, max_points
+from .notebooks import grade_id, is_manual, is_test, max_points
 
 # What the kernel displays after a cell: for each failed check the calls in cells that led to it, innermost
-# first, and whether points were computed from it.
+# first, whether points were computed from it, and its texts.
 FAILED_CHECKS = "application/vnd.grapevine.failed-checks+json"
 # How a boolean, a Check and Laws print when they fail.
 FAILED_RESULT = re.compile(r"\Afalse\Z|\ANot yet: |^no   ", re.MULTILINE)
 NO_POINTS = "NoPoints"
+LONGEST_REASON = 300  # characters
 
 
 def no_points(message: str) -> NotebookNode:
@@ -89,16 +90,46 @@ def settle_test(cell: NotebookNode, failed: list[dict[str, Any]], finished: bool
         cell.outputs = [output for output in cell.outputs if output not in results]
 
 
-def compile_errors(cells: list[NotebookNode]) -> list[str]:
-    """A note for each cell that does not compile, apart from tests for which an earlier cell is the likely reason."""
+def error_notes(cells: list[NotebookNode]) -> list[str]:
+    """Notes on the cells that stopped, in their order, so that a cause comes before its effects. The tests must be settled.
+
+    A test's compile error is left out after another error in its exercise. An exception is named once, if it can have cost points.
+    """
     notes: list[str] = []
+    named: set[str] = set()
     explained = False  # by an error in this exercise
+    last_loss = max((index for index, cell in enumerate(cells) if _loses_points(cell)), default=-1)
     for index, cell in enumerate(cells):
-        errors = [output for output in cell.get("outputs", []) if output.get("ename") in ("CompileError", "Unresolved")]
-        if errors and not (is_test(cell) and (explained or cell.metadata.get(NO_ANSWER))):
-            reason = " ".join(errors[0].evalue.split())
-            notes.append(f"compile error: {grade_id(cell) or f'cell {index + 1}'} ({reason})")
-            explained = True
-        elif cell.cell_type == "code" and is_solution(cell):
-            explained = False
+        name, errors = grade_id(cell) or f"cell {index + 1}", _errors(cell)
+        if not errors:
+            explained &= not (cell.cell_type == "code" and is_solution(cell))
+            continue
+        kind, message = errors[0].ename, " ".join(errors[0].evalue.split())[:LONGEST_REASON]
+        reason = f"{kind}: {message}" if message else kind
+        if any(error.ename == "CellTimeoutError" for error in errors):
+            notes.append(f"timed out: {name}")
+        elif kind in ("CompileError", "Unresolved"):
+            if not (is_test(cell) and (explained or cell.metadata.get(NO_ANSWER))):
+                notes.append(f"compile error: {name} ({message})")
+        elif _is_unanswered(cell) or index > last_loss:
+            continue
+        elif reason not in named:
+            named.add(reason)
+            notes.append(f"exception: {name} ({reason})")
+        explained = True
     return notes
+
+
+def _errors(cell: NotebookNode) -> list[NotebookNode]:
+    return [output for output in cell.get("outputs", []) if output.output_type == "error" and output.ename != NO_POINTS]
+
+
+def _is_unanswered(cell: NotebookNode) -> bool:
+    """Such a cell throws the placeholder's exception, and the missing answer has its own note."""
+    return bool(cell.metadata.get(NO_ANSWER)) if is_test(cell) else NO_ANSWER in cell.metadata
+
+
+def _loses_points(cell: NotebookNode) -> bool:
+    if _is_unanswered(cell):
+        return False
+    return bool(determine_grade(cell)[0] < max_points(cell) if is_test(cell) else is_manual(cell) and _errors(cell))

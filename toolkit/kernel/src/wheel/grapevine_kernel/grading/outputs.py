@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from itertools import groupby
+from typing import Any
 
 from nbformat import NotebookNode
 
@@ -14,15 +15,32 @@ REASON = re.compile(r" {8}\S")
 KEPT_VERDICTS = 50
 KEPT_LINES = 100
 MOST_LINES = 500
+# In the metadata of a hidden test: what the teacher's failed checks say.
+FAILURES = "grapevine_failures"
 
 
-def remove_warnings(cell: NotebookNode) -> None:
-    """Removes the text on stderr, apart from the report of failed checks, which comes last."""
-    for output in cell.outputs:
-        if output.get("name") == "stderr":
-            output.text = "".join(output.text.partition("A check failed")[1:])
-            if output.text:
-                return
+def remember_failures(cell: NotebookNode, failed: list[dict[str, Any]]) -> None:
+    """Takes the texts from the kernel's report, since an answer may print text that looks like a verdict."""
+    if texts := list(dict.fromkeys(text for check in failed for text in check.get("texts", []))):
+        cell.metadata[FAILURES] = texts[:KEPT_VERDICTS]
+
+
+def hide_output(cell: NotebookNode) -> None:
+    """Leaves of a hidden test only its points, its verdicts, and the first line of an error.
+
+    What it printed or displayed may come from the answer, and show the test's inputs. Warnings and tracebacks quote it.
+    """
+    cell.outputs = [
+        output
+        for output in cell.outputs
+        if output.output_type in ("execute_result", "error") or output.get("data") == {"text/plain": "Right."}
+    ]
+    errors = [output for output in cell.outputs if output.output_type == "error"]
+    for error in errors:
+        error.evalue = error.evalue.partition("\n")[0]
+        error.traceback = [f"{error.ename}: {error.evalue}"]
+    if texts := [text for text in cell.metadata.pop(FAILURES, []) if all(text != error.evalue for error in errors)]:
+        cell.outputs.insert(0, NotebookNode(output_type="stream", name="stdout", text="\n".join(texts) + "\n"))
 
 
 def shorten_output(cell: NotebookNode) -> None:

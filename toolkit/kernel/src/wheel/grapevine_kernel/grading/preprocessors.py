@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-from contextlib import nullcontext
 from pathlib import Path
 from typing import Any, ClassVar
 
@@ -18,10 +17,10 @@ from nbgrader.utils import compute_checksum, determine_grade, is_locked
 
 from ..ports import reserve_ports
 from .helpers import PUBLIC_TEXT, helper_names, restore_helpers
-from .marks import compile_errors, no_points, settle_test, take_failed_checks
+from .marks import error_notes, no_points, settle_test, take_failed_checks
 from .merge import INCOMPLETE, NO_ANSWER, merge
 from .notebooks import InputError, grade_id, is_test, new_notebook, read_cells, without_hidden_tests
-from .outputs import remove_warnings, shorten_output
+from .outputs import hide_output, remember_failures, shorten_output
 from .pictures import attach_pictures, limit_pictures
 from .solution import SolutionReport, solution_cells, summarize
 from .workspace import Files, Workspace, supplementary_files, temporary_workspace
@@ -34,15 +33,13 @@ ENVIRONMENT = {
     "GRAPEVINE_GRADING": "1",
     "GRAPEVINE_RESERVED": "java.lang grapevine grapevine.teaching",
 }
-# Marks the kernel's warnings about code. While it grades, it displays them instead of printing them.
-WARNING = "application/vnd.grapevine.warning+json"
 
 
 def run_solution(assignment: Path, execute: ExecuteSubmission, workspace: Workspace, files: Files) -> SolutionReport:
     """Grades the teacher's own notebook, among the files that submissions get."""
     try:
         notebook = new_notebook(solution_cells(read_cells(assignment)))
-        with workspace.folder(files) if files else nullcontext(assignment.parent) as folder:
+        with workspace.folder(files) as folder:
             notebook, resources = execute.preprocess(notebook, {"metadata": {"path": str(folder)}})
     except (InputError, RuntimeError, OSError) as error:  # the submissions may run all the same
         return SolutionReport([], f"the solution in {assignment} could not be run: {error}")
@@ -130,10 +127,11 @@ class ExecuteSubmission(Execute):
     def preprocess(self, nb: NotebookNode, resources: Any = None, km: Any = None) -> tuple[NotebookNode, Resources]:
         notes = resources["notes"] = restore_helpers(nb.cells, self._helpers(resources))
         self.finished, self._draws_runs = 0, True
+        later: list[str] = []  # notes that follow those on errors
         try:
             super().preprocess(nb, resources, km)
         except DeadKernelError:
-            notes.append(f"the kernel ended in cell {self.finished + 1}")
+            later.append(f"the kernel ended in cell {self.finished + 1}")
         except (KeyboardInterrupt, SystemExit):
             if self.km is not None and self.km.has_kernel:  # nbclient leaves a kernel that is still starting
                 run_sync(self.km.shutdown_kernel)(now=True)
@@ -142,20 +140,18 @@ class ExecuteSubmission(Execute):
             if not 0 < self.finished == len(nb.cells):
                 raise
             self.log.warning("A kernel could not be closed after its last cell, which changes no mark: %s", error)
-        notes += compile_errors(nb.cells)
         for index, cell in enumerate(nb.cells):
             failed = take_failed_checks(cell, nb.cells)
-            outputs = cell.get("outputs", [])
-            if any(output.get("ename") == "CellTimeoutError" for output in outputs):
-                notes.append(f"timed out: {grade_id(cell) or f'cell {index + 1}'}")
             if is_test(cell):
-                if without_hidden_tests(cell) != cell.source:
-                    remove_warnings(cell)  # those of a run quote its settings
+                if without_hidden_tests(cell) != cell.source and not cell.metadata.get(NO_ANSWER):
+                    remember_failures(cell, failed)
                 settle_test(cell, failed, finished=index < self.finished)
                 if cell.metadata.get(INCOMPLETE) and determine_grade(cell)[0]:
-                    notes.append(f"passes although an answer is missing: {grade_id(cell)}")
-                if cell.metadata.get(NO_ANSWER):
-                    cell.outputs = [no_points("There is no answer to test.")]
+                    later.append(f"passes although an answer is missing: {grade_id(cell)}")
+        notes += error_notes(nb.cells) + later
+        for cell in nb.cells:
+            if is_test(cell) and cell.metadata.get(NO_ANSWER):
+                cell.outputs = [no_points("There is no answer to test.")]
             if PUBLIC_TEXT in cell.metadata:
                 cell.update(source=cell.metadata.pop(PUBLIC_TEXT), outputs=[])
             if cell.cell_type == "code":
@@ -190,18 +186,11 @@ class ExecuteSubmission(Execute):
 
 
 class HideTests(NbGraderPreprocessor):
-    """Removes hidden tests, which may hold a solution, and the tracebacks and warnings that quote them.
-
-    What they print to System.out stays.
-    """
+    """Removes hidden tests, which may hold a solution, and the output that could give them away."""
 
     def preprocess_cell(self, cell: NotebookNode, resources: Resources, index: int) -> tuple[NotebookNode, Resources]:
         visible = without_hidden_tests(cell) if is_test(cell) else cell.source
         if visible != cell.source:
             cell.source = f"{visible}\n// Hidden tests ran here.".lstrip()
-            cell.outputs = [output for output in cell.outputs if WARNING not in output.get("data", {})]
-            for output in cell.outputs:
-                if output.output_type == "error":
-                    output.evalue = output.evalue.partition("\n")[0]
-                    output.traceback = [f"{output.ename}: {output.evalue}"]
+            hide_output(cell)
         return cell, resources

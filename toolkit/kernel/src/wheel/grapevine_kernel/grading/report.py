@@ -71,8 +71,12 @@ def listed(names: list[str], most: int = MOST_NAMES, between: str = ", ") -> str
 
 
 def students(grades: list[Grade]) -> str:
-    """With their numbers and between semicolons, since names may be equal and have commas."""
-    names = [f"{grade.student} ({grade.id})" if grade.id else grade.student or grade.submission for grade in grades]
+    """With their numbers, since names may be equal."""
+    return with_semicolons([f"{grade.student} ({grade.id})" if grade.id else grade.student or grade.submission for grade in grades])
+
+
+def with_semicolons(names: list[str]) -> str:
+    """For the names of students, which may have commas."""
     return listed(names, 2 * MOST_NAMES, "; ")
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import AbstractContextManager, nullcontext
 from dataclasses import asdict
 from pathlib import Path
 from typing import NamedTuple
@@ -16,11 +15,12 @@ from .graded_folder import GradedFolder, digest, file_digest
 from .helpers import helper_names
 from .merge import NO_ANSWER, MergedSubmission, mark_student_lines, merge
 from .notebooks import check_points, grade_id, is_manual, is_test, max_points, new_notebook, read_assignment, read_cells
+from .plain_folder import PlainFolder
 from .preprocessors import ExecuteSubmission, run_solution
 from .report import Grade
 from .solution import SolutionReport
 from .students import Student, Upload
-from .workspace import Files, Workspace, list_files, overlay, supplementary_files
+from .workspace import Files, Workspace, overlay, supplementary_files
 
 
 class Request(NamedTuple):
@@ -64,9 +64,11 @@ class Runs:
         self._saved, self._workspace, self._timeout = saved, workspace, request.timeout
         self.cells = read_assignment(assignment) if assignment else []
         self._digests: dict[tuple[Path, int, int], str] = {}
-        homes = {home for s in students for u in s.uploads for home in (source / u.outer).parents if source in home.parents}
-        self._apart = frozenset(path.resolve() for path in (*homes, source, saved.path, request.worksheet or source))
-        self._given = supplementary_files(assignment, self._apart) if assignment else {}
+        handed_in = {source / upload.outer for student in students for upload in student.uploads} if source.is_dir() else set()
+        homes = {home for path in handed_in for home in path.parents if source in home.parents}
+        apart = frozenset(path.resolve() for path in (*handed_in, *homes, source, saved.path, request.worksheet or source))
+        self._given = supplementary_files(assignment, apart) if assignment else {}
+        self._plain = PlainFolder(source, [student.key for student in students if student.owner is None], assignment, self.cells)
         self._helpers = helper_names(read_cells(assignment)) if assignment else set()
         self._common = digest([_content(read_cells(assignment)) if assignment else [], self._fingerprint(self._given)])
 
@@ -93,7 +95,7 @@ class Runs:
     def run(self, student: Student, upload: Upload, cells: list[NotebookNode]) -> Result:
         key = self._key(student, upload, cells)
         merged = merge(self.cells, cells) if self._assignment else _as_submitted(cells)
-        with self._root(student, upload) as root:
+        with self._workspace.folder(overlay(self._own_files(student, upload), self._given, at=upload.place.parent)) as root:
             settings = {"metadata": {"path": str((root / upload.place).parent)}, "helpers": self._helpers}
             notebook, resources = self._executor().preprocess(new_notebook(merged.cells), settings)
             LimitOutput().preprocess(notebook, resources)
@@ -101,25 +103,26 @@ class Runs:
             self._saved.store(key, {"notebook": notebook, "notes": notes, "timeout": self._timeout})
         return Result(upload, notebook, notes, work_digest(cells))
 
+    def withheld(self, names: list[str]) -> list[str]:
+        """Those files of a plain folder that are neither a student's nor the teacher's."""
+        given = {path.resolve() for path in self._given.values()}
+        return [name for name in names if self._plain.is_unowned(name) and (self._source / name).resolve() not in given]
+
     def _executor(self) -> ExecuteSubmission:
         return ExecuteSubmission(timeout=self._timeout, startup_timeout=600, record_timing=False)
-
-    def _root(self, student: Student, upload: Upload) -> AbstractContextManager[Path]:
-        """Stands for the folder of the student's files while a notebook runs."""
-        if _is_in_plain_folder(student, upload) and not self._given:
-            return nullcontext(self._source)
-        return self._workspace.folder(overlay(self._own_files(student, upload), self._given, at=upload.place.parent))
 
     def _own_files(self, student: Student, upload: Upload) -> Files:
         if not _is_in_plain_folder(student, upload):
             return {other.place: other.path for other in student.uploads if other.path}
-        return _folder_files(self._source, self._source / upload.place, self._assignment, self._apart)
+        return self._plain.files(upload.place)
 
     def _key(self, student: Student, upload: Upload, cells: list[NotebookNode]) -> str:
         """A zip counts by its files, since its own bytes change whenever it is packed."""
         ignored = {other.place for other in student.uploads if other.is_opened or other.is_notebook}
         files = {name: path for name, path in self._own_files(student, upload).items() if name not in ignored}
-        return digest([self._common, student.key, upload.place.as_posix(), _content(cells), self._fingerprint(files)])
+        parts = [self._common, student.key, upload.place.as_posix(), _content(cells), self._fingerprint(files)]
+        # In a plain folder, release 0.5.0 ran notebooks among the files of other students, so its results must not match.
+        return digest([*parts, "private"] if _is_in_plain_folder(student, upload) else parts)
 
     def _fingerprint(self, files: Files) -> dict[str, str]:
         def remembered(path: Path) -> str:
@@ -143,22 +146,6 @@ def _content(cells: list[NotebookNode]) -> list[object]:
 
 def _is_in_plain_folder(student: Student, upload: Upload) -> bool:
     return student.owner is None and upload.name == upload.outer
-
-
-def _folder_files(folder: Path, submission: Path, assignment: Path | None, apart: frozenset[Path]) -> Files:
-    """The files in the folder of all submissions, without the folders of other students and the teacher's notebooks."""
-    home = submission.parent.resolve()
-    others = {other for other in apart if other not in (home, *home.parents) and home not in other.parents}
-    others.add((folder / "graded").resolve())
-    teacher = assignment.resolve().parent if assignment else None
-
-    def skip(path: Path) -> bool:
-        real = path.resolve()
-        if path.is_dir():
-            return real in others or real.name == ".git" or (real == teacher and real not in apart)
-        return real.parent == teacher and ".ipynb" in real.name.lower()
-
-    return list_files(folder, skip)
 
 
 def _as_submitted(cells: list[NotebookNode]) -> MergedSubmission:

@@ -48,7 +48,7 @@ def summarize(name: str, cells: list[NotebookNode], notes: list[str]) -> Solutio
         for index, cell in enumerate(cells)
         if not is_test(cell) and _errors(cell)
     ]
-    lines += [f"  {note}" for note in notes if not note.startswith("compile error")]
+    lines += [f"  {note}" for note in notes if not note.startswith(("compile error", "exception"))]
     return SolutionReport([grade_id(cell) for cell, _ in missed], "\n".join(lines))
 
 

@@ -13,6 +13,7 @@ from zipfile import ZipFile, is_zipfile
 from .archives import Limit, UniquePaths, entry_name, extract, open_zip, safe_name
 from .layouts import Origin, Owner, common_wrapper, plain_origin, platform_origins
 from .notebooks import InputError, has_notebook_content
+from .worksheets import LATE
 from .workspace import LITTER
 
 # Files and megabytes, after unpacking.
@@ -137,7 +138,7 @@ def _by_student(entries: list[Entry], names: list[str], scratch: Path, limit: Li
         if any(other.key == student.key for other in students):  # one of Moodle's groups, with a student's number
             student.key += f"-{owner.name}"
         if any(origin.late for _, origin in found):
-            student.notes.append("late")
+            student.notes.append(LATE)
         if origins and not owner.platform:
             student.notes.append("its name does not say whose it is")
         students.append(student)

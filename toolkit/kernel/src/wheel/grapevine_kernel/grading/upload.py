@@ -1,83 +1,97 @@
-"""The files that go back to Moodle or Canvas. They hold only the students whose marks are complete."""
+"""The files that go back to Moodle or Canvas: the marks that are new, and the feedback for complete marks."""
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Iterator
+from enum import Enum
+
 from .feedback import feedback_zip
 from .graded_folder import GradedFolder
-from .layouts import CANVAS, Owner
-from .notebooks import InputError
-from .report import students
+from .report import students, with_semicolons
+from .roster import Roster
 from .spreadsheets import number, to_bytes
-from .students import Collection, Student
 from .versions import Row
-from .worksheets import Worksheet
+from .worksheets import DRAFT, LATE, LOCKED, Participant, Worksheet
 
 MARKS, FEEDBACK = "upload/marks.csv", "upload/feedback.zip"
+OTHER_LANGUAGE = (
+    "the worksheet is not in English, so drafts, late work and locked marks are not recognised, and Moodle skips students who"
+    " have a mark or feedback already. Switch Moodle to English for the download and the upload; or take a fresh worksheet, and"
+    ' tick the upload form\'s box "Allow updating records that have been modified more recently in Moodle than in the spreadsheet"'
+)
 
 
-def add_roster(found: Collection, sheet: Worksheet) -> None:
-    """Gives a row to those who handed nothing in, and full names to Canvas's students."""
-    if found.platform != sheet.platform:
-        raise InputError(f"--worksheet got a file of {sheet.platform}, but the submissions do not have {sheet.platform}'s names")
-    matched = set()
-    for student in found.students:
-        if student.owner and sheet.row_of(student.owner):
-            matched.add(student.owner.id)
-            if sheet.platform == CANVAS:
-                student.owner = student.owner._replace(name=sheet.students[student.owner.id][0])
-        else:
-            student.notes.append("not in the worksheet")
-    if not matched:
-        raise InputError(
-            "--worksheet has none of these students. Is it that of another assignment?"
-            " Groups in Moodle and anonymous grading in Canvas cannot be filled in"
-        )
-    taken = {student.key for student in found.students}
-    for identifier, (name, row) in sheet.students.items():
-        if identifier not in matched:
-            owner = Owner(sheet.platform, identifier, name or row[0])
-            found.students.append(Student(f"{owner.key}-{owner.name}" if owner.key in taken else owner.key, owner))
+class Omission(Enum):
+    """Why a row is left out of the marks, as the teacher reads it."""
+
+    UNCHANGED = "the worksheet has their mark already"
+    INCOMPLETE = "without a complete mark, so left as they are"
+    UNMATCHED = "warning: not in the worksheet"
+    LOCKED = "warning: their marks are locked or overridden in Moodle, so they are left out"
+    OTHER_MARK = "warning: the worksheet has another mark already, so they are left out until you empty it there"
 
 
 def write_upload(
-    folder: GradedFolder, rows: list[Row], sheet: Worksheet | None, comments: dict[str, dict[str, str]]
+    folder: GradedFolder, rows: list[Row], sheet: Worksheet | None, roster: Roster, comments: dict[str, dict[str, str]]
 ) -> list[str]:
     """Returns lines for the teacher."""
     if sheet:
-        lines, complete = _fill(folder, rows, sheet)
+        lines, complete = _write_marks(folder, rows, sheet, roster)
     else:
         lines = ["--worksheet FILE.csv also fills in the platform's table of marks"]
         lines += [f"{folder.path / MARKS} was removed, since it could be out of date"] if (folder.path / MARKS).exists() else []
         complete = [row for row in rows if row.grade.total is not None]
-    folder.write(MARKS, to_bytes(sheet.as_text()) if sheet else None)
+        folder.write(MARKS, None)
+    for note, text in (LATE, "late, which costs no points"), (DRAFT, "warning: drafts, graded as if they had been submitted"):
+        noted = [row.grade for row in rows if row.student.uploads and note in row.student.notes]
+        lines += [f"{text}: {students(noted)}"] if noted else []
     returned = [row for row in complete if row.returned and row.student.owner and row.student.owner.platform]
     folder.write(FEEDBACK, feedback_zip(returned, folder.path, comments, sheet) if returned else None)
     return [f"feedback for {len(returned)} to upload: {folder.path / FEEDBACK}", *lines] if returned else lines
 
 
-def _fill(folder: GradedFolder, rows: list[Row], sheet: Worksheet) -> tuple[list[str], list[Row]]:
-    """Returns lines and the rows filled in. A mark that is on the platform already is replaced only if it came from here."""
-    filled: list[Row] = []
-    kept, missing, waiting = list[Row](), list[Row](), list[Row]()
+def _write_marks(folder: GradedFolder, rows: list[Row], sheet: Worksheet, roster: Roster) -> tuple[list[str], list[Row]]:
+    """Returns lines, and the rows whose marks the platform has after the upload."""
+    marks: dict[str, str] = {}
+    complete: dict[str, Row] = {}
+    omitted: dict[Omission, list[str]] = defaultdict(list)
     of = max(sum(row.grade.most.values()) for row in rows)
     for row in rows:
-        cells, total = sheet.row_of(row.student.owner) if row.student.owner else None, row.grade.total
-        if cells is None or total is None:
-            (missing if cells is None else waiting).append(row)
+        key, total = row.student.key, row.grade.total
+        if key not in roster or total is None:
+            omitted[Omission.INCOMPLETE if key in roster else Omission.UNMATCHED].append(students([row.grade]))
             continue
-        mark, earlier = sheet.mark(total, of), folder.state("uploaded").setdefault(row.student.key, [])
-        earlier += [number(mark)] if number(mark) not in earlier else []
-        if cells[sheet.column].strip() and number(cells[sheet.column]) not in earlier:
-            kept.append(row)
-        else:
-            cells[sheet.column] = mark
-            filled.append(row)
+        mark, earlier = sheet.mark(total, of), folder.state("uploaded").get(key, [])
+        value = float(mark.replace(",", "."))
+        for person in roster[key]:
+            if why := _omission(sheet, person, value, earlier):
+                omitted[why].append(str(person))
+            else:
+                marks[person.id] = mark
+                folder.state("uploaded")[key] = sorted({*earlier, value})
+            if why in (None, Omission.UNCHANGED):
+                complete[key] = row
+    folder.write(MARKS, to_bytes(sheet.filled(marks)) if marks else None)
     scale = f", scaled from {of:g} to {number(sheet.most):g} points" if sheet.scales(of) else ""
-    lines = [f"marks for {len(filled)} of {len(sheet.students)} to upload{scale}: {folder.path / MARKS}"]
-    for why, some in (
-        ("without a complete mark, so left as they are", waiting),
-        ("warning: not in the worksheet", missing),
-        ("warning: the worksheet has another mark already, so they get neither mark nor feedback until you empty it there", kept),
-    ):
-        lines += [f"{why}: {students([row.grade for row in some])}"] if some else []
-    return lines, filled
+    lines = [f"marks for {len(marks)} of {len(sheet.students)} to upload{scale}: {folder.path / MARKS}" if marks else "no new marks to upload"]
+    lines += [f"{why.value}: {with_semicolons(omitted[why])}" for why in Omission if omitted[why]]
+    return [*lines, *_advice(sheet, marks)], list(complete.values())
+
+
+def _omission(sheet: Worksheet, person: Participant, mark: float, earlier: list[float]) -> Omission | None:
+    """A mark on the platform is replaced only if it is one of the earlier ones from here. Rounding may hide that it differs."""
+    possible = {known for known in (*earlier, mark) if sheet.shows(person, known)}
+    if possible == {mark}:
+        return Omission.UNCHANGED
+    if LOCKED in person.notes:
+        return Omission.LOCKED
+    return Omission.OTHER_MARK if sheet.has_mark(person) and not possible else None
+
+
+def _advice(sheet: Worksheet, marks: dict[str, str]) -> Iterator[str]:
+    if any(cell.strip() for person in sheet.students.values() for cell in person.row[sheet.width :]):
+        yield "the worksheet's comments are not uploaded, so those in Moodle stay as they are"
+    if not sheet.is_english:
+        corrects = any(sheet.has_mark(sheet.students[identifier]) for identifier in marks)
+        yield f"warning: {OTHER_LANGUAGE}" if corrects else OTHER_LANGUAGE

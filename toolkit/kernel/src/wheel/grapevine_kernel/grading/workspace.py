@@ -18,6 +18,7 @@ Files = dict[Path, Path]
 # What editors and archivers leave behind.
 LITTER = frozenset({".ipynb_checkpoints", "__MACOSX", "__pycache__"})
 SAVED = ".saved"  # in a folder of results
+NESTING = "1/2/3/4"  # a path like ../../result.txt stays inside what is deleted after the run
 PATIENCE = 3.0  # seconds for a kernel that has just ended to let go of its folder
 
 
@@ -66,8 +67,10 @@ class Workspace:
     def folder(self, files: Files) -> Iterator[Path]:
         """A folder with these files and no others. Raises OSError if they cannot be copied."""
         self._update_copies({path for path in files.values() if not path.is_dir()})
-        folder = Path(tempfile.mkdtemp(dir=self._root))
+        private = self.scratch()
+        folder = private / NESTING
         try:
+            folder.mkdir(parents=True)
             for name, path in files.items():
                 target = folder / name
                 if path in self._copies:
@@ -77,7 +80,7 @@ class Workspace:
                     target.mkdir(parents=True, exist_ok=True)
             yield folder
         finally:
-            _remove(folder)  # what is still in use goes with the root
+            _remove(private)  # what is still in use goes with the root
 
     def scratch(self) -> Path:
         """An empty folder that lasts as long as the workspace."""
