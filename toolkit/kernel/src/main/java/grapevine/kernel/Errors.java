@@ -2,6 +2,7 @@ package grapevine.kernel;
 
 import grapevine.kernel.internal.advice.PythonAdvice;
 import grapevine.kernel.internal.jshell.Failure;
+import grapevine.kernel.internal.jshell.SnippetParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,11 +49,24 @@ final class Errors {
     Optional<Failure> mistakenDeclaration(Piece piece) {
         if (!PythonAdvice.readsAsDeclaration(piece.source())) return Optional.empty();
         String message = "not a statement";
-        List<String> lines = new ArrayList<>(List.of(Failure.bold("Compile error") + " in " + piece.at(0)));
-        lines.addAll(underlined(piece, 0, piece.end() - piece.start()));
-        lines.add(Failure.bold(message));
+        List<String> lines = compileError(piece, 0, piece.end() - piece.start(), message);
         suggestions.of(piece).javaForm(0).ifPresent(lines::add);
         return Optional.of(new Failure("CompileError", message, lines));
+    }
+
+    /** Reports a comment that hides the rest of the cell, since it is never closed. */
+    Optional<Failure> openComment(Piece piece) {
+        String message = "unclosed comment; end it with */";
+        return SnippetParser.openComment(piece.source()).stream()
+                .mapToObj(start -> new Failure("CompileError", message, compileError(piece, start, 2, message)))
+                .findFirst();
+    }
+
+    private static List<String> compileError(Piece piece, int start, int length, String message) {
+        List<String> lines = new ArrayList<>(List.of(Failure.bold("Compile error") + " in " + piece.at(start)));
+        lines.addAll(underlined(piece, start, length));
+        lines.add(Failure.bold(message));
+        return lines;
     }
 
     /** Describes an exception that the code threw. */

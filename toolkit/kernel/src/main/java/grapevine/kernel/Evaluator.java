@@ -214,7 +214,7 @@ final class Evaluator {
         classFiles.tidy();
         List<SnippetEvent> events = declarations.eval(piece);
         Object value = control.takeValue();
-        Optional<Failure> failure = accept(piece, events, declared);
+        Optional<Failure> failure = accept(piece, events, declared).or(() -> errors.openComment(piece));
         declarations.settle(piece);
         if (failure.isEmpty() && thread.interrupted() && !thread.timedOut() && isInitialised(events))
             return Optional.of(errors.interrupted(

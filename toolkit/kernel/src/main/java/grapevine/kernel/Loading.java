@@ -83,6 +83,8 @@ final class Loading {
 
     /** Replaces the package declaration, which cells cannot have, by blanks, so that line numbers stay the same. */
     private static String withoutPackage(String text) {
+        int textBlock = text.indexOf("\"\"\"", Pieces.skipBlank(text, 0)); // which may hold such a line as text
+        if (textBlock >= 0) return withoutPackage(text.substring(0, textBlock)) + text.substring(textBlock);
         return PACKAGE.matcher(text)
                 .replaceFirst(found -> Matcher.quoteReplacement(found.group().replaceAll("\\S", " ")));
     }

@@ -94,11 +94,18 @@ final class Magics {
         MagicLine line = MagicLine.of(piece);
         Magic magic = magics.get(line.title());
         if (magic == null) return Optional.of(failure(piece, unknown(line.title())));
+        if (line.whole() || magic.equals(magics.get("%lsmagic"))) warnOfArguments(piece, line);
         try {
             return magic.run(piece, line, show);
         } catch (IllegalArgumentException e) {
             return Optional.of(failure(piece, e.getMessage()));
         }
+    }
+
+    private static void warnOfArguments(Piece piece, MagicLine line) {
+        if (Pieces.skipBlank(line.line(), 0) < line.line().length())
+            System.err.println("Warning in " + piece.at(0) + ": " + line.title()
+                    + " ignores the rest of its line; move " + line.line() + " to the next line");
     }
 
     private static String unknown(String title) {

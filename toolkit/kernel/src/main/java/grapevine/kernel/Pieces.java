@@ -1,6 +1,8 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.jshell.SnippetParser;
 import java.util.Optional;
+import java.util.OptionalInt;
 import jdk.jshell.SourceCodeAnalysis;
 import jdk.jshell.SourceCodeAnalysis.Completeness;
 import jdk.jshell.SourceCodeAnalysis.CompletionInfo;
@@ -20,9 +22,7 @@ final class Pieces {
         if (start == cell.length()) return Optional.empty();
         if (MagicLine.startsAt(cell, start)) return Optional.of(magic(label, cell, start));
         Cut cut = cut(cell, start);
-        if (cut.info().completeness() == Completeness.EMPTY) return Optional.empty();
-        if (!cut.isWhole()) return Optional.of(piece(label, cell, start, cell.length()));
-        return Optional.of(new Piece(label, cell, start, cut.end(), cut.info().source()));
+        return Optional.of(new Piece(label, cell, start, cut.end(), cut.source()));
     }
 
     /** Whether the code is complete, incomplete or invalid. */
@@ -31,7 +31,7 @@ final class Pieces {
         while (offset < code.length()) {
             State state = MagicLine.startsAt(code, offset)
                     ? magicState(code, offset)
-                    : state(cut(code, offset).info());
+                    : cut(code, offset).state();
             if (state != State.COMPLETE) return state;
             offset = next("", code, offset).map(Piece::end).orElse(code.length());
             offset = skipBlank(code, offset);
@@ -48,14 +48,6 @@ final class Pieces {
             if (skipBlank(typed, end) >= cursor) return Math.min(start, cursor);
             start = skipBlank(typed, end);
         }
-    }
-
-    private static State state(CompletionInfo info) {
-        return switch (info.completeness()) {
-            case UNKNOWN -> State.INVALID;
-            case DEFINITELY_INCOMPLETE, CONSIDERED_INCOMPLETE -> State.INCOMPLETE;
-            default -> State.COMPLETE;
-        };
     }
 
     /** The state of a magic; a cell with text other than Java is complete when it ends with an empty line. */
@@ -88,54 +80,67 @@ final class Pieces {
         return new Piece(label, cell, start, end, cell.substring(start, end));
     }
 
-    /** Splits off the first piece, if possible before a line that looks like a magic. */
+    /** Splits off the first piece. Where JShell finds no end, the parser does; if neither can, it has a syntax error. */
     private Cut cut(String cell, int start) {
+        Cut cut = cutByJShell(cell, start);
+        if (cut.state() == State.COMPLETE) return cut;
+        OptionalInt length = SnippetParser.firstEnd(cell.substring(start));
+        if (length.isEmpty()) return cut;
+        int end = start + length.getAsInt();
+        if (cut.state() == State.INCOMPLETE && skipBlank(cell, end) == cell.length()) return cut;
+        return new Cut(State.COMPLETE, end, cell.substring(start, end));
+    }
+
+    /** If possible, the piece ends before a line that looks like a magic. */
+    private Cut cutByJShell(String cell, int start) {
         int magic = MagicLine.next(cell, start);
         while (magic < cell.length()) {
-            Cut cut = new Cut(analysis.analyzeCompletion(cell.substring(start, magic)), magic);
-            if (cut.isWhole() && endsBefore(cell, start, cut)) return cut;
+            Cut cut = analyse(cell, start, magic);
+            if (cut.state() != State.INCOMPLETE && endsBefore(cell, start, cut, magic)) return cut;
             magic = MagicLine.next(cell, MagicLine.lineEnd(cell, magic));
         }
-        return new Cut(analysis.analyzeCompletion(cell.substring(start)), cell.length());
+        return analyse(cell, start, cell.length());
+    }
+
+    private Cut analyse(String cell, int start, int limit) {
+        String code = cell.substring(start, limit);
+        CompletionInfo info = analysis.analyzeCompletion(code);
+        if (!info.completeness().isComplete()) return new Cut(State.INCOMPLETE, limit, code);
+        boolean shortened = info.source().length() + info.remaining().length() < code.length(); // at a Ctrl-Z
+        if (info.completeness() == Completeness.UNKNOWN || shortened) return new Cut(State.INVALID, limit, code);
+        return new Cut(State.COMPLETE, limit - info.remaining().length(), info.source());
     }
 
     /**
      * Whether the code ends before the {@code %}: an expression, which could go on with a modulo, only if the magic
      * exists.
      */
-    private static boolean endsBefore(String cell, int start, Cut cut) {
-        return !cut.info().remaining().isBlank()
-                || cell.substring(start, cut.limit()).strip().matches("(?s).*[;}]")
-                || Magics.isKnown(MagicLine.nameAt(cell, cut.limit()));
+    private static boolean endsBefore(String cell, int start, Cut cut, int magic) {
+        return !cell.substring(cut.end(), magic).isBlank()
+                || cell.substring(start, magic).strip().matches("(?s).*[;}]")
+                || Magics.isKnown(MagicLine.nameAt(cell, magic));
     }
 
-    /** JShell's analysis of the code up to a limit. */
-    private record Cut(CompletionInfo info, int limit) {
+    /** The end of a piece in its cell, and the source that JShell gets. */
+    private record Cut(State state, int end, String source) {}
 
-        boolean isWhole() {
-            return info.completeness().isComplete() && info.source() != null;
-        }
-
-        int end() {
-            return limit - info.remaining().length();
-        }
-    }
-
-    /** Skips white space and comments, so that a piece begins where its code begins. */
+    /** Skips white space and comments, so that a piece begins where its code begins. An unclosed comment is code. */
     static int skipBlank(String code, int offset) {
         int i = offset;
         while (i < code.length()) {
             if (Character.isWhitespace(code.charAt(i))) i++;
-            else if (code.startsWith("//", i)) i = after(code, "\n", i);
-            else if (code.startsWith("/*", i)) i = after(code, "*/", i + 2);
+            else if (code.startsWith("//", i)) i = lineEnd(code, i);
+            else if (code.startsWith("/*", i) && code.indexOf("*/", i + 2) >= 0) i = code.indexOf("*/", i + 2) + 2;
             else return i;
         }
         return i;
     }
 
-    private static int after(String code, String mark, int from) {
-        int found = code.indexOf(mark, from);
-        return found < 0 ? code.length() : found + mark.length();
+    /** To Java, a carriage return alone ends a line too. */
+    private static int lineEnd(String code, int from) {
+        int end = from;
+        while (end < code.length() && code.charAt(end) != '\n' && code.charAt(end) != '\r') end++;
+        return end;
     }
 
     /** The state of code that is still being typed. */

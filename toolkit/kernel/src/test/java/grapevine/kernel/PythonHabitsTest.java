@@ -48,7 +48,7 @@ class PythonHabitsTest {
             name.concat('a')                => name.concat("a")
             f"x is {x:.2f}, {n}%"           => "x is %.2f, %s%%".formatted(x, n)
             # it's a comment~int c = 1;     => // it's a comment
-            int d = 1; # one                => int d = 1; // one
+            int d = 1; # one                => // one
             var xs = [1, 2, 3];             => var xs = List.of(1, 2, 3);
             ys = [0.5,~  1]                 => var ys = List.of(0.5, 1.0);
             double[][] W = [[1], [2]];      => double[][] W = {{1}, {2}};
