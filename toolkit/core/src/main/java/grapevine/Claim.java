@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.Judgement.Role;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.core.internal.ColumnNames;
 import grapevine.internal.Arguments;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.report.Goal;
@@ -174,7 +175,8 @@ public final class Claim {
      * whatever it likes. The floor sends nothing, so its bytes and messages are not compared.
      */
     public Claim budget(String unit) {
-        return with("unit", Arguments.required("budget", unit));
+        ColumnNames.check("budget", Arguments.required("budget", unit), ColumnNames.OF_PILOTS);
+        return with("unit", unit);
     }
 
     /**

@@ -5,6 +5,7 @@ import grapevine.Contender.Outcome;
 import grapevine.Judgement.Role;
 import grapevine.Judgement.Side;
 import grapevine.core.Quoted;
+import grapevine.core.internal.ColumnNames;
 import grapevine.internal.RateSearch;
 import grapevine.internal.report.FailedTraining;
 import java.util.ArrayList;
@@ -101,7 +102,9 @@ final class ClaimRuns {
         overspent(spent, OVERSPEND).ifPresent(System.err::println);
         scores.setPrintFormatter(NumberColumnFormatter.fixedWithGrouping(DECIMALS));
         costs.setPrintFormatter(NumberColumnFormatter.fixedWithGrouping(costs.max() >= 1000 ? 0 : 2));
-        return Table.create(claim.statement(), roles, names, values, scores, costs, chosen);
+        Table table = Table.create(claim.statement(), roles, names, values, scores, chosen);
+        costs.setName(ColumnNames.unique(claim.unit(), table.columnNames()));
+        return table.insertColumn(table.columnIndex(chosen), costs);
     }
 
     /** The runs for tuning or, without it, the held-out runs of the only value. */

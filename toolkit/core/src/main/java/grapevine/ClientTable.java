@@ -5,6 +5,7 @@ import ai.djl.ndarray.types.DataType;
 import grapevine.charts.internal.csv.NumberFormats;
 import grapevine.core.Measurement;
 import grapevine.core.Snapshot;
+import grapevine.core.internal.ColumnNames;
 import grapevine.data.ByClient;
 import grapevine.graph.Topology;
 import grapevine.simulation.Simulation;
@@ -77,7 +78,7 @@ final class ClientTable {
         if (clients.measured.tested().length < clients.measured.honest().length)
             clients.table.setName("clients, of whom " + clients.measured.tested().length + " are tested");
         latest.values().forEach(clients::addMetric);
-        clients.addMetric("distanceFromMean", clients.distances);
+        if (!clients.table.containsColumn("distanceFromMean")) clients.addMetric("distanceFromMean", clients.distances);
         return NumberFormats.brief(clients.table);
     }
 
@@ -146,7 +147,8 @@ final class ClientTable {
 
     /** Leaves out a metric of the whole network. Attackers, and clients that are not tested, have no number. */
     private void addMetric(String name, double[] values) {
-        if (measured.clients(values.length) == null || table.containsColumn(name)) return;
-        table.addColumns(DoubleColumn.create(name, measured.spread(values, n)));
+        if (measured.clients(values.length) == null) return;
+        table.addColumns(
+                DoubleColumn.create(ColumnNames.unique(name, table.columnNames()), measured.spread(values, n)));
     }
 }

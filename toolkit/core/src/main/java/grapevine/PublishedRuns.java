@@ -6,6 +6,7 @@ import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.Subject;
 import grapevine.core.WholeFile;
+import grapevine.core.internal.ColumnNames;
 import grapevine.internal.names.StoredPaths;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
@@ -39,8 +40,7 @@ import org.apache.commons.csv.CSVRecord;
  */
 @Persistent("published sweeps")
 final class PublishedRuns {
-    private static final List<String> COLUMNS =
-            List.of("run", "key", "data", "revision", "diverged", "rounds", "messages", "bytes", "time", "seconds");
+    private static final List<String> COLUMNS = ColumnNames.PUBLISHED;
     private static final int LARGEST = 1 << 27; // bytes, about a million runs
     private static final int KEY = 13; // characters of a UUID, which are 48 random bits
 

@@ -10,6 +10,7 @@ import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.RoundText;
 import grapevine.internal.Arguments;
@@ -330,7 +331,7 @@ public final class Results implements Drawable {
         requireKnown("an algorithm", sweep.algorithms(), baseline);
         if (begun()) requireMeasured(metric);
         Table table = table((row, algorithm) -> row.get(algorithm).against(row.get(baseline), metric));
-        return table.removeColumns(baseline);
+        return table.removeColumns(sweep.algorithms().indexOf(baseline) + (sweep.hasSettings() ? 1 : 0));
     }
 
     /** The chosen learning rates. One at an end of those tried is marked, since a better one may lie beyond it. */
@@ -351,7 +352,7 @@ public final class Results implements Drawable {
         Table table = Table.create("results", StringColumn.create("setting", sweep.settings()));
         for (String algorithm : sweep.algorithms()) {
             Stream<String> column = cells.values().stream().map(row -> text.apply(row, algorithm));
-            table.addColumns(StringColumn.create(algorithm, column));
+            table.addColumns(StringColumn.create(ColumnNames.unique(algorithm, table.columnNames()), column));
         }
         return sweep.hasSettings() ? table : table.removeColumns("setting");
     }
@@ -381,7 +382,8 @@ public final class Results implements Drawable {
                 Arguments.required("beside", reported).length == settings.size(),
                 "beside(paper, reported) needs a row per setting, " + settings.size() + ", got " + reported.length);
         Table table = Table.create("results", StringColumn.create("setting"), StringColumn.create("source"));
-        algorithms.forEach(algorithm -> table.addColumns(StringColumn.create(algorithm)));
+        algorithms.forEach(
+                algorithm -> table.addColumns(StringColumn.create(ColumnNames.unique(algorithm, table.columnNames()))));
         for (int row = 0; row < settings.size(); row++) {
             double[] numbers = Arguments.required("beside", reported[row]);
             Records.require(
@@ -477,6 +479,9 @@ public final class Results implements Drawable {
             int part = k;
             Stream<String> column =
                     keys.stream().map(key -> names.get(Integer.parseInt(key)).get(part));
+            for (var metric : table.columns())
+                if (metric.name().equalsIgnoreCase(columns.get(k)))
+                    metric.setName(ColumnNames.unique(metric.name(), table.columnNames()));
             table.insertColumn(k, StringColumn.create(columns.get(k), column));
         }
         return table;

@@ -6,6 +6,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.History;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.MetricTable;
 import grapevine.data.Source;
 import grapevine.internal.Arguments;
@@ -45,7 +46,6 @@ import java.util.stream.Stream;
  * rates the middle one is taken, or the higher of two. One that diverges is never taken; if all do, lower ones are tried.
  */
 public final class Sweep {
-    private static final List<String> TAKEN = List.of("setting", "source"); // columns of the tables
 
     final Parts parts;
 
@@ -347,8 +347,9 @@ public final class Sweep {
                 change.apply(subject(call)) != null,
                 call + "(name, change) needs a change that gives an experiment, got null");
         require(
-                before.keySet().stream().noneMatch(name::equalsIgnoreCase) && !TAKEN.contains(name),
+                before.keySet().stream().noneMatch(name::equalsIgnoreCase) && !ColumnNames.OF_SWEEPS.contains(name),
                 call + "(name, change) needs a new name, got " + Quoted.of(name) + " again");
+        if (call.equals("algorithm")) ColumnNames.check(call, name, ColumnNames.OF_SWEEPS);
         Map<String, UnaryOperator<Experiment>> after = new LinkedHashMap<>(before);
         after.put(name, change);
         return after;

@@ -6,6 +6,7 @@ import grapevine.charts.internal.render.Paper;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Records;
+import grapevine.core.internal.ColumnNames;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import tech.tablesaw.api.Table;
  *
  * <p>A table has a row per evaluated round. A metric such as {@code accuracy} has the column {@code accuracy}, the mean
  * over clients; if there is a number per client, also {@code accuracy_min} and {@code accuracy_max}. Cells are empty if
- * nothing was measured.
+ * nothing was measured. A metric whose name is taken gets a number, as in {@code Bytes (2)}.
  */
 public final class Tables {
 
@@ -64,13 +65,19 @@ public final class Tables {
                                     ? 0
                                     : row.crashed().clients().size())));
         for (String metric : metrics) {
-            table.addColumns(numbers(metric, rows, row -> row.mean(metric)));
+            add(table, numbers(metric, rows, row -> row.mean(metric)));
             if (rows.stream().anyMatch(row -> row.values().getOrDefault(metric, new double[0]).length > 1))
-                table.addColumns(
+                add(
+                        table,
                         numbers(metric + "_min", rows, row -> row.min(metric)),
                         numbers(metric + "_max", rows, row -> row.max(metric)));
         }
         return NumberFormats.plain(table);
+    }
+
+    private static void add(Table table, DoubleColumn... metrics) {
+        for (DoubleColumn metric : metrics)
+            table.addColumns(metric.setName(ColumnNames.unique(metric.name(), table.columnNames())));
     }
 
     private static DoubleColumn numbers(String name, List<Measurement> rows, ToDoubleFunction<Measurement> number) {
@@ -85,7 +92,7 @@ public final class Tables {
             IntStream clients = IntStream.range(0, rows);
             double[] each = clients.mapToDouble(i -> numbers[Math.min(i, numbers.length - 1)])
                     .toArray();
-            table.addColumns(DoubleColumn.create(metric, each));
+            add(table, DoubleColumn.create(metric, each));
         });
         return NumberFormats.plain(rows == 1 ? table.removeColumns("client") : table);
     }

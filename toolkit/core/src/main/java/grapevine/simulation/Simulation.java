@@ -16,21 +16,26 @@ import grapevine.core.Records;
 import grapevine.core.Snapshot;
 import grapevine.core.Task;
 import grapevine.core.internal.AppendOnlyList;
+import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.CrashedClients;
 import grapevine.core.internal.ReceivedMessage;
 import grapevine.machine.Parallel;
 import grapevine.simulation.internal.AlgorithmUsage;
 import java.lang.ref.Cleaner;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -40,7 +45,7 @@ import java.util.function.Predicate;
  */
 public final class Simulation<S extends Record & Algorithm.State> implements AutoCloseable {
     private static final Cleaner CLEANER = Cleaner.create();
-    private static final int MOST_SILENT = 1000, MOST_TIMELESS = 10_000; // rounds
+    private static final int MOST_SILENT = 1000, LONGEST_PAUSE = 10_000; // rounds
 
     private final Plan plan;
     private final NDManager base;
@@ -48,6 +53,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     private final Execution<S> execution;
     private final Draws draws;
     private final MemoryCheck memory;
+    private final Set<String> checkedNames = new HashSet<>();
     private AppendOnlyList<Measurement> history = new AppendOnlyList<>();
     private Measurement latest;
     private boolean open = true;
@@ -131,16 +137,13 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      * @param afterRound gets the number of rounds done
      */
     public void until(double time, IntConsumer afterRound) {
-        double[] last = {execution.time()};
-        int[] since = {execution.round};
+        IntSupplier timeless = roundsWithoutGrowth(execution::time);
         run(
                 () -> {
-                    if (execution.time() > last[0]) since[0] = execution.round;
-                    last[0] = execution.time();
-                    if (execution.round - since[0] >= MOST_TIMELESS)
-                        throw new IllegalStateException("until(time) needs rounds that take time, got " + MOST_TIMELESS
+                    if (timeless.getAsInt() >= LONGEST_PAUSE)
+                        throw new IllegalStateException("until(time) needs rounds that take time, got " + LONGEST_PAUSE
                                 + " without a client or link at work; run(rounds) ends by itself");
-                    return last[0] < time;
+                    return execution.time() < time;
                 },
                 afterRound);
     }
@@ -149,24 +152,38 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      * Runs as long as all clients together have sent at most this many bytes since the first round.
      *
      * @param afterRound gets the number of rounds done
-     * @throws IllegalStateException if the clients do not send anything
+     * @throws IllegalStateException if the clients send nothing, or fall silent; the rounds so far are kept
      */
     public void untilBytes(long bytes, IntConsumer afterRound) {
         execution.budget = bytes;
-        int start = execution.round;
+        IntSupplier silent = roundsWithoutGrowth(() -> (double) execution.traffic.bytes);
+        // An asynchronous round is an event of only one or two clients.
+        long pause = Math.max(LONGEST_PAUSE, plan.timing().clocks() == null ? 0 : (long) MOST_SILENT * plan.clients());
         long before = execution.traffic.bytes;
         try {
             run(
                     () -> {
-                        if (execution.round - start >= MOST_SILENT && execution.traffic.bytes == before)
+                        long most = execution.traffic.bytes == before ? MOST_SILENT : pause;
+                        if (silent.getAsInt() >= most)
                             throw new IllegalStateException("untilBytes(bytes) needs clients that send something, got "
-                                    + MOST_SILENT + " rounds without a message; run(rounds) ends by itself");
+                                    + most + " rounds without a message; run(rounds) ends by itself");
                         return true;
                     },
                     afterRound);
         } finally {
             execution.budget = Long.MAX_VALUE;
         }
+    }
+
+    /** Counts the rounds since an amount last grew, if it is asked after each round. */
+    private IntSupplier roundsWithoutGrowth(DoubleSupplier amount) {
+        double[] last = {amount.getAsDouble()};
+        int[] since = {execution.round};
+        return () -> {
+            if (amount.getAsDouble() > last[0]) since[0] = execution.round;
+            last[0] = amount.getAsDouble();
+            return execution.round - since[0];
+        };
     }
 
     /**
@@ -266,6 +283,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         requireOpen();
         if (latest != null) return latest;
         Map<String, double[]> values = measureAll();
+        if (checkedNames.addAll(values.keySet())) ColumnNames.checkMetrics(values);
         CrashedClients crashed = crashed();
         latest = new Measurement(
                 execution.round,

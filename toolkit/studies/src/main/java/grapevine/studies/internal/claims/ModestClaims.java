@@ -15,6 +15,7 @@ import grapevine.graph.Modest;
 import grapevine.graph.ModestProtocol;
 import grapevine.graph.OnePeerExponential;
 import grapevine.graph.Topology;
+import java.util.concurrent.CancellationException;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -115,7 +116,10 @@ final class ModestClaims {
                             .learningRate(rate)
                             .seed(seed);
                     try (Run run = set.evaluateEvery(1).run(0)) {
-                        while (load.applyAsDouble(run.history().last()) <= limit) run.run(10);
+                        while (load.applyAsDouble(run.history().last()) <= limit) {
+                            if (Thread.currentThread().isInterrupted()) throw new CancellationException();
+                            run.run(10);
+                        }
                         Measurement within = run.history().rows().stream()
                                 .filter(row -> load.applyAsDouble(row) <= limit)
                                 .reduce((earlier, later) -> later)

@@ -1,0 +1,127 @@
+package grapevine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import grapevine.channel.ConstantTime;
+import grapevine.core.Metric;
+import grapevine.fixtures.StandardError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tech.tablesaw.api.Table;
+
+/** Users' names that tables have for other columns. A name gets its warning once, so each test has its own spellings. */
+class ColumnNamesTest {
+    private static final Experiment RING = Experiment.ring(4).consensusOnly();
+    private static final double MARK = 4711;
+
+    private static Metric perClient(String name) {
+        return now -> Map.of(name, new double[] {MARK, MARK, MARK, MARK});
+    }
+
+    private static Sweep sweep(Experiment experiment) {
+        return Sweep.of(experiment).algorithm("plain", e -> e).seeds(7);
+    }
+
+    private static List<Table> tables(Experiment experiment, Metric metric) {
+        try (Run run = experiment.metric(metric).run(2)) {
+            return List.of(
+                    run.table(),
+                    run.clients(),
+                    run.measure(metric),
+                    sweep(experiment.metric(metric)).run(2).history());
+        }
+    }
+
+    @Test
+    void aTakenNameGetsOneWarningWhereItIsTyped() {
+        List<Metric> typed = new ArrayList<>();
+        assertEquals(
+                List.of(
+                        "Rename the metric Bytes: a table that has the column bytes calls it \"Bytes (2)\".",
+                        "Rename the metric seed: a table that has the column seed calls it \"seed (2)\".",
+                        "Rename the metric revision: results have a column of that name, and publish(path) refuses a second one."),
+                StandardError.linesOf(() -> List.of("Bytes", "seed", "revision", "norm")
+                        .forEach(name -> typed.add(Metric.of(name, now -> MARK)))));
+        List<String> later = StandardError.linesOf(() -> {
+            Table history =
+                    sweep(RING.metric(typed.get(0)).metric(typed.get(1))).run(1).history();
+            assertEquals("7", history.getString(1, "seed"));
+            assertEquals(8 * 8, history.longColumn("bytes").getLong(1));
+            assertEquals(MARK, history.doubleColumn("seed (2)").getDouble(1));
+            assertEquals(MARK, history.doubleColumn("Bytes (2)").getDouble(1));
+        });
+        assertTrue(later.stream().noneMatch(line -> line.startsWith("Rename")), later.toString());
+    }
+
+    @Test
+    void aMetricKeepsItsNameWhereThatIsFree() {
+        try (Run run = RING.metric(perClient("Seed")).run(1)) {
+            assertEquals(MARK, run.value("Seed"));
+            assertEquals(MARK, run.table().doubleColumn("Seed").getDouble(1));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aMetricNamedLikeAnyColumnIsReportedBeforeTheFirstRoundAndLosesNoColumn() {
+        Experiment faulty = RING.availability(a -> a.crash(1, 3))
+                .timing(t -> t.link(new ConstantTime(2)))
+                .metric(perClient("first"));
+        List<Table> usual = tables(faulty, perClient("free"));
+        Set<String> names = new TreeSet<>();
+        usual.forEach(table -> names.addAll(table.columnNames()));
+        names.removeIf(name -> name.startsWith("free") || name.equals("distanceFromMean")); // which a metric replaces
+        for (String column : names) {
+            String upper = column.toUpperCase(Locale.ROOT),
+                    name = upper.equals(column) ? column.toLowerCase(Locale.ROOT) : upper;
+            String told = StandardError.linesOf(
+                            () -> faulty.metric(perClient(name)).run(0).close())
+                    .toString();
+            assertTrue(told.contains("Rename the metric " + name + ":"), name + told);
+            assertEquals(
+                    usual.stream().map(Table::columnCount).toList(),
+                    tables(faulty, perClient(name)).stream()
+                            .map(Table::columnCount)
+                            .toList(),
+                    name);
+        }
+    }
+
+    @Test
+    void algorithmsNamedLikeTheColumnsOfASweepKeepTheirOwn() {
+        List<Sweep> typed = new ArrayList<>();
+        assertEquals(
+                2,
+                StandardError.linesOf(() -> typed.add(sweep(RING)
+                                .setting("SOURCE", e -> e)
+                                .algorithm("Source", e -> e)
+                                .algorithm("Setting", e -> e)))
+                        .size());
+        Results results = typed.get(0).run(1);
+        assertEquals(
+                List.of("setting", "plain", "Source", "Setting (2)"),
+                results.table().columnNames());
+        assertEquals(
+                List.of("setting", "plain", "Source"),
+                results.against("Setting").columnNames());
+        assertEquals(
+                List.of("setting", "source", "plain", "Source (2)", "Setting (2)"),
+                results.beside("paper", new double[][] {{1, 2, 3}}).columnNames());
+    }
+
+    @Test
+    void aBudgetNamedLikeAColumnOfThePilotKeepsItsOwn() {
+        Contender one = Contender.of("one", "1", (value, seed, heldOut) -> new Contender.Outcome(1, MARK));
+        Claim claim = Claim.that("it holds").system(one).rival(one).control(one).floor(one);
+        assertEquals(1, StandardError.linesOf(() -> claim.budget("chosen")).size());
+        assertEquals(
+                MARK, claim.budget("chosen").pilot().doubleColumn("chosen (2)").getDouble(0));
+    }
+}
