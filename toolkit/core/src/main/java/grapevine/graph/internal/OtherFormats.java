@@ -1,5 +1,6 @@
 package grapevine.graph.internal;
 
+import grapevine.internal.files.LfsPointer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +39,7 @@ final class OtherFormats {
             new Format("HDF5", SAVETXT, "\\x89HDF"),
             new Format("Parquet", AS_CSV, "PAR1\\x15"),
             new Format("a Python pickle", "write the graph with networkx.write_graphml", "\\x80[\\x02-\\x05]"),
+            new Format(LfsPointer.NAME, LfsPointer.REMEDY, LfsPointer.START),
             new Format("a zip archive", UNPACK, "PK\\x03\\x04"),
             new Format("a tar archive", UNPACK, "(?s).{257}ustar[\\x00 ]"),
             new Format("a bzip2 file", UNPACK, "BZh\\d1AY"),

@@ -22,6 +22,10 @@ import java.util.regex.Pattern;
 final class NpyReader {
     static final String MAGIC = "\u0093NUMPY";
 
+    static final String PICKLED =
+            "pickled objects, which can run code and are never opened; save array.astype(float) or array.astype(str), and a dictionary with numpy.savez(file, **dictionary)";
+
+    private static final String OBJECTS = "'|O'";
     private static final int LONGEST_HEADER = 10_000;
     private static final int BUFFER = 1 << 16;
     private static final Pattern TYPE = Pattern.compile("'descr': *'([<>|=])(b1|[iu][1248]|f[248]|[US][1-9]\\d{0,3})'");
@@ -41,10 +45,9 @@ final class NpyReader {
     NpyReader(String name, InputStream stream) throws IOException {
         this.name = name;
         in = new DataInputStream(stream);
-        String header = header();
+        String header = header(name, in);
         Matcher kind = TYPE.matcher(header), sizes = SHAPE.matcher(header), layout = FORTRAN.matcher(header);
-        if (header.contains("'|O'"))
-            throw error("numbers or strings", "pickled objects; save array.astype(float) or array.astype(str)");
+        if (header.contains(OBJECTS)) throw error("numbers or strings", PICKLED);
         if (!kind.find() || !sizes.find() || !layout.find())
             throw error("real numbers or strings", Quoted.of(header.strip()));
         order = kind.group(1).equals(">") ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN;
@@ -58,13 +61,18 @@ final class NpyReader {
         if (shape.isEmpty() || shape.contains(0)) throw error("at least 1 row and column", "the shape " + shape);
     }
 
-    private String header() throws IOException {
+    /** Whether the array holds Python objects, such as a dictionary. */
+    static boolean isPickled(String name, InputStream stream) throws IOException {
+        return header(name, new DataInputStream(stream)).contains(OBJECTS);
+    }
+
+    private static String header(String name, DataInputStream in) throws IOException {
         if (!new String(in.readNBytes(MAGIC.length()), StandardCharsets.ISO_8859_1).equals(MAGIC))
-            throw error("an array that NumPy saved", "something else");
+            throw error(name, "an array that NumPy saved", "something else");
         int version = in.readUnsignedShort() >> 8;
         int length = version == 1 ? Character.reverseBytes(in.readChar()) : Integer.reverseBytes(in.readInt());
         if (length < 0 || length > LONGEST_HEADER)
-            throw error("a header of at most " + LONGEST_HEADER + " bytes", Integer.toUnsignedString(length));
+            throw error(name, "a header of at most " + LONGEST_HEADER + " bytes", Integer.toUnsignedString(length));
         return new String(in.readNBytes(length), StandardCharsets.ISO_8859_1);
     }
 
@@ -165,6 +173,10 @@ final class NpyReader {
     }
 
     IllegalArgumentException error(String needs, String got) {
+        return error(name, needs, got);
+    }
+
+    private static IllegalArgumentException error(String name, String needs, String got) {
         return new IllegalArgumentException(name + " needs " + needs + ", got " + got);
     }
 }

@@ -5,9 +5,11 @@ import static grapevine.core.Records.require;
 import grapevine.core.Quoted;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.labels.LabelRows;
+import grapevine.internal.files.LfsPointer;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,13 +22,14 @@ import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import org.apache.commons.io.function.IOFunction;
 import org.apache.commons.io.input.ChecksumInputStream;
 
 /** Finds features and labels among the arrays of an .npz file, by the names that are usual in Python. */
 public final class NpzFile {
     private static final String X = "x|data|features|images?|inputs", Y = "y|labels?|targets?";
     private static final String TOKENS = "input_ids|tokens", MASKS = "masks?"; // if there is none of those
-    private static final String ENDING = ".npy";
+    private static final String ENDING = ".npy", PICKLE = "\\x80[\\x02-\\x05]";
 
     private final Path file;
     private final Consumer<String> notes;
@@ -42,7 +45,19 @@ public final class NpzFile {
     public NpzFile(Path file, Consumer<String> notes) {
         this.file = file;
         this.notes = notes;
+        refuseOtherFormats();
         names = isSingleArray() ? List.of("arr_0") : entries();
+    }
+
+    private void refuseOtherFormats() {
+        try (InputStream in = Files.newInputStream(file)) {
+            LfsPointer.refuse(file);
+            require(
+                    !new String(in.readNBytes(2), StandardCharsets.ISO_8859_1).matches(PICKLE),
+                    file.getFileName() + " needs to be a file that NumPy saved, got " + NpyReader.PICKLED);
+        } catch (IOException e) {
+            throw Reading.unreadable(file, e);
+        }
     }
 
     private boolean isSingleArray() {
@@ -214,9 +229,17 @@ public final class NpzFile {
     <T> T read(String name, ArrayUse<T> use) {
         if (!names.contains(name)) throw missing("an array " + Quoted.of(name), "");
         used.add(name);
+        return open(name, in -> use.apply(new NpyReader(place(name), in)));
+    }
+
+    private String place(String name) {
+        return Quoted.of(name) + " in " + file.getFileName();
+    }
+
+    private <T> T open(String name, IOFunction<InputStream, T> use) {
         try (ZipFile zip = isSingleArray() ? null : new ZipFile(file.toFile());
                 InputStream in = zip == null ? Files.newInputStream(file) : checked(zip, zip.getEntry(name + ENDING))) {
-            return use.apply(new NpyReader(Quoted.of(name) + " in " + file.getFileName(), in));
+            return use.apply(in);
         } catch (IOException e) {
             throw Files.isReadable(file) ? damaged(e) : Reading.unreadable(file, e);
         }
@@ -230,9 +253,15 @@ public final class NpzFile {
                 .get();
     }
 
+    /** A remedy that chooses other arrays is given only if two of them can be read. */
     private IllegalArgumentException missing(String needs, String remedy) {
+        List<String> pickled = names.stream()
+                .filter(name -> open(name, in -> NpyReader.isPickled(place(name), in)))
+                .toList();
         return new IllegalArgumentException(file.getFileName() + " needs " + needs + ", got "
-                + (names.isEmpty() ? "none" : Quoted.of(String.join(", ", names))) + remedy);
+                + (names.isEmpty() ? "none" : Quoted.of(String.join(", ", names)))
+                + (pickled.isEmpty() || names.size() - pickled.size() >= 2 ? remedy : "")
+                + (pickled.isEmpty() ? "" : "; " + Quoted.of(pickled.get(0)) + " holds " + NpyReader.PICKLED));
     }
 
     private IllegalArgumentException damaged(IOException cause) {

@@ -1,6 +1,7 @@
 package grapevine.data.internal.images;
 
 import grapevine.data.internal.io.Reading;
+import grapevine.internal.files.LfsPointer;
 import java.awt.Dimension;
 import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
@@ -107,7 +108,8 @@ record ImageFile(BufferedImage image, int orientation) {
     private static BufferedImage decode(byte[] bytes) throws IOException {
         try (ImageInputStream stream = new MemoryCacheImageInputStream(new ByteArrayInputStream(bytes))) {
             Iterator<ImageReader> readers = ImageIO.getImageReaders(stream);
-            if (!readers.hasNext()) throw new IOException("a file of another kind");
+            if (!readers.hasNext())
+                throw new IOException(LfsPointer.is(bytes) ? LfsPointer.DESCRIPTION : "a file of another kind");
             ImageReader reader = readers.next();
             try {
                 reader.setInput(stream, true, true);

@@ -1,5 +1,6 @@
 package grapevine.data.internal.io;
 
+import grapevine.internal.files.LfsPointer;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -67,6 +68,7 @@ public final class Reading {
     public static String text(Path file, String name) {
         String foreign = name + " needs text in UTF-8, got other bytes; save it in that encoding";
         try {
+            LfsPointer.refuse(file);
             String text = Files.readString(file);
             if (text.indexOf(0) >= 0) throw new IllegalArgumentException(foreign);
             return text.startsWith("\uFEFF") ? text.substring(1) : text;
@@ -121,6 +123,7 @@ public final class Reading {
     }
 
     private static InputStream open(Path file) throws IOException {
+        LfsPointer.refuse(file);
         InputStream in = Files.newInputStream(file);
         if (!file.toString().endsWith(".gz")) return in;
         try {

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import grapevine.core.Quoted;
+import grapevine.internal.files.LfsPointer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -35,6 +36,7 @@ public final class SafetensorsReader implements Closeable {
     /** Opens a file and checks its header. */
     public SafetensorsReader(Path path) throws IOException {
         require(Files.isRegularFile(path), Files.exists(path) ? "it is not a file" : "there is no such file");
+        require(!LfsPointer.is(path), "it is " + LfsPointer.DESCRIPTION);
         file = new RandomAccessFile(path.toFile(), "r");
         try {
             header = readHeader(file);

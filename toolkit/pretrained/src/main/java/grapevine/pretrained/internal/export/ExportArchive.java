@@ -2,6 +2,7 @@ package grapevine.pretrained.internal.export;
 
 import static grapevine.core.Records.require;
 
+import grapevine.internal.files.LfsPointer;
 import grapevine.pretrained.internal.files.Json;
 import java.io.EOFException;
 import java.io.IOException;
@@ -47,6 +48,7 @@ final class ExportArchive implements AutoCloseable {
         try (InputStream in = Files.newInputStream(file)) {
             first = in.read();
         }
+        require(!LfsPointer.is(file), "it is " + LfsPointer.DESCRIPTION);
         require(first != PICKLE, "it is a pickle, which is never opened; " + EXPORT);
         require(first == 'P', "it is not a zip archive; " + EXPORT);
         try {

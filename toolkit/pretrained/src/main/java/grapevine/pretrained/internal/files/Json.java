@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import grapevine.core.Quoted;
 import grapevine.data.internal.io.Reading;
+import grapevine.internal.files.LfsPointer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,7 +49,9 @@ public final class Json {
             Matcher place = PLACE.matcher(String.valueOf(e.getMessage()));
             String near = place.find() ? ", near " + place.group(1) : "";
             throw new IllegalArgumentException(
-                    model + " needs JSON in " + file + ", got a cut or damaged file" + near, e);
+                    model + " needs JSON in " + file + ", got "
+                            + (LfsPointer.is(bytes) ? LfsPointer.DESCRIPTION : "a cut or damaged file" + near),
+                    e);
         }
     }
 

@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.internal.files.LfsPointer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -68,9 +69,7 @@ final class ForeignFormats {
             new Signature("7z\\xBC\\xAF", "a 7z archive" + UNPACK),
             new Signature("Rar!\\x1A", "a RAR archive" + UNPACK),
             new Signature(".{257}ustar(\\x00|  \\x00)", "a tar archive" + UNPACK),
-            new Signature(
-                    "version https://git-lfs\\S+\\r?\\noid ",
-                    "a pointer of Git LFS instead of the file; run git lfs pull"),
+            new Signature(LfsPointer.START, LfsPointer.DESCRIPTION),
             new Signature(
                     "(?i)(\\xEF\\xBB\\xBF)?\\s*(<\\?xml [^>]*>\\s*)?(<!doctype html|<html( |>\\s*<)|<table( [^>]*)?>\\s*<)",
                     "a web page (HTML); download the raw file, or in Python, run"
