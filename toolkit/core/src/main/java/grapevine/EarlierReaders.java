@@ -61,6 +61,7 @@ final class EarlierReaders {
                 setup,
                 with(setup, ImageSizes::defaults),
                 legacyModel(setup),
+                with(setup, EarlierReaders::totalsByName),
                 with(setup, EarlierReaders::guessed),
                 with(setup, EarlierReaders::unpaired),
                 with(setup, EarlierReaders::quoted),
@@ -92,6 +93,11 @@ final class EarlierReaders {
         } catch (IllegalArgumentException refused) {
             return false; // if no reader fits, loading the data reports this
         }
+    }
+
+    /** Up to 0.5.0, the name alone made a last row a total. */
+    private static Source totalsByName(Source source) {
+        return withTable(source, csv -> csv.totalsByName(true));
     }
 
     /** Up to 0.4.0, guesses overruled what a file or its folder declares. */
@@ -151,7 +157,7 @@ final class EarlierReaders {
         if (type.equals("UngroupedSplit")) return json.get("source");
         if (type.equals("EarlierTable")) return withoutReader(json.get("table"));
         if (List.of("Csv", "CsvTexts", "Exported").contains(type)) json.remove(LEGACY);
-        if (type.equals("Csv")) List.of("pairs", "quotes").forEach(json::remove);
+        if (type.equals("Csv")) List.of("pairs", "quotes", "totalsByName").forEach(json::remove);
         if (type.equals("ImageFolder")) json.remove("thumbnails");
         if (type.equals("Leaf")) json.asMap().remove("imageSize", new JsonPrimitive(LeafReader.IMAGE_SIZE));
         if (type.equals("StartingWeights")) json.remove("adapterConfig");

@@ -325,7 +325,13 @@ public final class PeerSetups {
 
         @Override
         public PeerSetup atSite(
-                int client, List<Integer> sizes, Path table, Path test, Source source, boolean splitByPosition) {
+                int client,
+                List<Integer> sizes,
+                Path table,
+                Path test,
+                Source source,
+                boolean splitByPosition,
+                boolean totalsByName) {
             require(known != null, "data(...) needs a plan that learns from data, got one with a task; leave it out");
             FromData from = (FromData) setup.learning();
             requireFitForSites(setup, from);
@@ -334,7 +340,7 @@ public final class PeerSetups {
             int planned = sizes.get(client);
             require(!promised || planned >= 1, PLAN + "a number of examples >= 1 for each site, got " + planned);
             SiteExamples site = table != null
-                    ? SiteExamples.ofTable(known.description(), table, test, setup.seed(), privacy)
+                    ? SiteExamples.ofTable(known.description(), table, test, setup.seed(), privacy, totalsByName)
                     : SiteExamples.of(known.description(), source, privacy);
             Dataset read = site.data();
             if (!splitByPosition) warnOfSize(read.train().size(), planned, promised);

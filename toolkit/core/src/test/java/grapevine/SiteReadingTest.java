@@ -121,7 +121,12 @@ class SiteReadingTest {
     private int examples(Csv sample, List<String> rows) {
         assertCovered(planOf(study(sample), folder), rows);
         return NewRows.labelled(
-                        sample.load().metadata().encoding(), write(folder, rows), List.of("ill", "well"), true, true)
+                        sample.load().metadata().encoding(),
+                        write(folder, rows),
+                        List.of("ill", "well"),
+                        true,
+                        true,
+                        false)
                 .labels
                 .length;
     }

@@ -20,9 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs and models that 0.4.0 saved on tables which are read differently today. */
+/** Runs and models that 0.4.0 and 0.5.0 saved on tables which are read differently today. */
 class StoredTablesTest {
-    private static final String FOLDER = StoredFiles.FOURTH_RELEASE + "/tables";
+    private static final String FOLDER = StoredFiles.FOURTH_RELEASE + "/tables",
+            FIFTH = StoredFiles.FIFTH_RELEASE + "/tables";
 
     @TempDir
     Path folder;
@@ -31,8 +32,8 @@ class StoredTablesTest {
         return StoredFiles.file(FOLDER, "data").resolve(name);
     }
 
-    private void assertGoesOn(String name, Supplier<Run> resume) throws IOException {
-        Measurement later = StoredFiles.noted(FOLDER, name + ".run", Measurement.class);
+    private void assertGoesOn(String release, String name, Supplier<Run> resume) throws IOException {
+        Measurement later = StoredFiles.noted(release, name + ".run", Measurement.class);
         Path again = folder.resolve("again.run");
         String notes = StoredFiles.notes(() -> {
             try (Run run = resume.get()) {
@@ -62,7 +63,7 @@ class StoredTablesTest {
                 "total-mean.csv"
             })
     void aRunGoesOnWithTheDataThatItWasSavedWith(String name) throws IOException {
-        assertGoesOn(name, () -> Run.resume(StoredFiles.file(FOLDER, name + ".run")));
+        assertGoesOn(FOLDER, name, () -> Run.resume(StoredFiles.file(FOLDER, name + ".run")));
     }
 
     @ParameterizedTest
@@ -72,7 +73,7 @@ class StoredTablesTest {
         Source source = name.startsWith("reviews") ? table.texts("text") : table;
         Experiment typed =
                 Experiment.complete(name.equals("shards") ? 3 : 2).data(source).model("softmax");
-        assertGoesOn(name, () -> typed.resume(StoredFiles.file(FOLDER, name + ".run")));
+        assertGoesOn(FOLDER, name, () -> typed.resume(StoredFiles.file(FOLDER, name + ".run")));
     }
 
     @Test
@@ -97,5 +98,24 @@ class StoredTablesTest {
                 .probabilities();
         assertEquals(60, actual.length);
         assertNear(expected, Arrays.copyOf(actual, expected.length), name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"average", "stale", "tested", "texts"})
+    void aRunGoesOnWithoutTheRowsThatWereSkippedByName(String name) throws IOException {
+        assertGoesOn(FIFTH, name, () -> Run.resume(StoredFiles.file(FIFTH, name + ".run")));
+    }
+
+    @Test
+    void theCallAndTheModelOfATableWithALastAverageStillWork() throws IOException {
+        Path table = StoredFiles.file(FIFTH, "average.csv");
+        Experiment typed = Experiment.complete(2).data(new Csv(table, "label")).model("softmax");
+        assertGoesOn(FIFTH, "average", () -> typed.resume(StoredFiles.file(FIFTH, "average.run")));
+        assertNear(
+                StoredFiles.noted(FIFTH, "average.safetensors", double[][].class),
+                TrainedModel.load(StoredFiles.file(FIFTH, "average.safetensors"))
+                        .predict(table)
+                        .probabilities(),
+                "predictions");
     }
 }

@@ -66,6 +66,7 @@ import java.util.stream.Stream;
  * @param holdOutLastRows whether the last rows of the table are for testing
  * @param holdOutGroups the column whose values are held out whole, or null
  * @param window how several rows make an example; null if each is one
+ * @param totalsByName whether last rows with a name such as Total are skipped whatever their numbers
  */
 public record Csv(
         Path file,
@@ -98,7 +99,8 @@ public record Csv(
         @Added("[]") List<String> holdOutLatest,
         @Added("false") boolean holdOutLastRows,
         @Added String holdOutGroups,
-        @Added Window window)
+        @Added Window window,
+        @Added("false") boolean totalsByName)
         implements Source {
 
     public Csv {
@@ -127,6 +129,7 @@ public record Csv(
                 && !dropUnlabelled
                 && files.isEmpty()
                 && pairs
+                && !totalsByName
                 && keep.isEmpty()
                 && missing.isEmpty()
                 && target == Target.AUTO
@@ -134,6 +137,74 @@ public record Csv(
         Records.require(
                 !legacy || basic,
                 "legacy(true) needs no options but words, leaveOut and fillMissing, got others; call legacy(false)");
+    }
+
+    /** With all choices but {@code totalsByName}. */
+    public Csv(
+            Path file,
+            String label,
+            long seed,
+            List<String> words,
+            List<String> leaveOut,
+            boolean fillMissing,
+            List<String> keep,
+            List<String> missing,
+            Target target,
+            String clients,
+            Path test,
+            String decimal,
+            Boolean dayFirst,
+            String separator,
+            String charset,
+            Boolean header,
+            List<String> columns,
+            Integer skipLines,
+            boolean legacy,
+            Boolean quotes,
+            String sheet,
+            List<String> files,
+            boolean pairs,
+            List<Replacement> replace,
+            List<GapMark> missingIn,
+            List<Rescaling> rescale,
+            boolean dropUnlabelled,
+            List<String> holdOutLatest,
+            boolean holdOutLastRows,
+            String holdOutGroups,
+            Window window) {
+        this(
+                file,
+                label,
+                seed,
+                words,
+                leaveOut,
+                fillMissing,
+                keep,
+                missing,
+                target,
+                clients,
+                test,
+                decimal,
+                dayFirst,
+                separator,
+                charset,
+                header,
+                columns,
+                skipLines,
+                legacy,
+                quotes,
+                sheet,
+                files,
+                pairs,
+                replace,
+                missingIn,
+                rescale,
+                dropUnlabelled,
+                holdOutLatest,
+                holdOutLastRows,
+                holdOutGroups,
+                window,
+                false);
     }
 
     /** With choices about the form of the file. */
@@ -423,6 +494,14 @@ public record Csv(
         return Records.with(this, "skipLines", lines);
     }
 
+    /**
+     * Skips last rows with a name such as Total or Average even if their numbers are no summary, as release 0.5.0 did. A
+     * run that it saved gets this setting if its rows would change otherwise.
+     */
+    public Csv totalsByName(boolean skip) {
+        return Records.with(this, "totalsByName", skip);
+    }
+
     /** Whether quotes enclose cells. If not, they are text like any other character. */
     public Csv quotes(boolean enclose) {
         return Records.with(this, "quotes", enclose);
@@ -495,7 +574,8 @@ public record Csv(
                 new CellEdits(replace, missingIn, rescale),
                 dropUnlabelled,
                 TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window),
-                earlier);
+                earlier,
+                earlier || totalsByName);
     }
 
     Dialect dialect() {

@@ -310,6 +310,7 @@ public record TableSource(
                 new CellEdits(replace, missingIn, rescale),
                 dropUnlabelled,
                 TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window),
+                false,
                 false);
         return Memory.recall(
                 table,

@@ -89,12 +89,15 @@ class NewRowsTest {
         Path titled = write(
                 folder.resolve("titled.csv"), "note\n".repeat(150) + "x,label", 20, i -> i * 7 % 11 + "," + i % 2);
         Path total =
-                write(folder.resolve("total.csv"), "x,label", 21, i -> i == 20 ? "Total,20" : i * 7 % 11 + "," + i % 2);
+                write(folder.resolve("total.csv"), "x,label", 21, i -> i == 20 ? "Total,10" : i * 7 % 11 + "," + i % 2);
+        Path stale = Files.writeString(
+                folder.resolve("stale.csv"), Files.readString(total).replace("Total,10", "Total,20"));
         for (Csv csv : List.of(
                 csv("units-row.csv"),
                 new Csv(dotted, "label").dayFirst(false),
                 new Csv(thousands, "label").decimal(","),
                 new Csv(titled, "label").skipLines(150),
+                new Csv(stale, "label").totalsByName(true),
                 new Csv(total, "label"))) {
             float[][] rows = trained(csv).encode(csv.file());
             assertEquals(20, rows.length);

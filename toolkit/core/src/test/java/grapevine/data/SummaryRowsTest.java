@@ -15,6 +15,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,14 +76,17 @@ class SummaryRowsTest {
                 last = "label,x\n" + "good,2\ngood,3\n".repeat(copies) + "average,8\n";
         Path east = Files.writeString(folder.resolve("east.csv"), graded),
                 west = Files.writeString(folder.resolve("west.csv"), last);
-        Dataset sites = new Csv(folder, "label").read(),
+        assertEquals(7 + 2 * copies, rows(new Csv(folder, "label").read()));
+        Dataset sites = new Csv(folder, "label").totalsByName(true).read(),
                 tested = new Csv(east, "label").test(west).read();
         assertEquals(7 + 2 * copies, rows(sites));
         assertEquals(1 + 2 * copies, tested.test().size());
         assertEquals(List.of(List.of(), List.of()), List.of(about(sites), about(tested)));
         assertEquals(
                 1 + 2 * copies,
-                NewRows.labelled(tested.metadata().encoding(), west, tested.classes(), false, false).labels.length);
+                NewRows.labelled(tested.metadata().encoding(), west, tested.classes(), false, false, false)
+                        .labels
+                        .length);
         assertEquals(6 + 2 * copies, rows(new EarlierTable(new Csv(folder, "label")).load()));
 
         Files.writeString(west, last.replace("average,8", "average,2.5")); // which is their mean
@@ -89,7 +94,7 @@ class SummaryRowsTest {
     }
 
     @Test
-    void aCategoryCountsInAnyCaseButOnlyInItsColumnAndForNoTotal() throws IOException {
+    void withTotalsByNameACategoryCountsInAnyCaseButOnlyInItsColumnAndForNoTotal() throws IOException {
         String rated = "name,x,label\nu,3,Average\nu,5,Good\nv,2,Average\nv,4,Good\nu,1,Poor\nv,9,Good\nAverage,4,\n",
                 plain = "name,label\nu,1.1\nv,2.2\nu,3.3\nv,1.4\nu,2.7\n";
         assertEquals(12, rows(sites(rated, rated)));
@@ -101,7 +106,7 @@ class SummaryRowsTest {
     private Dataset sites(String east, String west) throws IOException {
         Files.writeString(folder.resolve("east.csv"), east);
         Files.writeString(folder.resolve("west.csv"), west);
-        return new Csv(folder, "label").read();
+        return new Csv(folder, "label").totalsByName(true).read();
     }
 
     @Test
@@ -110,7 +115,6 @@ class SummaryRowsTest {
         for (String same : List.of(
                 EAST + WEST + "Mean,6.5,52.5\nSD,3.61,25.5\n",
                 EAST + WEST + "Min,1,10\nMax,12,95\nMedian,6.5,52.5\nn,12,12\n",
-                EAST + WEST + "Total,99,999\nAverage,9,99\n", // which were not updated
                 EAST + WEST + "Std. Dev.,3.6,25.5\nTotal,78,630\n",
                 "Total,78,630\n" + EAST + WEST,
                 EAST + WEST
@@ -158,6 +162,68 @@ class SummaryRowsTest {
     }
 
     @Test
+    @Tag("slow")
+    void aGeneratedRowIsSkippedIfItsNumbersAreTheSummaryAndIsNamedOtherwise() throws IOException {
+        Random random = new Random(0);
+        List<String> names =
+                List.of("Total", "TOTAL:", "Grand total", "Sum", "Partial or Total", "All", "Average", "mean");
+        for (int trial = 0; trial < 120; trial++) {
+            int size = 6 + random.nextInt(20), kind = trial % names.size();
+            int place = kind < 5 && random.nextBoolean() ? random.nextInt(size) : size;
+            int[] areas = random.ints(size, 100, 200).toArray(),
+                    labels = random.ints(size, 300, 900).toArray();
+            List<String> lines = new ArrayList<>();
+            for (int k = 0; k < size; k++) lines.add((k % 2 == 0 ? "ND," : "NE,") + areas[k] + "," + labels[k]);
+            boolean summary = random.nextBoolean();
+            double divisor = (kind < 6 ? 1 : size) * (summary ? 1 : 123.0);
+            if (place == size && random.nextBoolean()) lines.set(2, lines.get(2).replace("ND", "SD")); // South Dakota
+            lines.add(
+                    place,
+                    names.get(kind) + "," + IntStream.of(areas).sum() / divisor + ","
+                            + IntStream.of(labels).sum() / divisor);
+            String text = HEAD + String.join("\n", lines);
+            Dataset data = csv(text).read();
+            assertEquals(summary ? size : size + 1, rows(data), text);
+            assertEquals(
+                    List.of(
+                            summary
+                                    ? "skipped totals in line " + (place + 2) + "; skipLines(lines) overrules"
+                                    : "warning: what looks like a summary in line " + (place + 2)
+                                            + " is read as an example, such as " + names.get(kind)
+                                            + "; remove it if it is none"),
+                    about(data),
+                    text);
+        }
+    }
+
+    @Test
+    void totalsThatAreKeptGetOneWarningWhereverTheyStand() throws IOException {
+        for (String rows : List.of(
+                EAST + "Total,22,215\nspoilt,1,5\n" + WEST + "Total,60,429\nspoilt,3,9\n",
+                "men,3,20\nTotal,8,55\n".repeat(12),
+                EAST + "Total,1,2\nTotal,3,4\n" + WEST,
+                EAST + WEST + "Total,99,999\nAverage,9,99\n"))
+            for (String before : List.of("", "state,county,office,")) {
+                Dataset data = csv((HEAD + rows).replaceAll("(?m)^", before)).read();
+                assertEquals(rows.lines().count(), rows(data), rows);
+                assertEquals(1, about(data).size(), before + rows);
+                assertTrue(about(data).get(0).contains("is read as an example, such as Total"), rows);
+            }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'Total,78,630', 12", "'Average,2,90', 13", "'Total,99,', 12", "'Total,99', 12"})
+    void aLastRowHasTheSameFateInTrainingInTestsAndAtAPeer(String last, int examples) throws IOException {
+        Path other = Files.writeString(folder.resolve("other.csv"), HEAD + EAST + WEST + last);
+        assertEquals(examples, rows(csv(HEAD + EAST + WEST + last).read()));
+        Dataset data = csv(HEAD + EAST + WEST).test(other).read();
+        assertEquals(examples, data.test().size());
+        assertEquals(
+                examples,
+                NewRows.labelled(data.metadata().encoding(), other, List.of(), false, false, false).labels.length);
+    }
+
+    @Test
     void aSumWithoutANameIsNamedEvenAboveAMean() throws IOException {
         String numbers = (HEAD + EAST + WEST).replaceAll("(?m)^\\w+,", "");
         assertTrue(
@@ -190,7 +256,7 @@ class SummaryRowsTest {
         Dataset data = csv(HEAD + EAST + WEST).test(other).read();
         assertEquals(12, data.test().size());
         List<String> told = StandardError.linesOf(() -> assertEquals(
-                13, NewRows.labelled(data.metadata().encoding(), other, List.of(), false, false).labels.length));
+                13, NewRows.labelled(data.metadata().encoding(), other, List.of(), false, false, false).labels.length));
         assertTrue(told.toString().contains("what looks like a summary in line 8"), told.toString());
     }
 

@@ -275,6 +275,7 @@ class UntidyTablesTest {
                 CellEdits.NONE,
                 false,
                 RowChoices.NONE,
+                false,
                 false);
         TableReader reader = new TableReader(options, Dialect.AUTO, 1 << 20);
         return assertThrows(

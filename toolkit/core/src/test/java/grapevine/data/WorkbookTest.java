@@ -46,7 +46,7 @@ class WorkbookTest {
         List<String> classes = data.numeric() ? List.of() : data.classes();
         assertEquals(
                 "the values of merged cells",
-                NewRows.labelled(data.metadata().encoding(), harvest.file(), classes, true, false)
+                NewRows.labelled(data.metadata().encoding(), harvest.file(), classes, true, false, false)
                         .dependences
                         .get(0)
                         .what());
@@ -65,7 +65,7 @@ class WorkbookTest {
                 "read the sheet Harvest, not About; sheet(name) overrules",
                 "skipped 1 row above the table, from \"Harvest of 2024\"; skipLines(lines) overrules",
                 "skipped units in row 4; skipLines(lines) overrules",
-                "skipped totals in row 9; skipLines(lines) overrules",
+                "skipped a last row that lacks a label or cells in row 9; skipLines(lines) overrules",
                 "repeated the values of merged cells in their rows, first in row 6",
                 "warning: rows that are hidden or filtered out are read too, 1 from row 6 on; delete them if they are no examples"))
             assertTrue(notes.contains(note), note + " in " + notes);

@@ -126,6 +126,21 @@ class StoredPeersTest {
         assertComplete(release, plan, state, storedRows);
     }
 
+    /** To these releases, both tables were the stored one. Today the last row is an example, or is refused. */
+    @ParameterizedTest
+    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE})
+    void aSiteGoesOnWithoutALastRowThatItsReleaseSkippedByName(String release) throws IOException {
+        PathUtils.copyDirectory(file(release, "table-stopped"), folder);
+        Peer peer = Peers.join(file(release, "table.plan"), copyKey(release, "north"));
+        String rows = Files.readString(file(release, "north.csv"));
+        for (String table :
+                List.of(rows.replaceAll("(?m)^", "note,") + "Average,11,clay,no\n", rows + "Total,clay,no\n"))
+            TestSites.assertSays(
+                    "Its checkpoint has 6 rounds",
+                    peer.data(Files.writeString(folder.resolve("north.csv"), table))
+                            .preview());
+    }
+
     @Test
     void finishedSitesRememberWhoSkippedRounds() throws Exception {
         for (PeerRun run : assertEndsAsNoted(FIFTH_RELEASE, "table", "skipped", Integer.MAX_VALUE)) {

@@ -49,20 +49,22 @@ public record SiteExamples(Dataset data, String summary, List<String> notCovered
      * The rows of a table.
      *
      * @param test a file of test rows; null: a fifth of the rows are held out
+     * @param totalsByName whether the name alone makes a last row a total, as up to release 0.5.0
      */
-    public static SiteExamples ofTable(ModelDescription model, Path file, Path test, long seed, Privacy privacy) {
+    public static SiteExamples ofTable(
+            ModelDescription model, Path file, Path test, long seed, Privacy privacy, boolean totalsByName) {
         InputEncoding input = model.input();
         require(
                 input.table() != null && input.table().windows() == null,
                 "data(file) needs a plan for the rows of a table, got one for " + input
                         + "; in a cell, data(source) takes other examples");
         String name = String.valueOf(file.getFileName());
-        NewRows rows = rows(model, file, privacy);
+        NewRows rows = rows(model, file, privacy, totalsByName);
         List<String> notCovered = new ArrayList<>();
         for (RowDependence dependence : rows.dependences) notCovered.add(notCovered(name, dependence, privacy));
         Samples all = samples(model, rows);
         Parts parts;
-        if (test != null) parts = new Parts(all, samples(model, rows(model, test, Privacy.NONE)), false);
+        if (test != null) parts = new Parts(all, samples(model, rows(model, test, Privacy.NONE, totalsByName)), false);
         else {
             require(all.size() >= LEAST_ROWS, name + " needs at least " + LEAST_ROWS + " rows, got " + all.size());
             parts = privacy == Privacy.ENFORCED ? Parts.byContent(name, all, seed) : Parts.byPosition(all, seed);
@@ -153,10 +155,15 @@ public record SiteExamples(Dataset data, String summary, List<String> notCovered
                 : model.output().classes();
     }
 
-    private static NewRows rows(ModelDescription model, Path file, Privacy privacy) {
+    private static NewRows rows(ModelDescription model, Path file, Privacy privacy, boolean totalsByName) {
         require(Files.isRegularFile(file), "data(file) needs a file, got " + file);
         return NewRows.labelled(
-                model.input().table(), file, classes(model), privacy != Privacy.NONE, privacy == Privacy.ENFORCED);
+                model.input().table(),
+                file,
+                classes(model),
+                privacy != Privacy.NONE,
+                privacy == Privacy.ENFORCED,
+                totalsByName);
     }
 
     private static Samples samples(ModelDescription model, NewRows rows) {

@@ -82,7 +82,20 @@ public interface PeerSetup {
      *     on. It then takes every file that 0.4.0 took, and does not repeat the warnings about the number of examples and
      *     the test file
      */
-    PeerSetup atSite(int client, List<Integer> sizes, Path table, Path test, Source source, boolean splitByPosition);
+    default PeerSetup atSite(
+            int client, List<Integer> sizes, Path table, Path test, Source source, boolean splitByPosition) {
+        return atSite(client, sizes, table, test, source, splitByPosition, splitByPosition);
+    }
+
+    /** With {@code totalsByName}, the name alone makes a last row a total, as up to release 0.5.0. */
+    PeerSetup atSite(
+            int client,
+            List<Integer> sizes,
+            Path table,
+            Path test,
+            Source source,
+            boolean splitByPosition,
+            boolean totalsByName);
 
     /** After {@code atSite}, such as "north.csv: 803 rows to train on, and 197 to test"; empty before. */
     String examples();

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param optional further columns to store if they are there
  * @param leaveOut the columns not to store; null: all that are not needed, as for new rows
  * @param totals what becomes of rows that begin with a word such as "Total"
+ * @param totalsByName whether the name alone makes a last row a total, as up to release 0.5.0
  * @param earlier whether the cells are read as release 0.4.0 did
  * @param elsewhere the columns that the file need not have, since its folders give them
  * @param advice which messages may name options
@@ -30,6 +31,7 @@ public record Selection(
         List<String> optional,
         List<String> leaveOut,
         Totals totals,
+        boolean totalsByName,
         boolean earlier,
         List<String> elsewhere,
         Advice advice,
@@ -45,8 +47,8 @@ public record Selection(
     }
 
     /** Some columns of rows to which no options apply. */
-    public Selection(String label, List<String> needed, List<String> optional, Totals totals) {
-        this(label, needed, optional, null, totals, false, List.of(), Advice.NONE, null, Set.of());
+    public Selection(String label, List<String> needed, List<String> optional, Totals totals, boolean totalsByName) {
+        this(label, needed, optional, null, totals, totalsByName, false, List.of(), Advice.NONE, null, Set.of());
     }
 
     /** Some columns of the table that has these options. */
@@ -57,6 +59,7 @@ public record Selection(
                 optional,
                 null,
                 Totals.ALL,
+                options.totalsByName(),
                 options.earlier(),
                 List.of(),
                 advice,
@@ -80,6 +83,7 @@ public record Selection(
                                 && !options.rows().columns().contains(name))
                         .toList(),
                 Totals.ALL,
+                options.totalsByName(),
                 options.earlier(),
                 List.of(),
                 Advice.ALL,
@@ -89,13 +93,24 @@ public record Selection(
 
     /** The same for a file whose folders give these columns. */
     public Selection besides(List<String> columns) {
-        return new Selection(label, needed, optional, leaveOut, totals, earlier, columns, advice, labels, categories);
+        return new Selection(
+                label, needed, optional, leaveOut, totals, totalsByName, earlier, columns, advice, labels, categories);
     }
 
     /** The same if each row is read or skipped by its own cells, as differential privacy needs it. */
     public Selection rowByRow(Predicate<String> mayBeLabel) {
         return new Selection(
-                label, needed, optional, leaveOut, Totals.LAST, earlier, elsewhere, advice, mayBeLabel, Set.of());
+                label,
+                needed,
+                optional,
+                leaveOut,
+                Totals.LAST,
+                totalsByName,
+                earlier,
+                elsewhere,
+                advice,
+                mayBeLabel,
+                Set.of());
     }
 
     /** The same with these {@link #categories}, unless no other file may decide about a row. */
@@ -107,6 +122,7 @@ public record Selection(
                 optional,
                 leaveOut,
                 totals,
+                totalsByName,
                 false,
                 elsewhere,
                 advice,

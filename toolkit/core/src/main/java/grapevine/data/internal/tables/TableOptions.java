@@ -25,7 +25,8 @@ public record TableOptions(
         CellEdits edits,
         boolean dropUnlabelled,
         RowChoices rows,
-        boolean earlier) {
+        boolean earlier,
+        boolean totalsByName) {
 
     /** The columns that say where, when and of whom a row is, and those that are corrected. */
     public List<String> otherColumns() {

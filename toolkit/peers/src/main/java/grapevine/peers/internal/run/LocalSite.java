@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -115,10 +117,26 @@ public record LocalSite(PlanFile plan, KeyPair keys, int client, Path key, Choic
         }
         List<Integer> sizes =
                 plan.contents().sites().stream().map(Site::examples).toList();
-        boolean splitByPosition = PeerCheckpoint.read(files().checkpoint(), plan.id(), client)
-                .filter(PeerCheckpoint::splitByPosition)
-                .isPresent();
-        return setup.atSite(client, sizes, choices.table, choices.test, choices.source, splitByPosition);
+        Optional<PeerCheckpoint> saved = PeerCheckpoint.read(files().checkpoint(), plan.id(), client);
+        boolean splitByPosition = saved.filter(PeerCheckpoint::splitByPosition).isPresent();
+        Supplier<PeerSetup> usual =
+                () -> setup.atSite(client, sizes, choices.table, choices.test, choices.source, splitByPosition);
+        if (saved.isEmpty() || splitByPosition || choices.table == null) return usual.get();
+        return matching(
+                saved.get().header().data(),
+                usual,
+                () -> setup.atSite(client, sizes, choices.table, choices.test, null, false, true));
+    }
+
+    /** If today's reader does not give the data of a checkpoint, release 0.5.0 may have skipped a last row by its name. */
+    private static PeerSetup matching(String checksum, Supplier<PeerSetup> today, Supplier<PeerSetup> earlier) {
+        PeerSetup read;
+        try {
+            read = today.get();
+        } catch (IllegalArgumentException refused) {
+            return earlier.get(); // which refuses the file too, unless that row was the reason
+        }
+        return read.checksum().equals(checksum) ? read : earlier.get();
     }
 
     /** As in {@code Peer.preview}. */

@@ -136,14 +136,23 @@ final class RowFilter {
                 && !Character.isDigit(row[0].charAt(0));
     }
 
-    /** New rows without labels are never taken for totals: each gets its prediction. */
+    /**
+     * Whether a last row is skipped without a look at its numbers; {@link SummaryRows} judges those that could be examples.
+     * New rows without labels are never taken for totals: each gets its prediction.
+     */
     private boolean isTotal(String[] row) {
         return label >= 0
                 && !totalIsAValue
                 && !row[0].isEmpty()
                 && Character.isLetter(row[0].charAt(0))
                 && total.reset(row[0]).matches()
+                && (input.selection().totalsByName() || isIncomplete(row))
                 && !(isMean(row) && input.selection().categories().contains(first(row)));
+    }
+
+    private boolean isIncomplete(String[] row) {
+        if (labels != null) return !mayBeExample(row);
+        return row.length < Math.max(least, label + 1) || row[label].isEmpty();
     }
 
     private static boolean isMean(String[] row) {
@@ -160,16 +169,22 @@ final class RowFilter {
 
     /** Ends the table, and tells what was skipped. */
     void finish() {
-        footer.forEach((line, row) -> skip(isTotal(row) ? "totals" : "a footnote", line));
+        String last = input.selection().totalsByName() ? "totals" : "a last row that lacks a label or cells";
+        footer.forEach((line, row) -> skip(isTotal(row) ? last : "a footnote", line));
         for (String[] row : footer.values()) if (isTotal(row) && isMean(row)) table.skippedMeans.add(first(row));
         if (summaries != null) {
-            BitSet sure = summaries.sift(
-                    skipped.containsKey("totals"), input.selection().totals() == Selection.Totals.ALL);
+            BitSet sure = summaries.sift(skipped.containsKey(last), firstSkippable());
             sure.stream().forEach(row -> skip("totals", table.line(row)));
             table.remove(sure);
         }
         skipped.forEach((what, lines) ->
                 input.guess("skipped " + what + " in " + table.listed(lines.stream()), "skipLines(lines)"));
+    }
+
+    /** The row from which on summaries may be skipped. */
+    private int firstSkippable() {
+        if (input.selection().totals() == Selection.Totals.ALL) return 0;
+        return labels != null || input.selection().totalsByName() ? table.rows() : Math.max(0, table.rows() - 1);
     }
 
     /** Tells of the first empty row among rows to predict, unless its line is 0. */

@@ -12,6 +12,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 
@@ -34,10 +36,13 @@ final class SummaryRows {
             HEAD = 20,
             SAMPLE = 2000;
 
-    /** These names are rarely values, so they count for something without their numbers. */
+    /** These names are rarely values, so their rows get a warning whatever their numbers. */
     private static final Pattern
             TELLING = Pattern.compile("(\\S+ )?(sub)?totals?|sum|mean|average|(gesamt|zwischen)(summe|ergebnis)"),
             LONG_TOTAL = Pattern.compile(".* (Subt|T)otals?:?|.* (SUB)?TOTALS?:?");
+
+    /** Each such name of a total holds one of these, which is quicker to find. */
+    private static final Pattern PART_OF_TOTAL = Pattern.compile("(?i)total|sum|ergebnis");
 
     /** The rows that are summaries, and those that may be. */
     private record Found(BitSet sure, BitSet doubtful) {}
@@ -51,6 +56,9 @@ final class SummaryRows {
     private final Map<String, List<Integer>> rowsByName = new LinkedHashMap<>();
     private final Map<String, Category> means = new HashMap<>();
     private final BitSet named = new BitSet();
+
+    /** The rows that are named like totals in any column, with that name. */
+    private final Map<Integer, String> totals = new HashMap<>();
 
     /** The names beyond the first columns, where they are more likely values. */
     private final Set<String> far = new HashSet<>();
@@ -86,6 +94,7 @@ final class SummaryRows {
 
     private void look(String cell, int row, int column) {
         if (statistic(cell) == null) return;
+        if (namesTotal(cell)) totals.putIfAbsent(row, cell);
         rowsByName.computeIfAbsent(cell, first -> new ArrayList<>()).add(row);
         if (statistic(cell) == Statistic.MEAN)
             means.computeIfAbsent(cell, first -> new Category(table.names().get(column), cell));
@@ -99,27 +108,34 @@ final class SummaryRows {
     }
 
     /**
-     * Searches the complete table, below which a total may have been skipped already. Returns the sure summaries if the
-     * caller {@code skips} them, and warns of all others.
+     * Searches the complete table, below which a total may have been skipped already. Returns the sure summaries from
+     * the row {@code first} on, which the caller skips, and warns of all others.
      */
-    BitSet sift(boolean totalBelow, boolean skips) {
+    BitSet sift(boolean totalBelow, int first) {
         Found found = find(totalBelow);
-        BitSet doubtful = found.doubtful();
-        if (!skips) doubtful.or(found.sure());
+        BitSet skipped = found.sure(), doubtful = found.doubtful();
+        doubtful.or(skipped);
+        skipped.clear(0, first);
+        totals.keySet().forEach(doubtful::set);
+        doubtful.andNot(skipped);
         doubtful.or(unnamedSums());
         if (!doubtful.isEmpty())
             input.note("warning: what looks like a summary in "
                     + table.listed(doubtful.stream().mapToObj(table::line)) + " is read as an example, such as "
                     + name(doubtful.nextSetBit(0)) + "; remove it if it is none");
-        return skips ? found.sure() : new BitSet();
+        return skipped;
     }
 
-    /** Looks at the first columns, and at further ones until as many had words. */
+    /** Looks at the first columns, and at further ones until as many had words. Beyond them, totals are only noted. */
     private void findNames() {
-        for (int c = 0, words = 0; c < table.names().size() && words < NAMING_COLUMNS; c++) {
+        for (int c = 0, words = 0; c < table.names().size(); c++) {
             boolean hasWords = table.stores(c) && !isNumbers(c, HEAD);
             if (hasWords) words++;
             if (!hasWords && c >= NAMING_COLUMNS) continue;
+            if (words > NAMING_COLUMNS) {
+                noteTotals(c);
+                continue;
+            }
             int row = 0, last = -2;
             for (TextColumn.Cursor cell = table.column(c).cursor(); cell.advance(); row++) {
                 if (!mayBeName(cell, last == row - 1) || statistic(cell.text()) == null) continue;
@@ -129,6 +145,16 @@ final class SummaryRows {
             }
         }
         rowsByName.replaceAll((name, rows) -> rows.stream().distinct().sorted().toList());
+    }
+
+    private void noteTotals(int column) {
+        int row = 0;
+        for (TextColumn.Cursor cell = table.column(column).cursor(); cell.advance(); row++)
+            if (mayBeName(cell, false) && namesTotal(cell.text())) totals.putIfAbsent(row, cell.text());
+    }
+
+    private boolean namesTotal(String cell) {
+        return PART_OF_TOTAL.matcher(cell).find() && statistic(cell) == Statistic.TOTAL && isTelling(cell);
     }
 
     private Found find(boolean totalBelow) {
@@ -153,10 +179,17 @@ final class SummaryRows {
             if (rowsByName.get(name).stream().allMatch(row -> isBesideSummary(row, found, totalBelow))
                     || (isAloneAtEdge(name) && (fitting.size() > 1 || numbers.size() > 1))) // hardly by chance
             rowsByName.get(name).forEach(found.sure()::set);
-        if (table.rows() - named.cardinality() < MIN_ROWS) return found;
-        for (String name : fitting)
-            if (isAloneAtEdge(name)) found.doubtful().set(rowsByName.get(name).get(0));
-        judgeByName(found, totalBelow);
+        boolean large = table.rows() - named.cardinality() >= MIN_ROWS;
+        if (!input.selection().totalsByName()) judgeFooter(found);
+        else if (large) skipFooterByName(found);
+        rowsByName.forEach((name, rows) -> {
+            if (large
+                    && rows.size() == 1
+                    && (isTelling(name)
+                            || isBesideSummary(rows.get(0), found, totalBelow)
+                            || (fitting.contains(name) && isAloneAtEdge(name))))
+                found.doubtful().set(rows.get(0));
+        });
         return found;
     }
 
@@ -216,30 +249,33 @@ final class SummaryRows {
         return false;
     }
 
-    /** Decides about the rows whose numbers prove nothing, as those of a total that was not updated. */
-    private void judgeByName(Found found, boolean totalBelow) {
-        int footer = named.previousClearBit(table.rows() - 1) + 1;
-        rowsByName.forEach((name, rows) -> {
-            if (rows.size() == 1 && rows.get(0) >= footer && isTelling(name) && !far.contains(name)) {
-                found.sure().set(rows.get(0));
-                if (means.containsKey(name)) table.skippedMeans.add(means.get(name));
-            }
-        });
-        rowsByName.forEach((name, rows) -> {
-            boolean beside = isBesideSummary(rows.get(0), found, totalBelow);
-            boolean subtotals = rows.size() > 1
-                    && isTelling(name)
-                    && statistic(name) == Statistic.TOTAL
-                    && (Statistic.words(name).get(0).startsWith("sub")
-                            || (numbers.isEmpty() && MIN_ROWS * rows.size() <= table.rows())
-                            || 2
-                                            * rows.stream()
-                                                    .filter(one -> bearsOut(one, Statistic.TOTAL))
-                                                    .count()
-                                    >= rows.size());
-            if (subtotals || (rows.size() == 1 && (beside || isTelling(name)))) rows.forEach(found.doubtful()::set);
-        });
-        found.doubtful().andNot(found.sure());
+    /** The names that only one row has, below the last row without a name, from top to bottom. */
+    private List<String> footer() {
+        int first = named.previousClearBit(table.rows() - 1) + 1;
+        return rowsByName.keySet().stream()
+                .filter(name ->
+                        rowsByName.get(name).size() == 1 && rowsByName.get(name).get(0) >= first && !far.contains(name))
+                .sorted(Comparator.comparing(name -> rowsByName.get(name).get(0)))
+                .toList();
+    }
+
+    /** Compares last totals and means with all examples above them, also those with a name such as "Max" or "SD". */
+    private void judgeFooter(Found found) {
+        for (String name : footer()) {
+            if (!isTelling(name) && !Statistic.words(name).equals(List.of("all"))) continue;
+            int row = rowsByName.get(name).get(0);
+            boolean shown = fits(row, c -> values(new Block(0, row, c, statistic(name)), found.sure()));
+            (shown ? found.sure() : found.doubtful()).set(row);
+        }
+    }
+
+    /** As release 0.5.0 did. */
+    private void skipFooterByName(Found found) {
+        for (String name : footer()) {
+            if (!isTelling(name)) continue;
+            found.sure().set(rowsByName.get(name).get(0));
+            if (means.containsKey(name)) table.skippedMeans.add(means.get(name));
+        }
     }
 
     private boolean isTelling(String name) {
@@ -311,26 +347,33 @@ final class SummaryRows {
                 || summarises(row, statistic, below, next < 0 ? table.rows() : next);
     }
 
-    /** Most of its numbers must fit. Those of a column in which all rows are alike prove nothing, unless they add up. */
     private boolean summarises(int row, Statistic statistic, int from, int to) {
+        return fits(row, c -> {
+            Block block = new Block(from, to, c, statistic);
+            return to - from == table.rows()
+                    ? ofAllRows.computeIfAbsent(block, all -> values(all, named))
+                    : values(block, named);
+        });
+    }
+
+    /** Most of its numbers must fit. Those of a column in which all rows are alike prove nothing, unless they add up. */
+    private boolean fits(int row, IntFunction<double[]> ofColumn) {
         int fitting = 0, other = 0;
         for (int c = 0; c < numbers.size(); c++) {
             double value = numbers.get(c)[row];
             if (Double.isNaN(value) || value == 0) continue;
-            Block block = new Block(from, to, c, statistic);
-            double[] expected =
-                    to - from == table.rows() ? ofAllRows.computeIfAbsent(block, this::values) : values(block);
+            double[] expected = ofColumn.apply(c);
             if (Arrays.stream(expected).anyMatch(exact -> isRounded(value, exact))) fitting++;
             else if (expected.length > 0) other++;
         }
         return fitting > other;
     }
 
-    private double[] values(Block block) {
+    private double[] values(Block block, BitSet leftOut) {
         double[] column = numbers.get(block.column());
         DescriptiveStatistics rows = new DescriptiveStatistics();
         for (int row = block.from(); row < block.to(); row++)
-            if (!named.get(row) && !Double.isNaN(column[row])) rows.addValue(column[row]);
+            if (!leftOut.get(row) && !Double.isNaN(column[row])) rows.addValue(column[row]);
         if (rows.getN() < 2) return new double[0];
         if (rows.getMin() < rows.getMax()) return block.statistic().of(rows);
         return block.statistic() == Statistic.TOTAL ? new double[] {rows.getSum()} : new double[0];
@@ -345,6 +388,7 @@ final class SummaryRows {
 
     /** The name that made a row suspect. */
     private String name(int row) {
+        if (totals.containsKey(row)) return Cells.shown(totals.get(row));
         return rowsByName.entrySet().stream()
                 .filter(entry -> entry.getValue().contains(row))
                 .findFirst()

@@ -185,7 +185,7 @@ final class TypedRows implements AutoCloseable {
         table.finish("");
         if (!input.selection().earlier()) spellings.forEach(this::warnOfSpaces);
         SummaryRows summaries = unfiltered ? SummaryRows.of(table, input) : null;
-        if (summaries != null) summaries.sift(false, false);
+        if (summaries != null) summaries.sift(false, table.rows());
         return table;
     }
 

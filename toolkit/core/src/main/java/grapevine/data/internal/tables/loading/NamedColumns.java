@@ -49,7 +49,7 @@ public final class NamedColumns {
     }
 
     private static Selection selection(List<String> names) {
-        return new Selection(names.get(0), names, List.of(), Selection.Totals.NONE); // "All" may be a name
+        return new Selection(names.get(0), names, List.of(), Selection.Totals.NONE, false); // "All" may be a name
     }
 
     /** The cells of a column, none of which may be empty. Those that differ in case or spacing get the first spelling. */

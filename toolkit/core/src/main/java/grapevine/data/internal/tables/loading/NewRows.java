@@ -80,11 +80,17 @@ public final class NewRows {
      * @param classes their names; empty if the labels are numbers to predict
      * @param dependences whether to look for {@link #dependences}
      * @param rowByRow whether no row may decide if another is read
+     * @param totalsByName see {@link Selection#totalsByName}
      */
     public static NewRows labelled(
-            TableEncoding encoding, Path file, List<String> classes, boolean dependences, boolean rowByRow) {
+            TableEncoding encoding,
+            Path file,
+            List<String> classes,
+            boolean dependences,
+            boolean rowByRow,
+            boolean totalsByName) {
         Report report = new Report();
-        Selection selection = selection(encoding, List.of(encoding.label()))
+        Selection selection = selection(encoding, List.of(encoding.label()), totalsByName)
                 .knowing(Stream.concat(
                                 Stream.of(ColumnEncoding.ofWords(encoding.label(), classes, false)),
                                 encoding.columns().stream())
@@ -103,9 +109,10 @@ public final class NewRows {
         return rows.told(table, report);
     }
 
+    /** With the labels, a last total that cannot be encoded is skipped, since the model may have been trained without it. */
     private static NewRows read(TableEncoding encoding, Path file, List<String> more) {
         Report report = new Report();
-        return encoded(encoding, cells(encoding, file, selection(encoding, more), report), report);
+        return encoded(encoding, cells(encoding, file, selection(encoding, more, true), report), report);
     }
 
     private static TextTable cells(TableEncoding encoding, Path file, Selection selection, Report report) {
@@ -119,15 +126,15 @@ public final class NewRows {
 
     /** The rows of a table. */
     public static NewRows of(TableEncoding encoding, Table table) {
-        return encoded(encoding, MemoryTable.read(table, selection(encoding, List.of())), new Report());
+        return encoded(encoding, MemoryTable.read(table, selection(encoding, List.of(), false)), new Report());
     }
 
     /** Rows that map names of columns to numbers, strings or dates. */
     public static NewRows of(TableEncoding encoding, List<? extends Map<String, ?>> rows) {
-        return encoded(encoding, MemoryTable.read(rows, selection(encoding, List.of())), new Report());
+        return encoded(encoding, MemoryTable.read(rows, selection(encoding, List.of(), false)), new Report());
     }
 
-    private static Selection selection(TableEncoding encoding, List<String> more) {
+    private static Selection selection(TableEncoding encoding, List<String> more, boolean totalsByName) {
         return new Selection(
                 encoding.label(),
                 Stream.concat(more.stream(), encoding.columnNames().stream()).toList(),
@@ -135,7 +142,8 @@ public final class NewRows {
                                 Stream.ofNullable(encoding.clients()),
                                 Objects.requireNonNullElse(encoding.windows(), RowChoices.NONE).columns().stream())
                         .toList(),
-                Selection.Totals.LAST);
+                Selection.Totals.LAST,
+                totalsByName);
     }
 
     private static CellFormat format(TableEncoding encoding) {
