@@ -2,6 +2,7 @@
 
 START is when ./lab began, in seconds since 1970. SELECTION is fast, rest, all, checks or stages, for which ./lab has built
 the project, or quick or named, which build what they need. LAB_LONG=yes in the environment chooses the long run.
+With --check-names as START, it only fails if a name chooses no test.
 """
 
 from __future__ import annotations
@@ -67,9 +68,13 @@ def _only_run(root: Path) -> Iterator[None]:
 
 if __name__ == "__main__":
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    project = Path(sys.argv[1])
     try:
-        with _only_run(Path(sys.argv[1])):
-            sys.exit(not main(Path(sys.argv[1]), float(sys.argv[2]), sys.argv[3], sys.argv[4:]))
+        if sys.argv[2] == "--check-names":
+            _batches(Plan(project, project, long=False, at_a_time=1), sys.argv[3], sys.argv[4:])
+        else:
+            with _only_run(project):
+                sys.exit(not main(project, float(sys.argv[2]), sys.argv[3], sys.argv[4:]))
     except WrongName as wrong:
         sys.exit(f"lab: {wrong}")
     except KeyboardInterrupt:

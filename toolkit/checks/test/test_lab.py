@@ -15,6 +15,7 @@ SETUP = """
 need() { echo "need $*" >>"$root/needs"; browser=chromium interpreter=python; }
 prepare() { [ "${command:-}" != run ] || { echo "notebook $notebook" >>"$root/calls"; [ "${notebook##*/}" != "$FAILING" ]; exit; }; }
 monitored_mvn() { mvn "$@"; }
+find_interpreter() { interpreter=python; }
 place() { :; }
 load_allocator() { :; }
 command=${1:-} notebook=${3:-quickstart.ipynb}
@@ -58,7 +59,7 @@ class LabTest(ProjectTest):
         self.write("toolkit/checks/test/__init__.py")
         self.write("toolkit/checks/test/test_tool.py", PYTHON_TEST)
         teaching = "test_grading", "test_class", "homework", "exercises"
-        commands = "lab_commands", "pip_commands", "edited_cells"
+        commands = "lab_commands", "pip_commands", "edited_cells", "killed_notebook"
         for name in "jupyterlab", *teaching, "test_site", *commands, "peer_network":
             self.write(f"toolkit/kernel/src/test/python/{name}.py", PYTHON_TEST)
         self.write("toolkit/kernel/src/test/python/maven_downloads.py", PYTHON_TEST)
@@ -101,7 +102,7 @@ class LabTest(ProjectTest):
         self.lab("test", "--all")
         both = self.jobs()
         self.assertEqual(len(both), len(set(both)))
-        self.assertEqual(["4", "17"], re.findall(r"^(\d+) passed, 0 failed$", self.lab(program=".ci/run"), re.MULTILINE))
+        self.assertEqual(["4", "18"], re.findall(r"^(\d+) passed, 0 failed$", self.lab(program=".ci/run"), re.MULTILINE))
         self.assertEqual(both, self.jobs())
         for log in "core.log", "rest/core-slow.log":
             self.assertTrue((self.root / "build/test-logs" / log).exists())
@@ -127,7 +128,7 @@ class LabTest(ProjectTest):
         stages = "browser checks commands format homework notebooks quickstart set-up site".split()
         stages += [module + tier for module in "benchmarks core kernel peers pretrained spark studies".split() for tier in ("", "-slow")]
         self.assertEqual(sorted(stages), sorted(re.findall(r"^ok +(\S+)", said, re.MULTILINE)))
-        self.assertTrue(said.endswith("\n21 passed, 0 failed\n"), said)
+        self.assertTrue(said.endswith("\n22 passed, 0 failed\n"), said)
         self.assertNotIn("round 1/20", said)
         self.assertNotIn("new in the public API", said)
         self.assertIn("round 1/20", (self.root / "build/test-logs/core.log").read_text("utf-8"))
@@ -161,7 +162,7 @@ class LabTest(ProjectTest):
 
     def test_any_part_that_fails_is_named_and_fails_the_run(self):
         for part, name in ("ruff", "ruff"), ("homework", "homework.Case.test_it"), ("1-a.ipynb", "course/1-a.ipynb"):
-            self.assertRegex(self.lab("test", "--all", failing=part, status=1), rf"(?s)failed: {name}\n.*\n20 passed, 1 failed\n\Z")
+            self.assertRegex(self.lab("test", "--all", failing=part, status=1), rf"(?s)failed: {name}\n.*\n21 passed, 1 failed\n\Z")
         self.assertRegex(self.lab("test", failing="toolkit/spark -am", status=1), r"failed: spark\n +\[ERROR\] Maven's")
 
     def test_unformatted_code_fails_the_run(self):
@@ -184,4 +185,6 @@ class LabTest(ProjectTest):
         self.assertIn("got A --long", self.lab("test", "A", "--long", status=1))
         self.assertRegex(self.lab("test", "notebook", status=1), "stages core, .*; got notebook")
         self.assertIn("no test class has the name Typo", self.lab("test", "ATest", "Typo", status=1))
+        self.assertIn("--rest", self.lab("test", "--help"))
+        self.assertFalse((self.root / "needs").exists())
         self.assertEqual("", self.calls)
