@@ -292,7 +292,7 @@ final class Cell implements LatexTable.Entry {
                 .map(entry -> {
                     data = entry.data();
                     reused++;
-                    file.outdated(entry, job).ifPresent(notes::add);
+                    file.outdated(entry).ifPresent(notes::add);
                     Verification.current()
                             .ifPresent(verification -> verification.offer(
                                     entry.key(), new PublishedRunCheck(file.fileName(entry), job, entry)));

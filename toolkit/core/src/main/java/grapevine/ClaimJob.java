@@ -103,7 +103,7 @@ record ClaimJob(
 
     private Outcome train(Consumer<String> warn) {
         if (data != null) Job.requireData(setup, data);
-        try (Run run = Run.of(Experiment.of(setup), true)) {
+        try (Run run = Run.of(Experiment.of(setup.unsaved()), true)) { // all seeds would share one checkpoint
             long[] gradients = {0}; // a round that the budget takes back does not count
             if (time > 0) run.until(time, round -> gradients[0] = run.gradients());
             else run.run(rounds, budget, round -> gradients[0] = run.gradients());

@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.Contender.Outcome;
 import grapevine.core.Quoted;
 import grapevine.core.Subject;
+import grapevine.internal.notes.UserNotes;
 import grapevine.internal.verify.ClaimRunCheck;
 import grapevine.internal.verify.Verification;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ final class ClaimOutcomes {
         require(
                 !entry.rows().isEmpty() && entry.measured("value") && entry.measured("cost"),
                 "reuse(path) needs a value and a cost for each run, got none for " + Quoted.of(entry.name()));
-        claim.published().outdated(entry, run).filter(notes::add).ifPresent(System.err::println);
+        claim.published().outdated(entry).filter(notes::add).ifPresent(UserNotes::print);
         SavedRuns.Whole whole = entry.whole(Subject.NONE);
         Verification.current()
                 .ifPresent(verification -> verification.offer(

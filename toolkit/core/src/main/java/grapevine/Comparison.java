@@ -160,9 +160,10 @@ public final class Comparison implements AutoCloseable, Drawable {
     }
 
     private Comparison runEach(ToIntFunction<Run> rounds) {
-        long all = runs.values().stream().mapToLong(rounds::applyAsInt).sum();
         return shown(
-                Live.start("", (int) Math.min(Integer.MAX_VALUE, all)),
+                (int) Math.min(
+                        Integer.MAX_VALUE,
+                        runs.values().stream().mapToLong(rounds::applyAsInt).sum()),
                 run -> (int) Math.min(Integer.MAX_VALUE, (long) run.rounds() + rounds.applyAsInt(run)),
                 (run, progress) -> run.run(rounds.applyAsInt(run), progress));
     }
@@ -194,14 +195,15 @@ public final class Comparison implements AutoCloseable, Drawable {
     }
 
     private Comparison shown(BiConsumer<Run, IntConsumer> running) {
-        return shown(Live.open("", 0), run -> RoundText.UNKNOWN, running);
+        return shown(RoundText.UNKNOWN, run -> RoundText.UNKNOWN, running);
     }
 
     /** @param lastRound is asked before a run goes on */
-    private Comparison shown(Live live, ToIntFunction<Run> lastRound, BiConsumer<Run, IntConsumer> running) {
+    private Comparison shown(int total, ToIntFunction<Run> lastRound, BiConsumer<Run, IntConsumer> running) {
+        Live live = Live.start("", total);
         lastShown = live.continuing(lastShown);
         try {
-            all(live, lastRound, running);
+            all(live, total, lastRound, running);
         } catch (RuntimeException | Error failure) {
             FAILED.set(this);
             throw failure;
@@ -209,9 +211,9 @@ public final class Comparison implements AutoCloseable, Drawable {
         return this;
     }
 
-    private void all(Live live, ToIntFunction<Run> lastRound, BiConsumer<Run, IntConsumer> running) {
+    private void all(Live live, int total, ToIntFunction<Run> lastRound, BiConsumer<Run, IntConsumer> running) {
         int end = runs.values().stream().mapToInt(lastRound).max().orElseThrow();
-        int[] before = {0};
+        int[] before = {0}, skipped = {0};
         int begun = 0;
         String stopped = null; // where the latest run that did not reach its end stands
         IllegalStateException failure = null;
@@ -224,18 +226,21 @@ public final class Comparison implements AutoCloseable, Drawable {
                 live.position(() -> RoundText.of(run.rounds(), last) + which);
                 boolean complete = false;
                 try {
-                    running.accept(
-                            run,
-                            round -> live.update(
-                                    before[0] + round - start,
-                                    entry.getKey() + " " + run.note(run.recorded()),
-                                    () -> chart(histories(Run::recorded), Math.max(0, end))));
+                    running.accept(run, round -> {
+                        live.expect(skipped[0] + run.skipped(), total);
+                        live.update(
+                                before[0] + round - start,
+                                entry.getKey() + " " + run.note(run.recorded()),
+                                () -> chart(histories(Run::recorded), Math.max(0, end)));
+                    });
                     complete = !Thread.currentThread().isInterrupted();
                     run.warning().ifPresent(warning -> warnings.add(entry.getKey() + ": " + warning));
                 } catch (IllegalStateException diverged) { // the others continue
                     if (failure == null) failure = named(entry.getKey(), run, diverged);
                 } finally {
                     before[0] += run.rounds() - start;
+                    skipped[0] += run.skipped();
+                    live.expect(skipped[0], total);
                     if (!complete) stopped = RoundText.stopped(run.rounds(), last) + which;
                 }
                 if (Thread.currentThread().isInterrupted()) break;

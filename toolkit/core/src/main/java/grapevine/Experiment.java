@@ -455,9 +455,12 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     }
 
     /**
-     * Saves the run to this file every {@code rounds} rounds, >= 1. {@code Run.resume(path)} goes on saving to the file
-     * that it is given. If the file cannot be written, the run stops after the current round, and the previous file is
-     * kept.
+     * Saves the run to this file every {@code rounds} rounds, >= 1. If the file holds the same run, with the same code
+     * and data and no more rounds than a call asks for, that call goes on from there. Anything else in the file is kept in
+     * the folder {@code NAME.kept}. A note says which happened.
+     *
+     * <p>{@code Run.resume(path)} goes on saving to the file that it is given. If the file cannot be written, the run stops
+     * after the current round, and the previous file stays.
      */
     public Experiment checkpointEvery(int rounds, Path path) {
         return with("checkpointEvery", new Saving(rounds, path));

@@ -64,7 +64,9 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
         }
         return new SavedRuns.Whole(
                 DataFiles.withoutFolders(experiment.toString(), experiment.setup()),
-                (System.nanoTime() - begun) / 1e9,
+                Math.max(
+                        (System.nanoTime() - begun) / 1e9,
+                        history == null ? 0 : history.last().seconds()),
                 history,
                 diverged,
                 null);

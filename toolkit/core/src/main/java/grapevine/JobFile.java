@@ -2,6 +2,8 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
+import com.google.gson.JsonParseException;
+import grapevine.checkpoint.internal.KeptCopies;
 import grapevine.core.WholeFile;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.jobs.EarlierJobs;
@@ -11,6 +13,7 @@ import grapevine.internal.stored.Persistent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,6 +43,7 @@ record JobFile(Path file) implements Cluster {
 
     /** Puts the jobs into the file, and prints how to do them. */
     private void write(List<ByteBuffer> waiting) throws IOException {
+        if (EarlierJobs.isForeign(file)) System.err.println(new KeptCopies(file).keepUnknown());
         List<ByteBuffer> all = EarlierJobs.merged(file, waiting);
         byte[] packed = Parcel.pack(all.stream().map(ByteBuffer::array).toArray());
         WholeFile.write(file, beside -> Files.write(beside, packed));
@@ -100,7 +104,20 @@ record JobFile(Path file) implements Cluster {
         require(n < jobs.length, "job needs N in 0 .. " + (jobs.length - 1) + ", got " + n);
         byte[] job = (byte[]) jobs[n];
         String text = Job.answer(job);
-        WholeFile.write(answer(job), beside -> Files.writeString(beside, text));
-        return Job.read(text).failed();
+        SavedRuns.Failure failure = Job.read(text).failed();
+        if (failure == null || !hasResult(answer(job)))
+            WholeFile.write(answer(job), beside -> Files.writeString(beside, text));
+        return failure;
+    }
+
+    /** A job that is started again and fails must not replace its earlier result. */
+    private static boolean hasResult(Path answer) throws IOException {
+        if (!Files.exists(answer)) return false;
+        try {
+            SavedRuns.Whole earlier = Job.read(Files.readString(answer));
+            return earlier != null && earlier.failed() == null;
+        } catch (JsonParseException | CharacterCodingException damaged) {
+            return false;
+        }
     }
 }

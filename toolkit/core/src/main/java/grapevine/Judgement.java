@@ -13,6 +13,7 @@ import grapevine.core.Verdict;
 import grapevine.internal.Arguments;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.stored.Added;
+import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -129,15 +130,24 @@ public final class Judgement implements Drawable {
 
     final Data data;
     private final List<PublishedRuns.Entry> runs; // none if it was opened from a file
+    private final int revision; // the earliest of its runs
 
     Judgement(Data data, List<PublishedRuns.Entry> runs) {
+        this(
+                data,
+                runs,
+                runs.stream().mapToInt(PublishedRuns.Entry::revision).min().orElse(Corrections.REVISION));
+    }
+
+    Judgement(Data data, List<PublishedRuns.Entry> runs, int revision) {
+        this.revision = revision;
         this.data = data;
         this.runs = runs;
     }
 
     /** Opens a file that {@link #save} wrote. */
     public static Judgement from(Path file) {
-        return new Judgement(JudgementFile.read(Arguments.required("from", file)), List.of());
+        return JudgementFile.read(Arguments.required("from", file));
     }
 
     /** As {@link #from(Path)}, by the file's name: {@code from("claim.json")}. */
@@ -147,7 +157,7 @@ public final class Judgement implements Drawable {
 
     /** Writes the score of every run and the code of every contender as JSON, completely or not at all. */
     public Judgement save(Path file) {
-        JudgementFile.write(data, Arguments.required("save", file));
+        JudgementFile.write(data, revision, Arguments.required("save", file));
         return this;
     }
 

@@ -1,11 +1,16 @@
 package grapevine;
 
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import grapevine.Judgement.Data;
 import grapevine.Judgement.Role;
 import grapevine.Judgement.Side;
 import grapevine.core.Records;
 import grapevine.core.WholeFile;
+import grapevine.internal.notes.UserNotes;
+import grapevine.internal.stored.Corrections;
+import grapevine.internal.stored.Persistent;
+import grapevine.internal.stored.VerifiedResults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,10 +24,15 @@ import java.util.stream.Stream;
 final class JudgementFile {
     private static final int LARGEST = 1 << 24; // bytes
 
+    @Persistent("judgements")
+    private record Header(int revision) {}
+
     private JudgementFile() {}
 
-    static void write(Data data, Path file) {
-        String json = SavedRuns.GSON.newBuilder().setPrettyPrinting().create().toJson(data) + "\n";
+    static void write(Data data, int revision, Path file) {
+        JsonObject parts = SavedRuns.GSON.toJsonTree(data).getAsJsonObject();
+        if (revision > 0) parts.addProperty("revision", revision);
+        String json = SavedRuns.GSON.newBuilder().setPrettyPrinting().create().toJson(parts) + "\n";
         try {
             WholeFile.write(file, beside -> Files.writeString(beside, json));
         } catch (IOException e) {
@@ -30,14 +40,18 @@ final class JudgementFile {
         }
     }
 
-    static Data read(Path file) {
+    static Judgement read(Path file) {
         String damaged = "Judgement.from(file) needs a file that save(file) wrote, got " + file;
         try {
             Records.require(Files.size(file) <= LARGEST, damaged + ", which has more than " + LARGEST + " bytes");
             String json = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
             Data data = SavedRuns.GSON.fromJson(json.replaceFirst("^\uFEFF", ""), Data.class);
             Records.require(complete(data), damaged + ", which is damaged or something else");
-            return data;
+            int revision = SavedRuns.GSON.fromJson(json, Header.class).revision();
+            Corrections.note(revision, file, "run the claim")
+                    .filter(note -> !VerifiedResults.lists(file, json))
+                    .ifPresent(UserNotes::print);
+            return new Judgement(data, List.of(), revision);
         } catch (JsonParseException | NumberFormatException e) {
             throw new IllegalArgumentException(damaged + ", which is damaged or something else", e);
         } catch (IOException e) {

@@ -335,8 +335,8 @@ record Origin(
                 UserNotes.print("The picture was made with " + name + " " + Quoted.of(versions.get(name)) + "; this is "
                         + name + " " + here + ".");
         });
-        Corrections.since(revision, experiments(runs).toString())
-                .ifPresent(parts -> System.err.println("The picture was made before a correction of " + parts + "."));
+        Corrections.note(revision, "The picture", "let this call finish, and save its chart")
+                .ifPresent(UserNotes::print);
     }
 
     /** Prints how near the repeated runs came to the picture's final numbers, unless they were interrupted. */

@@ -4,10 +4,12 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import grapevine.core.Records;
+import grapevine.data.internal.tables.MemoryTable;
 import grapevine.graph.Topology;
 import grapevine.internal.code.CellTypes;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.Text;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +32,10 @@ record OwnCode(Function<String, List<Class<?>>> named, boolean olderVersions) {
     static final String UNIDENTIFIED =
             "a data set of your own, a lambda as model or metric, a class that no cell has defined, or code that"
                     + " reads a variable which is no plain value";
+
+    /** Values without code, which stored settings or the checksum of the data identify. */
+    private static final List<Class<?>> PLAIN = List.of(
+            Number.class, Boolean.class, String.class, Path.class, Topology.class, Given.class, MemoryTable.class);
 
     /** What these settings use, also as the weights that a graph schedule brings. */
     static OwnCode of(Setup... setups) {
@@ -69,6 +75,29 @@ record OwnCode(Function<String, List<Class<?>>> named, boolean olderVersions) {
         records(setup).map(Record::getClass).distinct().forEach(type -> CodeHash.of(type)
                 .ifPresent(hash -> hashes.put(Text.name(type), hash)));
         return hashes;
+    }
+
+    /**
+     * A hash of all that stored settings and the checksum of the data leave out, such as the code of records and lambdas.
+     * It is empty if there is nothing of the kind, and {@link RunIdentity#UNKNOWN} if a change would go unnoticed.
+     */
+    static String fingerprint(Setup setup) {
+        List<Object> parts =
+                Stream.concat(unstored(setup), unstored(setup.rule())).toList();
+        return parts.isEmpty() ? "" : CodeHash.ofParts(parts).orElse(RunIdentity.UNKNOWN);
+    }
+
+    private static Stream<Object> unstored(Object value) {
+        if (value == null || PLAIN.stream().anyMatch(type -> type.isInstance(value))) return Stream.empty();
+        if (value instanceof Optional<?> perhaps) return perhaps.stream().flatMap(OwnCode::unstored);
+        if (value instanceof List<?> list) return list.stream().flatMap(OwnCode::unstored);
+        if (value instanceof Object[] array) return Stream.of(array).flatMap(OwnCode::unstored);
+        if (value.getClass().isArray()) return Stream.empty();
+        boolean shipped = CodeHash.isToolkit(value.getClass());
+        if (value instanceof Enum<?> constant)
+            return shipped ? Stream.empty() : Stream.of(constant.getDeclaringClass(), constant);
+        if (!(value instanceof Record made) || !shipped) return Stream.of(value);
+        return Records.components(made).values().stream().flatMap(OwnCode::unstored);
     }
 
     /** Gives stored settings the hashes with which they ran, since variables may have changed; returns them. */

@@ -9,6 +9,7 @@ import grapevine.core.WholeFile;
 import grapevine.internal.names.StoredPaths;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
+import grapevine.internal.stored.VerifiedResults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -19,13 +20,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -41,13 +44,15 @@ import org.apache.commons.csv.CSVRecord;
 final class PublishedRuns {
     private static final List<String> COLUMNS =
             List.of("run", "key", "data", "revision", "diverged", "rounds", "messages", "bytes", "time", "seconds");
+    private static final String REUSE = "reuse(path)";
     private static final int LARGEST = 1 << 27; // bytes, about a million runs
     private static final int KEY = 13; // characters of a UUID, which are 48 random bits
 
     static final MathContext CURVE = new MathContext(5); // digits of earlier measurements
 
     private final String call;
-    private final Map<String, Path> files = new HashMap<>(); // by key
+    private final IdentityHashMap<Entry, Path> files = new IdentityHashMap<>();
+    private final Map<Path, Boolean> verified = new ConcurrentHashMap<>();
     private final Map<Path, String> checksums = new LinkedHashMap<>();
     private final Map<String, List<Entry>> runs = new LinkedHashMap<>();
 
@@ -83,7 +88,7 @@ final class PublishedRuns {
 
     /** Reads the files for {@code reuse(path)}. */
     PublishedRuns(List<Path> files) {
-        this("reuse(path)", files);
+        this(REUSE, files);
     }
 
     /** Reads the files for the call that errors name. */
@@ -147,7 +152,7 @@ final class PublishedRuns {
 
     private void add(Entry entry, Path file) {
         runs.computeIfAbsent(entry.key(), key -> new ArrayList<>()).add(entry);
-        files.put(entry.key(), file);
+        files.put(entry, file);
     }
 
     private static Entry entry(List<CSVRecord> lines, List<String> metrics) {
@@ -220,15 +225,27 @@ final class PublishedRuns {
 
     /** The name of the file that holds the run. */
     String fileName(Entry entry) {
-        return String.valueOf(files.get(entry.key()).getFileName());
+        return String.valueOf(files.get(entry).getFileName());
     }
 
-    /** What to tell the user if the run was made before a correction of the toolkit. */
-    Optional<String> outdated(Entry entry, SavedRuns.Key job) {
-        if (entry.revision() >= Corrections.REVISION) return Optional.empty();
-        return Corrections.since(entry.revision(), job.call())
-                .map(parts -> files.get(entry.key()) + " holds runs from before a correction of " + parts
-                        + ". They are used as they are; leave out reuse(path) to compute them again.");
+    /** The note if an earlier revision computed the run, unless it was verified since. */
+    Optional<String> outdated(Entry entry) {
+        Path file = files.get(entry);
+        Optional<String> note = call.equals(REUSE)
+                ? Corrections.note(entry.revision(), file, "leave out reuse(path)")
+                : Corrections.note(
+                        entry.revision(), file.toAbsolutePath().getParent(), "call fresh() of the Reproduction");
+        return note.filter(any -> !verified.computeIfAbsent(file, it -> VerifiedResults.lists(it, earlierRuns(it))));
+    }
+
+    /** Identifies the runs of earlier revisions in a file, whichever runs are added to it; empty if it has none. */
+    String earlierRuns(Path file) {
+        return files.keySet().stream()
+                .filter(entry -> entry.revision() < Corrections.REVISION
+                        && files.get(entry).equals(file))
+                .map(entry -> entry.key() + "," + entry.data() + "," + entry.revision())
+                .sorted()
+                .collect(Collectors.joining(";"));
     }
 
     /** Writes these runs, and after them those of the file that they do not replace. */

@@ -163,6 +163,7 @@ public final class Reproduction {
         if (Verification.current().isPresent()) return savedOnly(name, results);
         if (read < results.size() && cache != null)
             results = new Results(reusing.saveTo(created(cache).resolve(name + ".json")), rounds);
+        results.printNotes();
         if (read < results.size()) results.run(); // else it would only draw a chart that nobody asked for
         boolean more = results.done() - results.unsavable() > read;
         if (cache != null && results.succeeded() && (more || !Files.exists(file))) {

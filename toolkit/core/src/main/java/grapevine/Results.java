@@ -14,6 +14,7 @@ import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.RoundText;
 import grapevine.internal.Arguments;
 import grapevine.internal.names.FileNames;
+import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.Checklist;
 import grapevine.internal.report.Goal;
 import grapevine.internal.report.LatexTable;
@@ -46,6 +47,7 @@ public final class Results implements Drawable {
     private final SweepCharts charts;
     private final SavedRuns saved;
     private Chart last;
+    private final Set<String> notes = new HashSet<>(); // that were printed
     private final Set<String> guesses = new HashSet<>(); // the warnings that were printed
 
     Results(Sweep sweep, int rounds) {
@@ -61,7 +63,11 @@ public final class Results implements Drawable {
         List<Cell> published = all().stream().filter(cell -> cell.reused > 0).toList();
         all().forEach(cell -> cell.check(published));
         OptionWarnings.print(all().stream().flatMap(Cell::optionWarnings));
-        published.stream().flatMap(cell -> cell.notes.stream()).distinct().forEach(System.err::println);
+    }
+
+    /** Prints each note on published runs once. Some are taken only after others were computed. */
+    void printNotes() {
+        all().stream().flatMap(cell -> cell.notes.stream()).filter(notes::add).forEach(UserNotes::print);
     }
 
     /** Repeats the sweep shown in a PNG, PDF or SVG, including the tuning of learning rates; see {@link Run#from}. */
@@ -88,6 +94,7 @@ public final class Results implements Drawable {
 
     /** Continues the sweep after an interrupt or a failure. */
     public synchronized Results run() {
+        printNotes();
         Live live = Live.start("", rounds(0), shown((long) size() * rounds));
         int before = done() - saved.taken();
         all().forEach(Cell::forgetFailures);
@@ -102,6 +109,7 @@ public final class Results implements Drawable {
         } finally {
             expect(live, before);
             saved.write();
+            printNotes();
             if (begun()) last = chart();
             Chart shown = last;
             live.position(this::ended);

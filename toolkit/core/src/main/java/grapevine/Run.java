@@ -16,6 +16,7 @@ import grapevine.core.NotFinite;
 import grapevine.core.Snapshot;
 import grapevine.core.StoppingRule;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.RoundText;
 import grapevine.inference.TrainedModel;
 import grapevine.internal.Arguments;
 import grapevine.internal.names.FileNames;
@@ -135,7 +136,10 @@ public final class Run implements AutoCloseable, Drawable {
     /** Runs until the rule that is watched stops it, and returns whether it did. */
     synchronized boolean until(StoppingRule rule, IntConsumer afterRound) {
         boolean[] stopped = {false};
-        running(afterRound, told -> stopped[0] = loop.until(runner.stopping::stops, rule.maxRounds(), told));
+        running(
+                RunLimit.ofRule(rule.maxRounds(), runner.stopping::reaches),
+                afterRound,
+                (left, told) -> stopped[0] = runner.stopping.run(left, told));
         return stopped[0];
     }
 
@@ -220,12 +224,19 @@ public final class Run implements AutoCloseable, Drawable {
     private Run shown(Live live, int end, Consumer<IntConsumer> running) {
         int start = loop.round();
         lastShown = live.continuing(lastShown);
+        Runnable discountSkipped = () -> {
+            if (skipped() > 0) live.expect(start + skipped(), end > 0 ? end : RoundText.UNKNOWN);
+        };
         try {
-            running.accept(done -> live.update(done, note(loop.recorded()), () -> chart(loop.recorded(), end)));
+            running.accept(done -> {
+                discountSkipped.run();
+                live.update(done, note(loop.recorded()), () -> chart(loop.recorded(), end));
+            });
         } catch (NotFinite diverged) {
             String where = "; Run.failed() is the run at round " + rounds();
             throw new Divergence(diverged.getMessage() + where, this, diverged);
         } finally {
+            discountSkipped.run();
             History newest = ThinnedHistory.after(loop.round() - start, newest());
             if (!newest.rows().isEmpty()) live.finish(loop.round(), note(newest), () -> chart(newest, 0));
         }
@@ -254,30 +265,38 @@ public final class Run implements AutoCloseable, Drawable {
     }
 
     synchronized void run(int rounds, IntConsumer afterRound) {
-        running(afterRound, told -> loop.run(rounds, told));
+        running(RunLimit.of(rounds, Job.UNLIMITED), afterRound, loop::run);
     }
 
     synchronized void run(int rounds, long bytes, IntConsumer afterRound) {
-        running(afterRound, told -> loop.run(rounds, bytes, told));
+        running(RunLimit.of(rounds, bytes), afterRound, (left, told) -> loop.run(left, bytes, told));
     }
 
     synchronized void until(double time, IntConsumer afterRound) {
-        running(afterRound, told -> loop.until(time, told));
+        running(RunLimit.ofTime(time), afterRound, (left, told) -> loop.until(time, told));
     }
 
     synchronized void untilBytes(double bytes, IntConsumer afterRound) {
-        running(afterRound, told -> loop.untilBytes((long) bytes, told));
+        running(
+                RunLimit.of(Integer.MAX_VALUE, (long) bytes),
+                afterRound,
+                (left, told) -> loop.untilBytes((long) bytes, told));
     }
 
-    /** Saves the run when due, and keeps it if it fails. */
-    private void running(IntConsumer afterRound, Consumer<IntConsumer> running) {
+    /** Uses and writes checkpoints, and keeps the run if it fails. */
+    private void running(RunLimit limit, IntConsumer afterRound, Checkpointer.Rounds rounds) {
         runner.goingOn();
         try {
-            RunFile.savingWhenDue(runner, afterRound, running);
+            runner.checkpointer.run(limit, () -> RunFile.experiment(runner), afterRound, rounds);
         } catch (RuntimeException | Error failure) {
             FAILED.set(this);
             throw failure;
         }
+    }
+
+    /** The rounds that the last call took from a checkpoint. */
+    int skipped() {
+        return runner.checkpointer.skipped();
     }
 
     synchronized long gradients() {

@@ -11,13 +11,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
-/** Saves a run to its file, also every few rounds, and resumes it from there. */
+/** Saves a run to its file, and resumes it from there. */
 final class RunFile {
-    private static final String FORKS = "forks", ALGORITHM_START = "algorithmStart", REVISION = "revision";
+    private static final String ALGORITHM_START = "algorithmStart";
     private static final SettingsJson READER =
             new SettingsJson("Run.resume(path)", "call experiment.resume(path)", OwnCode.NOTEBOOK);
 
@@ -25,58 +23,24 @@ final class RunFile {
 
     static void save(Runner run, Path path) {
         try {
-            write("save(path)", run, path);
+            run.checkpointer.save("save(path)", path, () -> experiment(run));
         } catch (IOException e) {
             throw new UncheckedIOException("save(path) needs a place that can be written, got " + path + ": " + e, e);
         }
     }
 
-    /** Does rounds, and saves the run when due. Saving errors are thrown even after an interrupt. */
-    static void savingWhenDue(Runner run, IntConsumer afterRound, Consumer<IntConsumer> rounds) {
-        Saving saving = run.setup.checkpointEvery();
-        RuntimeException[] unsaved = {null};
-        rounds.accept(round -> {
-            if (saving != null && saving.due(round)) unsaved[0] = checkpoint(run, saving.path());
-            if (unsaved[0] != null) throw unsaved[0];
-            afterRound.accept(round);
-        });
-        if (unsaved[0] != null) throw unsaved[0];
-    }
-
-    private static RuntimeException checkpoint(Runner run, Path path) {
-        String round = "round " + run.loop.round() + ": ", goesOn = "; the run stands at this round and can go on";
-        try {
-            write(Saving.CALL, run, path);
-            return null;
-        } catch (IllegalArgumentException tooLarge) { // messages in transit add to the size of the state
-            return new IllegalArgumentException(round + tooLarge.getMessage() + goesOn, tooLarge);
-        } catch (IOException e) {
-            return new UncheckedIOException(
-                    round + Saving.CALL + " needs a place that can be written, got " + path + ": " + e + goesOn
-                            + ", or save(other)",
-                    e);
+    /** What the file of a run holds beside its state and its measurements. */
+    static JsonObject experiment(Runner run) {
+        JsonObject json = settings(run.setup, run.code());
+        json.addProperty(EarlierReaders.CHECKSUM, run.data);
+        json.addProperty(RunIdentity.REVISION, run.revision);
+        if (run.begunInFormat3) json.addProperty(Format3Defaults.MARK, true);
+        if (!run.lineage.isEmpty()) {
+            json.add(RunIdentity.FORKS, run.lineage.json());
+            json.addProperty(ALGORITHM_START, run.loop.algorithmStart());
         }
-    }
-
-    /** The interval of {@code checkpointEvery} is written only into the file that it saves to. */
-    private static void write(String call, Runner run, Path path) throws IOException {
-        boolean interrupted = Thread.interrupted(); // engines may refuse to copy arrays in an interrupted thread
-        try {
-            JsonObject json = settings(run.setup, run.code());
-            Saving saving = run.setup.checkpointEvery();
-            if (saving != null && saving.file().equals(path.toAbsolutePath().normalize()))
-                json.addProperty(Saved.EVERY, saving.rounds());
-            json.addProperty(EarlierReaders.CHECKSUM, run.data);
-            json.addProperty(REVISION, Corrections.REVISION);
-            if (run.begunInFormat3) json.addProperty(Format3Defaults.MARK, true);
-            if (!run.lineage.isEmpty()) {
-                json.add(FORKS, run.lineage.json());
-                json.addProperty(ALGORITHM_START, run.loop.algorithmStart());
-            }
-            run.loop.checkpoint(json).write(call, path);
-        } finally {
-            if (interrupted) Thread.currentThread().interrupt();
-        }
+        run.checkpointer.describe(json);
+        return json;
     }
 
     private static JsonObject settings(Setup setup, Map<String, String> code) {
@@ -106,25 +70,35 @@ final class RunFile {
         try {
             checkpoint = Checkpoint.read(file);
         } catch (IOException e) {
-            throw new UncheckedIOException("resume(path) needs a file that can be read, got " + file + ": " + e, e);
+            throw unreadable(file, e);
         }
         JsonObject json = reading(file, () -> checkpoint.experiment().getAsJsonObject());
         Setup setup = reading(file, () -> resumed(json, file, typed));
-        Lineage lineage = reading(file, () -> Saved.readForks(json.get(FORKS), setup, checkpoint.round(), READER));
+        Lineage lineage =
+                reading(file, () -> Saved.readForks(json.get(RunIdentity.FORKS), setup, checkpoint.round(), READER));
         Runner run = new Runner(setup, lineage, null, false);
         try {
             if (!lineage.isEmpty())
                 run.loop.forked(lineage::network, json.get(ALGORITHM_START).getAsInt());
             run.loop.restore(checkpoint);
             run.begunInFormat3 = Format3Defaults.applyTo(json);
+            run.revision = Math.min(run.revision, RunIdentity.revision(json));
+            run.checkpointer.resumed(json, file);
             OptionWarnings.print(run.optionWarnings());
             return run;
+        } catch (IOException e) {
+            run.close();
+            throw unreadable(file, e);
         } catch (RuntimeException refused) {
             run.close();
             throw refused instanceof IllegalArgumentException
                     ? new IllegalArgumentException(refused.getMessage() + ", from " + file, refused)
                     : Checkpoint.damaged(file, refused);
         }
+    }
+
+    private static UncheckedIOException unreadable(Path file, IOException e) {
+        return new UncheckedIOException("resume(path) needs a file that can be read, got " + file + ": " + e, e);
     }
 
     private static <T> T reading(Path saved, Supplier<T> read) {
@@ -138,7 +112,7 @@ final class RunFile {
     }
 
     private static Setup resumed(JsonObject saved, Path file, Setup typed) {
-        String call = Saved.call(saved);
+        Saved.call(saved); // a file without one is damaged
         if (EarlierChannels.mark(saved) && EarlierChannels.isLegacy(saved))
             UserNotes.print(
                     file
@@ -164,9 +138,8 @@ final class RunFile {
         if (data != null && !data.getAsString().equals(setup.learning().checksum()))
             System.err.println("The data have changed since " + file
                     + " was saved. Its models may have been trained on examples that are now tested.");
-        Corrections.ofFurtherRounds(saved.has(REVISION) ? saved.get(REVISION).getAsInt() : 0, call)
-                .ifPresent(parts -> System.err.println(
-                        file + " was saved before a correction of " + parts + ", which applies to further rounds."));
+        Corrections.note(RunIdentity.revision(saved), file, "run the experiment instead of resuming it")
+                .ifPresent(UserNotes::print);
         return setup;
     }
 }

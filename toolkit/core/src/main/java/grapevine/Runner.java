@@ -13,6 +13,7 @@ import grapevine.internal.code.Text;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
+import grapevine.internal.stored.Corrections;
 import grapevine.machine.internal.gpu.Devices;
 import grapevine.simulation.Simulation;
 import grapevine.tasks.internal.ModelTask;
@@ -38,7 +39,9 @@ final class Runner implements AutoCloseable {
     final String data; // their checksum
     final String device;
     final Stopping stopping;
+    final Checkpointer checkpointer;
     boolean begunInFormat3;
+    int revision = Corrections.REVISION; // the earliest that has computed some of its rounds
     private final Supplier<ModelDescription> describe; // null for a task
     private final FailedTraining failedTraining;
     private boolean warned; // of the failed training that still lasts
@@ -63,6 +66,7 @@ final class Runner implements AutoCloseable {
         code = OwnCode.hashes(setup);
         device = Devices.name(Devices.of(Engine.getEngine(setup.runsOn())));
         describe = setup.learning() instanceof FromData from ? from.description(setup.seed()) : null;
+        checkpointer = new Checkpointer(setup, loop, data);
         if (setup.checkpointEvery() == null) return;
         try {
             loop.requireSavable(Saving.CALL);
@@ -81,7 +85,9 @@ final class Runner implements AutoCloseable {
 
     /** A copy at the best measurement. */
     Runner best() {
-        return continuing(stopping.best(), setup.unsaved(), lineage, false, UserNotes::print);
+        Runner best = continuing(stopping.best(), setup.unsaved(), lineage, false, UserNotes::print);
+        best.revision = revision;
+        return best;
     }
 
     /**
@@ -96,6 +102,7 @@ final class Runner implements AutoCloseable {
         boolean changed = !before.equals(after);
         Runner fork = continuing(loop, next, changed ? lineage.then(recorded.apply(after)) : lineage, changed, notes);
         fork.begunInFormat3 = begunInFormat3;
+        fork.revision = revision;
         if (changed) OptionWarnings.print(OptionWarnings.ofFork(before, loop, after, fork.loop).stream(), warnings);
         Schedule schedule = after.training().schedule();
         if (!schedule.equals(before.training().schedule()) && schedule.factor(loop.round()) == 0)
@@ -111,6 +118,7 @@ final class Runner implements AutoCloseable {
         try {
             List<String> lost = run.loop.continueFrom(from);
             if (changed) run.loop.markFork(from);
+            run.checkpointer.branch();
             lost.forEach(notes);
             return run;
         } catch (RuntimeException | Error refused) {

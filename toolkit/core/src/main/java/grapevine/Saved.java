@@ -128,7 +128,7 @@ final class Saved {
     }
 
     /** Everything that the results depend on, whether chosen or default. */
-    private static JsonObject numbers(JsonObject json) {
+    static JsonObject numbers(JsonObject json) {
         JsonObject all = new JsonObject(),
                 chosen = json.getAsJsonObject("chosen").deepCopy();
         for (String axis : List.of("mixing", "engine")) chosen.remove(axis);

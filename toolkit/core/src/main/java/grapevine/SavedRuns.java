@@ -7,7 +7,9 @@ import grapevine.core.History;
 import grapevine.core.NotFinite;
 import grapevine.core.WholeFile;
 import grapevine.data.internal.io.FileLocks;
+import grapevine.internal.files.Journal;
 import grapevine.internal.names.StoredPaths;
+import grapevine.internal.notes.UserNotes;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
@@ -15,8 +17,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -32,10 +36,11 @@ final class SavedRuns {
 
     private final Path file;
     private final Map<String, Whole> runs = new LinkedHashMap<>();
-    private final Set<String> corrected = new HashSet<>();
+    private final Set<String> notes = new HashSet<>();
     private long written = System.nanoTime();
     private boolean changed;
     private boolean warned;
+    private boolean unwritable; // at the last attempt
     private int taken;
 
     /**
@@ -107,7 +112,9 @@ final class SavedRuns {
         try {
             if (!Files.exists(file))
                 FileLocks.update(file, () -> {
-                    if (!Files.exists(file)) WholeFile.write(file, beside -> {}); // unless another process was faster
+                    if (Files.exists(file)) return; // another process was faster
+                    new Journal(file).delete(); // whoever deletes the file wants all runs computed again
+                    WholeFile.write(file, beside -> {});
                 });
         } catch (IOException e) {
             throw new UncheckedIOException("saveTo(path) needs a place that can be written, got " + file + ": " + e, e);
@@ -118,8 +125,11 @@ final class SavedRuns {
     private Map<String, Whole> read() {
         Map<String, Whole> saved = new LinkedHashMap<>();
         try {
-            if (Files.size(file) == 0) return saved; // a new file
-            for (Line line : GSON.fromJson(Files.readString(file), Line[].class)) {
+            List<Line> lines = new ArrayList<>();
+            for (String line : new Journal(file).lines()) lines.add(GSON.fromJson(line, Line.class));
+            changed |= !lines.isEmpty();
+            if (Files.size(file) > 0) lines.addAll(0, List.of(GSON.fromJson(Files.readString(file), Line[].class)));
+            for (Line line : lines) {
                 History history = line.measured.history;
                 if (line.run == null
                         || line.measured.diverged == null && history.rows().isEmpty()) throw damaged(null);
@@ -149,7 +159,7 @@ final class SavedRuns {
         String name = name(job);
         if (runs.containsKey(name)) {
             taken++;
-            warnIfCorrected(runs.get(name), file.toString());
+            noteIfOld(runs.get(name), file, "delete that file");
             return runs.get(name);
         }
         if (file != null && name == null && !warned)
@@ -157,19 +167,28 @@ final class SavedRuns {
                     "saveTo(path) does not save runs with " + OwnCode.UNIDENTIFIED + ", such as " + job.call());
         warned |= name == null;
         Whole run = now.get();
-        if (run != null) warnIfCorrected(run, "The folder of answers");
+        if (run != null && run.failed == null)
+            noteIfOld(run, "The folder of answers", "delete it" + (file == null ? "" : " and " + file));
         if (run == null || name == null || run.failed != null) return run;
         runs.put(name, run);
         changed = true;
         if (System.nanoTime() - written > OFTEN) write();
+        else append(new Line(name, run));
         return run;
     }
 
-    private void warnIfCorrected(Whole run, String place) {
-        Corrections.since(run.revision, String.valueOf(run.experiment))
-                .filter(corrected::add)
-                .ifPresent(parts -> System.err.println(place + " holds runs from before a correction of " + parts
-                        + ". They are used as they are; choose another path to compute them again."));
+    /** Saves a run at once, without rewriting all others. */
+    private void append(Line line) {
+        if (unwritable) return;
+        try {
+            FileLocks.update(file, () -> new Journal(file).append(GSON.toJson(line)));
+        } catch (IOException e) {
+            write(); // which warns if it fails too
+        }
+    }
+
+    private void noteIfOld(Whole run, Object place, String remedy) {
+        Corrections.note(run.revision, place, remedy).filter(notes::add).ifPresent(UserNotes::print);
     }
 
     boolean has(Key job) {
@@ -199,6 +218,7 @@ final class SavedRuns {
             System.err.println("saveTo(path) could not write " + file + ": " + e
                     + "; the results are here, and run() tries again");
         }
+        unwritable = changed;
         written = System.nanoTime();
     }
 
@@ -208,5 +228,6 @@ final class SavedRuns {
                 .map(run -> new Line(run.getKey(), run.getValue()))
                 .toArray(Line[]::new);
         WholeFile.write(file, beside -> Files.writeString(beside, GSON.toJson(lines)));
+        new Journal(file).delete();
     }
 }

@@ -39,6 +39,10 @@ record Saving(int rounds, Path path) {
         return path.normalize();
     }
 
+    boolean isTo(Path other) {
+        return file().equals(other.toAbsolutePath().normalize());
+    }
+
     /** Rejects two runs that save themselves to the same file. */
     static void requireOwnFiles(String call, Stream<Saving> savings) {
         Set<Path> files = new HashSet<>();

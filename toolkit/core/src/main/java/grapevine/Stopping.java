@@ -1,5 +1,6 @@
 package grapevine;
 
+import grapevine.checkpoint.Checkpoint;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Quoted;
@@ -7,7 +8,10 @@ import grapevine.core.StoppingRule;
 import grapevine.internal.code.Text;
 import grapevine.internal.notes.UserNotes;
 import grapevine.simulation.Simulation;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 /**
  * Applies a {@link StoppingRule} to the measurements of a run since its last fork, and finds the run at the best one.
@@ -18,7 +22,7 @@ final class Stopping implements AutoCloseable {
     private final Lineage lineage;
     private final Simulation<?> loop;
     private StoppingRule rule; // of the last call; null: none
-    private Measurement last, best;
+    private Measurement first, last, best;
     private Simulation<?> copy; // at a round that was the best; null: none
 
     Stopping(Setup setup, Lineage lineage, Simulation<?> loop) {
@@ -35,6 +39,7 @@ final class Stopping implements AutoCloseable {
             throw new IllegalArgumentException("until(rule) needs a metric that the run measures, one of "
                     + String.join(", ", history.metrics()) + ", got " + Quoted.of(metric) + remedy(metric));
         rule = next;
+        first = history.last();
         review(loop.recorded());
     }
 
@@ -49,7 +54,35 @@ final class Stopping implements AutoCloseable {
             if (row.round() >= lineage.lastRound() && !loop.outdated(row) && rule.improves(row, best)) best = row;
     }
 
-    boolean stops(Measurement now) {
+    /** Whether the rule lets the run go on up to a later checkpoint of it. */
+    boolean reaches(Checkpoint saved) {
+        Measurement leading = best;
+        for (Measurement row : between(first, saved.history(), saved.round())) {
+            if (rule.improves(row, leading)) leading = row;
+            if (rule.stops(row, leading)) return false;
+        }
+        return true;
+    }
+
+    /** Does up to this many rounds, and returns whether the rule stopped them. The run may have skipped some since {@link #watch}. */
+    boolean run(int rounds, IntConsumer afterRound) {
+        int from = loop.round();
+        if (from == first.round()) return loop.until(this::stops, rounds, afterRound);
+        List<Measurement> rows = loop.recorded().rows();
+        for (Measurement row : between(first, rows, from)) if (rule.improves(row, best)) best = row;
+        boolean due = rounds == 0 || rows.stream().anyMatch(row -> row.round() == from);
+        return loop.until(now -> (due || now.round() > from) && stops(now), rounds, afterRound);
+    }
+
+    /** The measurements that a call shows its rule before a round. */
+    private static List<Measurement> between(Measurement first, List<Measurement> rows, int round) {
+        return Stream.concat(
+                        Stream.of(first),
+                        rows.stream().filter(row -> row.round() > first.round() && row.round() < round))
+                .toList();
+    }
+
+    private boolean stops(Measurement now) {
         last = now;
         if (rule.improves(now, best)) best = now;
         if (best != null && best.round() == now.round()) {

@@ -265,7 +265,7 @@ public final class Sweep {
     /**
      * Saves the measurements of each run to a JSON file, and skips runs already in it with the same data, seed and
      * rounds. So a stopped sweep can continue, even in another process, and a notebook shows saved results at once.
-     * If the toolkit itself has changed, delete the file.
+     * Runs from before the toolkit last corrected a result are used with a note.
      *
      * <p>A record that was typed into a cell is found by its code, with the notebook's methods that it calls and the
      * variables that it reads: an edit computes again, a restart does not. Runs whose changes would go unnoticed are

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.core.Schedule;
 import grapevine.tasks.Quadratic;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -76,11 +77,34 @@ class JobFileTest {
         assertTrue(run(sweep).hasChart(), "nothing waits, so the cell reports that no run succeeded");
     }
 
+    /** Fails while a file exists. */
+    record FailsWith(Path file) implements Schedule {
+        @Override
+        public double factor(int round) {
+            if (Files.exists(file)) throw new IllegalStateException("out of order");
+            return 1;
+        }
+    }
+
+    @Test
+    void aJobThatFailsWhenStartedAgainKeepsItsResult() throws IOException {
+        Path fault = folder.resolve("fault");
+        Sweep sweep =
+                BOWL.algorithm("SGD", e -> e.schedule(new FailsWith(fault))).seeds(0);
+        run(sweep);
+        new JobFile(file()).run(0);
+        Files.createFile(fault);
+        assertTrue(new JobFile(file()).run(0).text().contains("out of order"));
+        Files.delete(fault);
+        assertEquals(sweep.run(3).mean("SGD", "error"), run(sweep).mean("SGD", "error"));
+    }
+
     @Test
     void waitingJobsAreNoErrorAndKeepTheirNumbers() throws IOException {
         Sweep sweep = BOWL.algorithm("SGD", e -> e.gossipSgd()).seeds(0, 1, 2, 3);
         Files.writeString(file(), "no job file");
         Results waiting = run(sweep);
+        assertEquals("no job file", Files.readString(Path.of(file() + ".kept", "1-unknown")));
         assertFalse(waiting.hasChart());
         String error = assertThrows(IllegalStateException.class, waiting::chart).getMessage();
         assertTrue(error.endsWith("they wait for the cluster, and run() takes its answers"), error);

@@ -75,13 +75,14 @@ class StoredOnWindowsTest {
 
     @Test
     void aRunWithBackslashesGoesOn() {
-        assertEquals("", notes(() -> {
+        String said = notes(() -> {
             try (Run read = Run.resume(STORED.resolve("table.run"));
                     Run typed = TABLE.resume(STORED.resolve("table.run"))) {
                 assertEquals(TABLE, read.experiment());
                 assertArrayEquals(read.run(1).models(), typed.run(1).models());
             }
-        }));
+        });
+        assertTrue(said.lines().allMatch(line -> line.contains("results of an earlier Grapevine")), said);
     }
 
     @Test

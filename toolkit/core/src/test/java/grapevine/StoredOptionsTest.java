@@ -9,13 +9,11 @@ import static grapevine.fixtures.StoredFiles.noted;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.core.Measurement;
 import grapevine.core.Subject;
 import grapevine.fixtures.StoredFiles;
 import grapevine.fixtures.TestSize;
-import grapevine.internal.stored.Corrections;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -123,8 +121,6 @@ class StoredOptionsTest {
     private static void assertNoted(String release, String name, String how, Run run) throws IOException {
         if (isCorrected(release, name)) {
             assertEquals(later(release, name).bytes(), run.history().last().bytes(), name);
-            assertTrue(
-                    Corrections.ofFurtherRounds(2, run.experiment().toString()).isPresent(), name);
             if (name.equals("server-crash"))
                 assertNear(noted(release, name + ".run", double[][].class), run.models(), name);
             return;

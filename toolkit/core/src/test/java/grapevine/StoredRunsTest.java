@@ -214,17 +214,9 @@ class StoredRunsTest {
     void aCorrectionSinceSavingIsReported() {
         Path saved = file(FORMAT_4, "label-flip.run");
         assertEquals(
-                saved + " was saved before a correction of Krum, which applies to further rounds.",
+                saved + " holds results of an earlier Grapevine, which may have been corrected since."
+                        + " To compute them again, run the experiment instead of resuming it.",
                 notes(() -> Run.resume(saved).close()));
-        Path unbounded = file(FORMAT_4, "kl-adam.run");
-        assertEquals(
-                unbounded + " was saved before a correction of KlAdam, which applies to further rounds.",
-                notes(() -> Run.resume(unbounded).close()));
-        assertEquals(
-                file(FORMAT_4, "masks.run")
-                        + " was saved before a correction of the loss of masks, which applies to further rounds.",
-                notes(() -> Run.resume(file(FORMAT_4, "masks.run")).close()),
-                "uNet is not named, since only its start differs");
     }
 
     @Test

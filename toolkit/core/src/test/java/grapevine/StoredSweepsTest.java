@@ -124,7 +124,7 @@ class StoredSweepsTest {
     void resultsFromBeforeACorrectionAreUsedWithANote() throws IOException {
         Sweep sweep = once(RING.topology(Topology.complete(6)).consensus(new GeometricMedian()));
         Path saved = copy("sweep.json");
-        assertTrue(notes(() -> sweep.saveTo(saved).run(2)).contains("before a correction of GeometricMedian"));
+        assertTrue(notes(() -> sweep.saveTo(saved).run(2)).contains("results of an earlier Grapevine"));
         assertEquals(-1, Files.mismatch(saved, file(FORMAT_4, "sweep.json")));
         Sweep fresh = sweep.saveTo(folder.resolve("new.json"));
         fresh.run(2);

@@ -545,6 +545,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         history = new AppendOnlyList<>();
         saved.history().forEach(history::add);
         latest = null;
+        loggedSince = execution.round;
     }
 
     /**

@@ -27,6 +27,9 @@ import org.objectweb.asm.commons.Remapper;
  */
 public final class CellCode {
     private static final String COMPUTES = "do_it$"; // in the names of the methods that compute a variable
+    private static final String COMPUTES_VAR = "do_it$Aux"; // the same for one that is declared with var
+
+    private final List<String> omitted;
 
     public final Map<String, byte[]> classes = new LinkedHashMap<>();
     public final List<Field> variables = new ArrayList<>();
@@ -36,6 +39,15 @@ public final class CellCode {
 
     /** The classes that they use from jars or folders that the notebook added. */
     final Set<Class<?>> fromAddedJars = new LinkedHashSet<>();
+
+    public CellCode() {
+        this(false);
+    }
+
+    /** @param withoutVar whether {@link #addAround} also ignores what computes a {@code var}, unlike in stored keys */
+    CellCode(boolean withoutVar) {
+        omitted = withoutVar ? List.of(COMPUTES, COMPUTES_VAR) : List.of(COMPUTES);
+    }
 
     /** Adds a class and those that it refers to, unless they come from a jar or folder, which all machines have. */
     public void add(Class<?> type) {
@@ -74,7 +86,7 @@ public final class CellCode {
         return file == null;
     }
 
-    private static Class<?> load(String name, ClassLoader loader) {
+    static Class<?> load(String name, ClassLoader loader) {
         try {
             return Class.forName(name, false, loader);
         } catch (ClassNotFoundException | LinkageError missing) {
@@ -87,7 +99,7 @@ public final class CellCode {
      *
      * @param types receives the names of the classes that it refers to
      */
-    private static byte[] compiled(Class<?> type, Set<String> types, boolean withLambdas) {
+    private byte[] compiled(Class<?> type, Set<String> types, boolean withLambdas) {
         Remapper names = new Remapper(Opcodes.ASM9) {
             @Override
             public String map(String name) {
@@ -99,7 +111,8 @@ public final class CellCode {
         ClassVisitor rest = new ClassVisitor(Opcodes.ASM9, new ClassRemapper(writer, names)) {
             @Override
             public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
-                boolean computes = withLambdas ? name.equals(COMPUTES) : name.contains(COMPUTES);
+                boolean computes =
+                        withLambdas ? omitted.contains(name) : name.contains(COMPUTES);
                 return computes ? null : super.visitMethod(access, name, type, generic, thrown);
             }
         };
@@ -107,7 +120,7 @@ public final class CellCode {
         return writer.toByteArray();
     }
 
-    private static byte[] bytes(Class<?> type) {
+    static byte[] bytes(Class<?> type) {
         String file = type.getName().replace('.', '/') + ".class";
         try (InputStream code = type.getClassLoader().getResourceAsStream(file)) {
             if (code == null)

@@ -48,18 +48,44 @@ public final class CodeHash {
     private static final int DIGITS = 24;
     private static final int DEEPEST = 32; // values within values; a deeper one contains itself
 
-    private static final ClassValue<CachedCode> CODE = new ClassValue<>() {
-        @Override
-        protected CachedCode computeValue(Class<?> type) {
-            return new CachedCode(CellTypes.revision(type), Code.of(type));
-        }
-    };
+    private static final ClassValue<CachedCode> CODE = cache(false), CODE_OF_PARTS = cache(true);
+
+    private static ClassValue<CachedCode> cache(boolean allParts) {
+        return new ClassValue<>() {
+            @Override
+            protected CachedCode computeValue(Class<?> type) {
+                return new CachedCode(CellTypes.revision(type), Code.of(type, allParts));
+            }
+        };
+    }
 
     private record CachedCode(String revision, Optional<Code> code) {}
 
     private final Set<Class<?>> visited = new LinkedHashSet<>();
+    private final Map<LambdaSites, Set<Class<?>>> lambdas = new LinkedHashMap<>();
+    private boolean allParts; // see ofParts; the other hashes are stored keys, and so stay as they are
 
     private CodeHash() {}
+
+    /**
+     * One hash for classes and for values, which may be lambdas or objects with final fields. Empty also if a lambda
+     * cannot be told from another one of its statement that is not among them.
+     */
+    public static Optional<String> ofParts(List<Object> parts) {
+        CodeHash hash = new CodeHash();
+        hash.allParts = true;
+        return joined(parts.stream()
+                        .map(part -> part instanceof Class<?> type ? hash.ofClass(type) : hash.ofValue(part, 0)))
+                .filter(text -> hash.lambdas.entrySet().stream()
+                        .allMatch(used -> used.getKey().targets().size()
+                                == used.getValue().size()))
+                .map(text -> DigestUtils.sha256Hex(text).substring(0, DIGITS));
+    }
+
+    /** Whether a class belongs to a module of this toolkit, whose changes the revision counts. */
+    public static boolean isToolkit(Class<?> type) {
+        return type.getName().startsWith("grapevine.");
+    }
 
     /** Empty if the class is from no cell, or if it reads a variable that is no plain value, such as a {@code Random}. */
     public static Optional<String> of(Class<?> type) {
@@ -86,8 +112,8 @@ public final class CodeHash {
 
     /** The hash of some classes, and their static fields, whose values may change. */
     private record Code(String hash, List<Field> fields) {
-        static Optional<Code> of(Class<?> type) {
-            CellCode cells = new CellCode();
+        static Optional<Code> of(Class<?> type, boolean allParts) {
+            CellCode cells = new CellCode(allParts);
             try {
                 if (type.isHidden()) cells.addAround(type);
                 else cells.add(type);
@@ -96,7 +122,7 @@ public final class CodeHash {
             }
             MessageDigest digest = DigestUtils.getSha256Digest();
             Map<String, Integer> snippets = new HashMap<>();
-            cells.classes.values().forEach(code -> digest.update(normalised(code, snippets)));
+            cells.classes.values().forEach(code -> digest.update(normalised(code, snippets, allParts)));
             for (Class<?> added : cells.fromAddedJars) if (!addJar(digest, added)) return Optional.empty();
             List<Field> fields = Stream.concat(cells.variables.stream(), cells.constants.stream())
                     .filter(field -> !field.isSynthetic())
@@ -106,8 +132,13 @@ public final class CodeHash {
     }
 
     /** Without line numbers, the compiler's version and JShell's numbers. */
-    private static byte[] normalised(byte[] code, Map<String, Integer> snippets) {
+    private static byte[] normalised(byte[] code, Map<String, Integer> snippets, boolean allParts) {
         Remapper numbered = new Remapper(Opcodes.ASM9) {
+            @Override
+            public String mapFieldName(String owner, String name, String type) {
+                return allParts && name.matches("\\$\\d+") ? "$" : name; // the value of an expression
+            }
+
             @Override
             public String map(String name) {
                 return SNIPPET.matcher(name)
@@ -148,8 +179,9 @@ public final class CodeHash {
     private Optional<String> ofClass(Class<?> type) {
         if (!visited.add(type)) return Optional.of("seen");
         if (!SNIPPET.matcher(type.getName()).find()) return Optional.empty();
-        if (!CODE.get(type).revision().equals(CellTypes.revision(type))) CODE.remove(type);
-        return CODE.get(type).code().flatMap(code -> joined(
+        ClassValue<CachedCode> cache = allParts ? CODE_OF_PARTS : CODE;
+        if (!cache.get(type).revision().equals(CellTypes.revision(type))) cache.remove(type);
+        return cache.get(type).code().flatMap(code -> joined(
                         code.fields().stream().map(this::ofField))
                 .map(values -> code.hash() + values));
     }
@@ -172,11 +204,40 @@ public final class CodeHash {
     private Optional<String> ofValue(Object value, int depth) {
         if (value == null) return Optional.of("null");
         if (depth > DEEPEST) return Optional.empty();
+        if (allParts && value.getClass().isHidden()) return ofLambda(value, depth);
+        if (allParts && value instanceof Record && !isFromCell(value) && !isToolkit(value.getClass()))
+            return Optional.empty();
         Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
         Optional<String> kind = SNIPPET.matcher(type.getName()).find() && !type.isArray()
                 ? ofClass(type)
                 : Optional.of(typeName(value, type));
         return kind.flatMap(name -> content(value, depth).map(text -> name + "(" + text + ")"));
+    }
+
+    /** With the methods that it refers to. The toolkit's lambdas count too, since they wrap those of the user. */
+    private Optional<String> ofLambda(Object lambda, int depth) {
+        Class<?> type = lambda.getClass();
+        Optional<String> around =
+                isToolkit(type) ? Optional.of(type.getNestHost().getName()) : ofClass(type);
+        if (around.isEmpty()) return around;
+        LambdaSites sites = LambdaSites.of(type);
+        lambdas.computeIfAbsent(sites, any -> new LinkedHashSet<>()).add(type);
+        List<Optional<String>> parts = new ArrayList<>(List.of(around));
+        for (Class<?> target : sites.targets())
+            if (target != sites.writtenIn() && !isToolkit(target) && target.getClassLoader() == type.getClassLoader())
+                parts.add(ofClass(target));
+        fields(lambda).forEach(field -> parts.add(ofValue(read(field, lambda), depth + 1)));
+        return joined(parts.stream());
+    }
+
+    private static Stream<Field> fields(Object value) {
+        return Arrays.stream(value.getClass().getDeclaredFields())
+                .filter(field -> !Modifier.isStatic(field.getModifiers()));
+    }
+
+    private static boolean hasOnlyFinalFields(Object value) {
+        return value.getClass().getSuperclass() == Object.class
+                && fields(value).allMatch(field -> Modifier.isFinal(field.getModifiers()));
     }
 
     private static String typeName(Object value, Class<?> type) {
@@ -212,7 +273,7 @@ public final class CodeHash {
         return bytes.toByteArray();
     }
 
-    private static Optional<List<?>> parts(Object value) {
+    private Optional<List<?>> parts(Object value) {
         if (value instanceof Object[] array) return Optional.of(Arrays.asList(array));
         if (value instanceof Collection<?> all) return Optional.of(new ArrayList<>(all));
         if (value instanceof Optional<?> perhaps)
@@ -223,11 +284,9 @@ public final class CodeHash {
                     .toList());
         if (value instanceof Record made)
             return Optional.of(new ArrayList<>(Records.components(made).values()));
-        if (!isFromCell(value) || !value.getClass().isHidden()) return Optional.empty();
-        return Optional.of(Arrays.stream(value.getClass().getDeclaredFields())
-                .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                .map(field -> read(field, value))
-                .toList());
+        if (!isFromCell(value) || !(value.getClass().isHidden() || (allParts && hasOnlyFinalFields(value))))
+            return Optional.empty();
+        return Optional.of(fields(value).map(field -> read(field, value)).toList());
     }
 
     /** The order of {@code Set.of} and {@code Map.of} differs from session to session. */

@@ -33,6 +33,11 @@ public final class EarlierJobs {
         return merged;
     }
 
+    /** Whether the file holds something, but no jobs. */
+    public static boolean isForeign(Path file) throws IOException {
+        return Files.isRegularFile(file) && Files.size(file) > 0 && read(file).isEmpty();
+    }
+
     private static List<ByteBuffer> read(Path file) throws IOException {
         if (!Files.isRegularFile(file)) return List.of();
         try {
@@ -41,7 +46,7 @@ public final class EarlierJobs {
             for (Object job : values((byte[]) parcel[parcel.length - 1])) jobs.add(ByteBuffer.wrap((byte[]) job));
             return jobs;
         } catch (ObjectStreamException | EOFException | ClassNotFoundException | RuntimeException noJobFile) {
-            return List.of(); // it is replaced
+            return List.of(); // see isForeign
         }
     }
 
