@@ -29,7 +29,7 @@ final class Checkpointer {
 
     /** The rounds of a call. */
     interface Rounds {
-        /** @param left the most that it may still do */
+        /** Does at most {@code left} rounds. */
         void run(int left, IntConsumer afterRound);
     }
 

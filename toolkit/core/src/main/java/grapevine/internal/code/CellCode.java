@@ -111,8 +111,7 @@ public final class CellCode {
         ClassVisitor rest = new ClassVisitor(Opcodes.ASM9, new ClassRemapper(writer, names)) {
             @Override
             public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
-                boolean computes =
-                        withLambdas ? omitted.contains(name) : name.contains(COMPUTES);
+                boolean computes = withLambdas ? omitted.contains(name) : name.contains(COMPUTES);
                 return computes ? null : super.visitMethod(access, name, type, generic, thrown);
             }
         };
