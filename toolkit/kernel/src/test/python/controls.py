@@ -1,4 +1,5 @@
 """The tests of the playground and of interact. They are part of jupyterlab.py, whose page and kernel they share."""
+import base64
 import json
 import pathlib
 import re
@@ -33,6 +34,14 @@ LATENCY = f"""async attackers => {{
   do await new Promise(requestAnimationFrame); while (!{SAYS}.endsWith(attackers + ' attacking'));
   return performance.now() - start;
 }}"""
+
+# The colours of a playground's PNG in squares of 20 pixels, whatever its resolution.
+THUMBNAIL = """async png => {
+  const file = new Blob([Uint8Array.from(atob(png), letter => letter.charCodeAt(0))]);
+  const canvas = new OffscreenCanvas(49, 20).getContext('2d');
+  canvas.drawImage(await createImageBitmap(file, {resizeWidth: 49, resizeHeight: 20, resizeQuality: 'high'}), 0, 0);
+  return [...canvas.getImageData(0, 0, 49, 20).data];
+}"""
 
 MEGABYTES = """System.gc();
 System.out.println((Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()) / 1e6 + " "
@@ -88,7 +97,10 @@ class ControlTests:
         _, label, still = self.saved_outputs()
         self.assertEqual(code, "".join(label["text/plain"]))
         self.assertEqual(self.page.evaluate(SAYS), "".join(still["text/plain"]))
-        self.assertIn("image/png", still)
+        self.run_cell(2, 'playground.save("paused.png")')
+        pictures = base64.b64encode((self.folder / "paused.png").read_bytes()).decode(), still["image/png"]
+        saved, stored = (self.page.evaluate(THUMBNAIL, png) for png in pictures)
+        self.assertLess(max(abs(one - other) for one, other in zip(saved, stored)), 25)
         self.assertEqual([], [url for url in requests if not url.startswith((self.address, "data:", "blob:"))])
 
     def test_the_keyboard_plays_and_a_playground_out_of_sight_or_run_again_rests(self):

@@ -3,6 +3,7 @@
 The costly ones run with ./lab test --long. homework.py tests `grade`, and toolkit/checks/test tests `test`.
 """
 
+import base64
 import json
 import os
 import re
@@ -315,9 +316,11 @@ class Commands(LabCase):
             "mine.ipynb",
             f'{paper} var results = paper.run("gossip", {sweep}, 3);',
             'paper.figure("Figure S1", results.chart()); paper.table("Table 2", "100 % agree", results.table());',
+            f"results.chart().save({json.dumps(str(self.folder / 'chart.pdf'))});",
         )
         self.assertIn("2 figures and tables", self.lab("figures", "mine.ipynb", "--output", "out"))
         self.assertEqual(b"%PDF", (self.folder / "out/mine/figure-s1.pdf").read_bytes()[:4])
+        self.assertEqual((self.folder / "chart.pdf").read_bytes(), (self.folder / "out/mine/figure-s1.pdf").read_bytes())
         self.assertIn(r"Table 2: 100 \% agree", (self.folder / "out/mine/table-2.tex").read_text("utf-8"))
 
     def test_exec_runs_a_script_and_fails_with_it(self):
@@ -465,10 +468,18 @@ class Commands(LabCase):
 
 @long
 class CostlyCommands(LabCase):
+    def assert_shows(self, chart, png, *setup):
+        """The PNG is the still image of the chart that this Java expression gives."""
+        self.lab("exec", "-", typed="\n".join([*setup, f'Files.writeString(Path.of("chart.html"), {chart}.html());']))
+        still = re.search('data:image/png;base64,([^"]+)', (self.folder / "chart.html").read_text("utf-8"))[1]
+        self.assertEqual(base64.b64decode(still), png)
+
     def test_run_does_the_quick_start_in_stock_jjava(self):
         self.assertRegex(self.lab("run", "--kernel", "java"), r"ok +\d+ s  java/quickstart.ipynb")
         cells = nbformat.read(BUILD / "notebooks/java/quickstart.ipynb", as_version=4).cells
-        self.assertTrue(any("image/png" in output.get("data", {}) for cell in cells for output in cell.get("outputs", [])))
+        outputs = [output.get("data", {}) for cell in cells for output in cell.get("outputs", [])]
+        [ring] = [data for data in outputs if data.get("text/plain") == "Chart: ring(8)"]
+        self.assert_shows("Experiment.ring(8).topologyChart()", base64.b64decode(ring["image/png"]))
 
     def test_wheel_with_engines_has_them_and_names_its_platform(self):
         earlier = BUILD / "wheel/grapevine_kernel-0.0.1-py3-none-linux_x86_64.whl"
@@ -573,7 +584,9 @@ class CostlyCommands(LabCase):
         self.environment["GRAPEVINE_PAGES"] = "sweeps"
         self.assertIn("run ./lab pictures sweeps", self.call(copy / "lab", "test", "ReadmeTest#theExamples*", status=1))
         self.call(copy / "lab", "pictures", "sweeps")
-        self.assertEqual(b"\x89PNG", (copy / "docs/images/sweeps.png").read_bytes()[:4])
+        block = (copy / "docs/sweeps.md").read_text("utf-8").split("```")[1].removeprefix("java")
+        *setup, chart = block.splitlines()
+        self.assert_shows(chart.rstrip(";"), (copy / "docs/images/sweeps.png").read_bytes(), *setup)
 
     def test_claims_writes_the_committed_page(self):
         copy = self.copy_of_the_project()

@@ -4,12 +4,13 @@ import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.charts.LabelsChart;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.JpegNoise;
 import grapevine.data.Samples;
+import grapevine.fixtures.ChartImage;
 import grapevine.graph.LazyWeights;
 import grapevine.graph.Topology;
 import grapevine.graph.UniformWeights;
@@ -110,11 +111,21 @@ class CentralizedTest {
             assertEquals(0, run.history().last().bytes());
             for (String axis : List.of("rounds", "messages", "bytes", "seconds"))
                 for (String metric : run.history().metrics())
-                    assertTrue(run.chart(metric, axis).png().length > 0);
+                    assertArrayEquals(
+                            run.history().rows().stream()
+                                    .filter(row -> row.values().containsKey(metric))
+                                    .mapToDouble(row -> row.mean(metric))
+                                    .toArray(),
+                            new ChartImage(run.chart(metric, axis)).markers("y"),
+                            1e-5,
+                            metric + " over " + axis);
             assertEquals(3, run.table().rowCount());
         }
-        assertTrue(pooled.topologyChart().png().length > 0);
-        assertTrue(pooled.labelsChart().png().length > 0);
+        assertEquals(List.of("#DCEBF7"), new ChartImage(pooled.topologyChart()).colorsBehind("\\d+")); // one disc
+        assertArrayEquals(
+                LabelsChart.of(new int[][] {all}, List.of("0123456789".split("")))
+                        .png(),
+                pooled.labelsChart().png());
     }
 
     @Test
@@ -149,7 +160,18 @@ class CentralizedTest {
             double[] start = compared.runs().get("KlAdam").models()[0];
             for (Run run : compared.runs().values()) assertArrayEquals(start, run.models()[0]);
             compared.run(2);
-            assertTrue(compared.chart("accuracy", "bytes").png().length > 0);
+            ChartImage image = new ChartImage(compared.chart("accuracy", "bytes"));
+            assertArrayEquals(
+                    compared.runs().values().stream()
+                            .flatMap(run -> run.history().rows().stream())
+                            .mapToDouble(row -> row.mean("accuracy"))
+                            .toArray(),
+                    image.markers("y"),
+                    1e-5);
+            assertArrayEquals(
+                    new double[] {0, 1, 0, 0, 0, 0},
+                    Arrays.stream(image.markers("x")).map(Math::signum).toArray(),
+                    "only the ring sends bytes");
         }
         try (Comparison bound = Experiment.compare(SMALL, SMALL.centralized())) {
             assertEquals(

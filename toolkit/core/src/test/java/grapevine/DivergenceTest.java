@@ -13,6 +13,7 @@ import grapevine.core.Metric;
 import grapevine.core.NotFinite;
 import grapevine.core.Round;
 import grapevine.core.Snapshot;
+import grapevine.fixtures.ChartImage;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
@@ -70,7 +71,8 @@ class DivergenceTest {
             for (double[] model : run.models()) assertTrue(Arrays.stream(model).allMatch(Double::isFinite));
             assertTrue(run.value("consensusDistance") >= 0);
             assertEquals(4, run.table().rowCount());
-            assertTrue(run.chart("error").png().length > 0);
+            // The error is a sum of squares, which overflows before the models do.
+            assertArrayEquals(new double[] {0, 4}, new ChartImage(run.chart("error")).markers("x"));
             Path file = folder.resolve("run");
             run.save(file).csv(folder.resolve("run.csv"));
             try (Run resumed = WILD.resume(file)) {
@@ -219,7 +221,8 @@ class DivergenceTest {
                     "[10, 20]",
                     compared.runs().values().stream().map(Run::rounds).toList().toString());
             assertSame(compared.runs().get("GossipSgd(1.0E30)"), divergence.run());
-            assertTrue(compared.chart("error").png().length > 0);
+            assertArrayEquals(
+                    new double[] {0, 4, 0, 4, 8, 12, 16, 20}, new ChartImage(compared.chart("error")).markers("x"));
         }
         assertEquals(
                 "Comparison.failed() needs a comparison that failed, got none; run(rounds) returns one that"

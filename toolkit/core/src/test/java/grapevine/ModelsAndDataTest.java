@@ -18,12 +18,15 @@ import grapevine.data.Iid;
 import grapevine.data.JpegNoise;
 import grapevine.data.Polyps;
 import grapevine.data.Samples;
+import grapevine.fixtures.PictureRows;
 import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.DataScaledWeights;
 import grapevine.tasks.Classification;
 import grapevine.tasks.Models;
 import grapevine.tasks.Quadratic;
+import grapevine.tasks.Segmentation;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -234,7 +237,7 @@ class ModelsAndDataTest {
     }
 
     @Test
-    void picturesShowWhatTheBestAndTheWorstClientFind() {
+    void picturesShowWhatTheBestAndTheWorstClientFind() throws IOException {
         Experiment polyps =
                 Experiment.star(3).data(new Polyps(12, 6, 16, 0)).batch(2).klAdam();
         try (Run run = polyps.run(1);
@@ -254,7 +257,18 @@ class ModelsAndDataTest {
                             worst,
                             sorted[0]),
                     run.pictures(4).toString());
-            assertTrue(run.pictures(100).png().length > 0);
+            Segmentation task = (Segmentation) run.simulation().task();
+            Samples test = task.data().test();
+            float[] masks = new float[test.masks().length];
+            for (int k = 0; k < masks.length; k++) masks[k] = test.masks()[k];
+            PictureRows.assertShows(
+                    List.of(
+                            PictureRows.first(6, test.features(), test.width()),
+                            PictureRows.first(6, masks, test.maskWidth()),
+                            task.found(run.models()[best], 6),
+                            task.found(run.models()[worst], 6)),
+                    16,
+                    run.pictures(100));
             refused("pictures(images) needs images >= 1, got 0", () -> run.pictures(0));
             String mistakes = classes.pictures(3).toString();
             assertTrue(mistakes.matches("Pictures: client \\d, accuracy 0\\.\\d\\d.*"), mistakes);

@@ -316,6 +316,8 @@ public class PlaygroundTest {
                 NUMBERS.checkpointEvery(1, folder.resolve("precious.run")).play()) {
             Path picture = playground.step(3).save(folder.resolve("still.png"));
             assertEquals(1960, ImageIO.read(picture.toFile()).getWidth());
+            assertArrayEquals(frame(playground).png(), Files.readAllBytes(picture));
+            assertFalse(Arrays.equals(frame(playground.step(1)).png(), Files.readAllBytes(picture)));
             assertFalse(Files.exists(folder.resolve("precious.run")));
             assertThrows(IllegalArgumentException.class, () -> playground.save(folder.resolve("still.pdf")));
         }

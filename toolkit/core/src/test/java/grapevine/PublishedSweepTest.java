@@ -15,11 +15,13 @@ import grapevine.data.FirstExamples;
 import grapevine.data.HeldOut;
 import grapevine.data.Magic;
 import grapevine.data.Source;
+import grapevine.fixtures.PrintedChart;
 import grapevine.tasks.Quadratic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -109,16 +111,18 @@ class PublishedSweepTest {
         Files.writeString(table, rows(40));
         Source data = new FirstExamples(new Csv(table, "label"), 20, 5);
         Sweep base = Sweep.of(Experiment.ring(3).model("softmax")).seeds(0);
-        double accuracy = base.setting("table", data, e -> e)
+        Results computed = base.setting("table", data, e -> e)
                 .algorithm("gossip", e -> e)
                 .run(2)
-                .publish(file())
-                .mean("table", "gossip", "accuracy");
+                .publish(file());
+        double accuracy = computed.mean("table", "gossip", "accuracy");
+        byte[] heatMap = computed.heatMap().title("scores").png(); // its own title describes the data
         Files.delete(table);
         Sweep reused = base.reuse(file()).setting("table", data, e -> e).algorithm("gossip", e -> e);
         Results read = reused.run(2);
         assertEquals(accuracy, read.mean("table", "gossip", "accuracy"));
-        assertTrue(read.heatMap().png().length > 0);
+        assertArrayEquals(heatMap, read.heatMap().title("scores").png());
+        assertEquals(1, PrintedChart.of(read.heatMap()).count(String.format(Locale.ROOT, "%.3f", accuracy)));
 
         Sweep more = reused.algorithm("alone", e -> e.algorithm(new LocalOnly()));
         Files.writeString(table, rows(41));

@@ -13,10 +13,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,7 +131,10 @@ class ReadmeTest {
                 """;
         assertEquals(List.of("images/a.svg", "images/b.png"), new PageExamples(page, folder).draw());
         assertTrue(Files.readString(folder.resolve("images/a.svg")).contains(">alpha = 0.1<"));
-        assertTrue(ImageIO.read(folder.resolve("images/b.png").toFile()).getWidth() > 500);
+        String png = Base64.getEncoder().encodeToString(Files.readAllBytes(folder.resolve("images/b.png")));
+        try (Run run = Experiment.ring(4).consensusOnly().run(3)) {
+            assertTrue(run.chart().html().contains("data:image/png;base64," + png + '"'));
+        }
     }
 
     @Tag("long")

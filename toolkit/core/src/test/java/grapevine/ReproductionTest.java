@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.commons.io.FileUtils;
 import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -206,12 +207,17 @@ class ReproductionTest {
         writing.figure(
                 "Figure S1",
                 paper.run("table-1", sweep.rates(0.1).seeds(0), 2).chart().title("α & β"));
-        writing.figure("Figure 2", "Samples", Pictures.none().row("one", List.of(new float[4]), List.of(1, 2, 2)));
+        Pictures samples = Pictures.none().row("one", List.of(new float[4]), List.of(1, 2, 2));
+        writing.figure("Figure 2", "Samples", samples);
         writing.table("Table 1", "5 %", Table.create(StringColumn.create("a_b", "\\input{x}")));
         for (String figure : List.of("figure-s1.pdf", "figure-2.pdf"))
             try (var pdf = Loader.loadPDF(out.resolve(figure).toFile())) {
                 assertEquals(1, pdf.getNumberOfPages());
             }
+        try (var pdf = Loader.loadPDF(out.resolve("figure-s1.pdf").toFile())) {
+            assertTrue(new PDFTextStripper().getText(pdf).contains("α & β"));
+        }
+        assertEquals(-1, Files.mismatch(samples.save(root.resolve("samples.pdf")), out.resolve("figure-2.pdf")));
         assertTrue(Files.readString(out.resolve("figure-s1.tex")).contains("{Figure S1: $\\alpha$ \\& $\\beta$}"));
         assertTrue(Files.readString(out.resolve("table-1.tex"))
                 .contains("a\\_b \\\\\n\\midrule\n\\textbackslash{}input\\{x\\} \\\\"));

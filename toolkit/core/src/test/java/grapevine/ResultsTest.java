@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.SweepTest.Bowl;
 import static grapevine.SweepTest.bowl;
 import static grapevine.fixtures.Refusals.refused;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +15,7 @@ import grapevine.algorithms.NonlinearGossip;
 import grapevine.core.History;
 import grapevine.data.Digits;
 import grapevine.data.Iid;
+import grapevine.fixtures.ChartImage;
 import grapevine.graph.LazyWeights;
 import grapevine.tasks.Agreement;
 import java.nio.file.Files;
@@ -134,7 +136,9 @@ class ResultsTest {
         assertEquals("", both.table("accuracy").get(0, 1));
         assertTrue(Double.isFinite(both.mean("digits", "SGD", "accuracy")));
         assertTrue(Double.isNaN(both.mean("bowl", "SGD", "accuracy")));
-        assertTrue(both.chart("accuracy").png().length > 0);
+        ChartImage image = new ChartImage(both.chart("accuracy"));
+        assertArrayEquals(new double[] {1}, image.markers("x")); // the second setting
+        assertArrayEquals(new double[] {both.mean("digits", "SGD", "accuracy")}, image.markers("y"), 1e-6);
     }
 
     @Test
@@ -145,7 +149,9 @@ class ResultsTest {
                 .seeds(0)
                 .run(1);
         assertEquals(2, both.done());
-        assertTrue(both.chart("", "accuracy", "rounds").png().length > 0);
+        ChartImage image = new ChartImage(both.chart("", "accuracy", "rounds"));
+        assertArrayEquals(new double[] {0, 1}, image.markers("x")); // one curve
+        assertEquals(both.mean("digits", "accuracy"), image.markers("y")[1], 1e-6);
     }
 
     @Test

@@ -4,7 +4,6 @@ import static grapevine.fixtures.Refusals.refusal;
 import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.nn.Activation;
@@ -21,6 +20,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Iid;
 import grapevine.data.Samples;
+import grapevine.fixtures.ChartImage;
 import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
 import grapevine.metrics.OwnTestScores;
@@ -210,7 +210,7 @@ class SiteScoresTest {
             assertArrayEquals(new double[] {1, 0, 5}, column(gains.table(), "test rows"));
             assertTrue(Double.isNaN(gains.gain("north").mean())
                     && Double.isNaN(gains.gain("east").low()));
-            assertFalse(gains.chart().json().isEmpty());
+            assertArrayEquals(new double[] {0, 2}, new ChartImage(gains.chart()).markers("x")); // none for north
             refused(
                     "OwnTestScores() needs test rows for every client, got none for north; SiteScores.table(run) scores the other sites",
                     () -> run.measure(new OwnTestScores()));

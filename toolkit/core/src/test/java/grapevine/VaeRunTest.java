@@ -6,14 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.core.RandomStreams;
 import grapevine.core.internal.MetricTable;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Samples;
+import grapevine.fixtures.PictureRows;
 import grapevine.fixtures.TestEngines;
+import grapevine.tasks.Autoencoder;
 import grapevine.tasks.Models;
 import grapevine.tasks.Vae;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +65,7 @@ class VaeRunTest {
     }
 
     @Test
-    void theBestAndTheWorstClientPaint() {
+    void theBestAndTheWorstClientPaint() throws IOException {
         try (Run run = PAINTERS.gossipSgd(1e-3).run(3)) {
             double[] scores = run.history().last().values().get("negativeElbo");
             int best = 0, worst = 0;
@@ -82,8 +87,18 @@ class VaeRunTest {
             assertEquals(
                     "Pictures: z₂ = 0.97, z₂ = 0.00, z₂ = -0.97",
                     run.latentGrid(3).toString());
-            for (int images : new int[] {100, 1})
-                assertTrue(run.pictures(images).png().length > 0);
+            Autoencoder task = (Autoencoder) run.simulation().task();
+            Samples test = task.data().test();
+            for (int images : new int[] {100, 1}) {
+                int shown = Math.min(images, 20);
+                PictureRows.assertShows(
+                        List.of(
+                                PictureRows.first(shown, test.features(), test.width()),
+                                task.painted(run.models()[best], shown),
+                                task.painted(run.models()[worst], shown)),
+                        task.data().shape().get(1),
+                        run.pictures(images));
+            }
             refused("pictures(images) needs images >= 1, got 0", () -> run.pictures(0));
             refused("samples(images) needs images >= 1, got -1", () -> run.samples(-1));
             refused("latentGrid(images) needs images >= 1, got 0", () -> run.latentGrid(0));
@@ -91,7 +106,7 @@ class VaeRunTest {
     }
 
     @Test
-    void whatCannotBePaintedIsRefused() {
+    void whatCannotBePaintedIsRefused() throws IOException {
         try (Run classes = PAINTERS.model("softmax").run(0);
                 Run three = PAINTERS.model("vae(4, 3)").run(0)) {
             refused(
@@ -106,7 +121,14 @@ class VaeRunTest {
                     "latentGrid(images) needs 2 latent dimensions, got 3; model(\"vae(512, 256, 2)\") has as many, and"
                             + " samples(images) shows any number",
                     () -> three.latentGrid(3));
-            assertTrue(three.samples(2).png().length > 0);
+            Autoencoder task = (Autoencoder) three.simulation().task();
+            var random = new RandomStreams(0).of("samples");
+            double[][] points = new double[2][3];
+            for (double[] point : points) Arrays.setAll(point, c -> random.nextGaussian());
+            PictureRows.assertShows(
+                    List.of(task.painted(three.models()[0], points)),
+                    task.data().shape().get(1),
+                    three.samples(2));
         }
         refused(
                 "model(\"vae\") needs pictures without masks, got polyps; for masks use model(\"uNet\")",

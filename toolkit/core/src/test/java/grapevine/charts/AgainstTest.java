@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.core.History;
 import grapevine.core.Measurement;
+import grapevine.fixtures.ChartImage;
 import grapevine.fixtures.SampleHistories;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,7 +50,7 @@ class AgainstTest {
         assertEquals("log", json.at("/layout/xaxis/type").asText());
         assertEquals("linear", json.at("/layout/yaxis/type").asText());
         assertTrue(json.at("/layout/showlegend").asBoolean());
-        assertTrue(Curves.of(runs, "accuracy", "V").png().length > 0);
+        assertArrayEquals(new double[] {4, 2, 0.5, 3}, new ChartImage(Curves.of(runs, "accuracy", "V")).markers("x"));
     }
 
     private static String axis(String other, double... numbers) throws Exception {

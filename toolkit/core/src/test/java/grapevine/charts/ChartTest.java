@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +12,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.internal.figure.Css;
 import grapevine.charts.internal.figure.Look;
 import grapevine.charts.internal.figure.Theme;
+import grapevine.fixtures.ChartImage;
+import grapevine.fixtures.PrintedChart;
 import grapevine.fixtures.SampleHistories;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
@@ -81,6 +84,7 @@ class ChartTest {
         assertEquals(2 * chart.width(), image.getWidth());
         assertEquals(2 * chart.height(), image.getHeight());
         assertTrue(colors(image) > 20);
+        assertArrayEquals(new double[] {0.15, 0.5, 0.8}, new ChartImage(chart).markers("y"), 1e-12);
     }
 
     @Test
@@ -161,12 +165,15 @@ class ChartTest {
     @Test
     void aFileIsWrittenInTheFormOfItsName(@TempDir Path folder) throws Exception {
         Chart chart = bars();
-        assertEquals((byte) 'P', Files.readAllBytes(chart.save(folder.resolve("a.png")))[1]);
+        byte[] png = Files.readAllBytes(chart.save(folder.resolve("a.png")));
+        assertEquals((byte) 'P', png[1]);
+        assertArrayEquals(chart.png(), png);
         assertTrue(Files.readString(chart.save(folder.resolve("a.html"))).startsWith("<!DOCTYPE html>"));
         assertEquals(chart.json(), Files.readString(chart.save(folder.resolve("a.json"))));
-        assertTrue(Files.readString(chart.save(folder.resolve("a.svg"))).contains("<svg"));
+        assertTrue(Files.readString(chart.save(folder.resolve("a.svg"))).matches("(?s).*<svg.*>bars<.*"));
         assertTrue(Files.readString(chart.save(folder.resolve("a.pdf")), StandardCharsets.ISO_8859_1)
                 .startsWith("%PDF"));
+        assertEquals(1, PrintedChart.of(chart).count("bars"));
     }
 
     @Test

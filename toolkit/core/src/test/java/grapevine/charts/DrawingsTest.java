@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.internal.figure.GraphLayout;
+import grapevine.fixtures.ChartImage;
+import grapevine.fixtures.PrintedChart;
 import grapevine.graph.Topology;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
@@ -144,8 +146,13 @@ class DrawingsTest {
 
     @Test
     void oneClientAloneAndNoLinksAreDrawn() {
-        assertTrue(TopologyDrawing.of("alone", List.of(List.of())).png().length > 0);
-        assertTrue(TopologyDrawing.of("empty", List.of(List.of(), List.of())).png().length > 0);
+        String disc = "#DCEBF7", link = "#A0A8B0";
+        ChartImage alone = new ChartImage(TopologyDrawing.of("alone", List.of(List.of())));
+        assertEquals(List.of(disc), alone.colorsBehind("\\d"));
+        ChartImage empty = new ChartImage(TopologyDrawing.of("empty", List.of(List.of(), List.of())));
+        assertEquals(List.of(disc, disc), empty.colorsBehind("\\d"));
+        assertEquals(0, alone.area(link) + empty.area(link));
+        assertTrue(new ChartImage(TopologyDrawing.of("ring", RING)).area(link) > 100);
     }
 
     @Test
@@ -166,10 +173,15 @@ class DrawingsTest {
     @Test
     void manyCellsHaveNoNumbers() throws Exception {
         int[][] counts = IntStream.range(0, 100).mapToObj(i -> new int[3]).toArray(int[][]::new);
+        counts[0][1] = 7;
         Chart chart = LabelsChart.of(counts, List.of("a", "b", "c"));
         assertFalse(json(chart).at("/layout").has("annotations"));
         assertEquals("samples", json(chart).at("/data/0/colorbar/title").asText());
-        assertTrue(chart.png().length > 0);
+        PrintedChart printed = PrintedChart.of(chart);
+        ChartImage image = new ChartImage(chart);
+        assertEquals("#00406A", image.color(printed.x("b"), printed.y("0"))); // the darkest shade
+        assertEquals("#FFFFFF", image.color(printed.x("a"), printed.y("0")));
+        assertEquals("#FFFFFF", image.color(printed.x("b"), printed.y("0") + 20));
     }
 
     @Test

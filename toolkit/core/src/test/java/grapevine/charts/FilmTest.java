@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.internal.figure.Css;
 import grapevine.charts.internal.figure.Theme;
 import grapevine.core.History;
+import grapevine.fixtures.ChartImage;
 import grapevine.fixtures.SampleHistories;
 import grapevine.graph.Topology;
 import java.awt.image.BufferedImage;
@@ -111,7 +112,10 @@ class FilmTest {
                 "[\"1\",\"NaN\",\"Infinity\"]",
                 json(film).at("/frames/1/data/0/customdata").toString());
         assertEquals(4, json(film).at("/data/1/marker/cmax").asDouble());
-        assertTrue(film.png().length > 0);
+        List<String> scale = Theme.SCALE; // its colours stand for 1, 2, 3 and 4
+        assertEquals(
+                List.of(scale.get(0), scale.get(2), scale.get(3), scale.get(0), "#FFFFFF", "#FFFFFF"),
+                new ChartImage(film).discs());
     }
 
     @Test
@@ -125,14 +129,15 @@ class FilmTest {
 
     @Test
     void theStartAloneHasNoControlsAndAClientAloneIsDrawn() throws Exception {
-        Chart start = Film.of(SampleHistories.of("value", new double[] {1, 2, 3}), "value", PATH);
+        Chart start = Film.of(SampleHistories.of("value", new double[] {1, 2, 4}), "value", PATH);
         assertFalse(json(start).has("frames"));
         assertFalse(json(start).path("layout").has("sliders"));
-        assertTrue(start.png().length > 0);
+        assertEquals(
+                List.of(Theme.SCALE.get(0), Theme.SCALE.get(1), Theme.SCALE.get(3)), new ChartImage(start).discs());
         Chart alone =
                 Film.of(SampleHistories.of("value", new double[] {1}, new double[] {2}), "value", List.of(List.of()));
         assertEquals(2, json(alone).path("frames").size());
-        assertTrue(alone.png().length > 0);
+        assertEquals(List.of(Theme.SCALE.get(0), Theme.SCALE.get(3)), new ChartImage(alone).discs());
     }
 
     @Test

@@ -145,9 +145,10 @@ class NotebookTest {
     @Test
     void staticChartsAreSentAsPictureAndText() {
         System.setProperty("grapevine.charts", "static");
-        DisplayData data = shown(SampleHistories.chart(SampleHistories.accuracy()));
+        Chart chart = SampleHistories.chart(SampleHistories.accuracy());
+        DisplayData data = shown(chart);
         assertFalse(data.hasDataForType(MIMEType.TEXT_HTML));
-        assertTrue(data.hasDataForType(MIMEType.IMAGE_PNG));
+        assertEquals(chart.base64(), data.getData(MIMEType.IMAGE_PNG));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -11,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import grapevine.charts.internal.figure.Thinned;
 import grapevine.core.History;
 import grapevine.core.Measurement;
+import grapevine.fixtures.ChartImage;
 import grapevine.fixtures.SampleHistories;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +76,7 @@ class TrajectoriesTest {
         assertEquals("[3.0,null,null]", json(chart).at("/data/1/y").toString());
         assertEquals("[2.0,null,null]", json(chart).at("/data/2/y").toString());
         assertEquals("lines+markers", json(chart).at("/data/1/mode").asText()); // so that the lone number is seen
-        assertTrue(chart.png().length > 0);
+        assertArrayEquals(new double[] {1, 1, 1, 3, 2}, new ChartImage(chart).markers("y"));
     }
 
     @Test

@@ -32,6 +32,7 @@ import grapevine.core.Task;
 import grapevine.data.Csv;
 import grapevine.data.Digits;
 import grapevine.data.FirstExamples;
+import grapevine.fixtures.ChartImage;
 import grapevine.privacy.internal.accounting.RenyiAccountant;
 import grapevine.privacy.internal.accounting.SampledGaussian;
 import grapevine.schedules.Curriculum;
@@ -298,7 +299,8 @@ class DpSgdTest {
         Run run = RING.trainWith(new DpSgd(1, 0)).run(2);
         assertEquals(Double.POSITIVE_INFINITY, Run.resume(saved(run, folder)).value("epsilon"));
         assertTrue(run.table().printAll().contains("epsilon"));
-        assertTrue(run.chart("loss", "epsilon").png().length > 0);
+        assertArrayEquals(
+                new double[] {0}, new ChartImage(run.chart("loss", "epsilon")).markers("x")); // only the start
     }
 
     @ParameterizedTest

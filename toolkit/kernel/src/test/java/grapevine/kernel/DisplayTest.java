@@ -1,16 +1,20 @@
 package grapevine.kernel;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.kernel.internal.jshell.Failure;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.imageio.ImageIO;
 import org.dflib.jjava.jupyter.kernel.display.DisplayData;
 import org.dflib.jjava.jupyter.kernel.display.mime.MIMEType;
 import org.junit.jupiter.api.Test;
@@ -48,10 +52,14 @@ class DisplayTest {
     }
 
     @Test
-    void anImageIsShownAsPng() {
-        DisplayData data = new GrapevineKernel().render(new BufferedImage(2, 3, BufferedImage.TYPE_INT_RGB));
+    void anImageIsShownAsPng() throws IOException {
+        int[] pixels = {0xFFFF0000, 0xFF00FF00, 0xFF0000FF, 0xFF000000, 0xFFFFFFFF, 0xFF123456};
+        BufferedImage image = new BufferedImage(2, 3, BufferedImage.TYPE_INT_RGB);
+        image.setRGB(0, 0, 2, 3, pixels, 0, 2);
+        DisplayData data = new GrapevineKernel().render(image);
         byte[] png = Base64.getMimeDecoder().decode((String) data.getData(MIMEType.IMAGE_PNG));
         assertEquals("PNG", new String(png, 1, 3, StandardCharsets.US_ASCII));
+        assertArrayEquals(pixels, ImageIO.read(new ByteArrayInputStream(png)).getRGB(0, 0, 2, 3, null, 0, 2));
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -174,7 +175,9 @@ class PretrainedSegmenterTest {
                     model.predict(new double[3 * 256]).probabilities(),
                     model.predict(photo).probabilities());
             assertArrayEquals(run.models(), lab().startFrom(weights).run(0).models());
-            run.pictures(2);
+            String dice = String.format(Locale.ROOT, "Dice %.2f", run.value("dice"));
+            assertContains(
+                    "Pictures: image, truth, client 0, " + dice, run.pictures(2).toString());
             assertContains("frozen encoder", refusal(() -> model.gradient(new double[3 * 256], new double[256])));
         }
         assertContains("new PretrainedSegmenter(name).size(40)", refusal(() -> TrainedModel.load(weights)));
