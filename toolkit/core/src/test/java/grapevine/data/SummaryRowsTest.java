@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -194,6 +196,57 @@ class SummaryRowsTest {
                     about(data),
                     text);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Total,2,100", "Total,2,0.1", "Total,0,1000", "Mean,2,100"})
+    void aSummaryOfNumbersThatWereRoundedAfterwardsIsSkipped(String name, int decimals, double most)
+            throws IOException {
+        Random random = new Random(0);
+        String line = "%s,%.#f,%.#f\n".replace("#", "" + decimals);
+        for (int trial = 0; trial < 15; trial++) {
+            int size = 10 + random.nextInt(60), divisor = name.equals("Mean") ? size : 1;
+            double[] areas = random.doubles(size, 0, most).toArray(),
+                    labels = random.doubles(size, 0, most).toArray();
+            StringBuilder text = new StringBuilder(HEAD);
+            for (int k = 0; k < size; k++)
+                text.append(String.format(Locale.ROOT, line, k % 2 == 0 ? "East" : "West", areas[k], labels[k]));
+            text.append(String.format(
+                    Locale.ROOT,
+                    line,
+                    name,
+                    DoubleStream.of(areas).sum() / divisor,
+                    DoubleStream.of(labels).sum() / divisor));
+            assertEquals(size, rows(csv(text.toString()).read()), text.toString());
+        }
+    }
+
+    @Test
+    void totalsByNameKeepsTheEarlierJudgementOfNumbers() throws IOException {
+        Csv rounded = csv(HEAD + "Total,78,632\n" + EAST + WEST);
+        assertEquals(12, rows(rounded.read()));
+        assertEquals(13, rows(rounded.totalsByName(true).read()));
+        Csv chance = csv("plot,label\nAverage,45\n" + "u,30\nv,60\n".repeat(6));
+        assertEquals(13, rows(chance.read()));
+        assertEquals(12, rows(chance.totalsByName(true).read()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Fair,45,0", "Fair,45,3", "Average,45,3", "Average,44.8,3"})
+    void aLastAverageThatMayBeAnAnswerStaysWithAWarning(String level, String age, int visits) throws IOException {
+        String answers = "Good,30,1\nPoor,60,5\n" + level + ",41,2\nGood,52,4\nPoor,41,3\n"; // means 44.8 and 3
+        for (String rows : List.of(answers.repeat(4), answers.repeat(4).replace("Poor", level)))
+            assertEquals(
+                    List.of(
+                            "warning: what looks like a summary in line 22 is read as an example, such as Average; remove it if it is none"),
+                    about(csv(HEAD + rows + "Average," + age + "," + visits).read()));
+    }
+
+    @Test
+    void aMeanWithoutALabelIsNoCoincidence() throws IOException {
+        assertEquals(
+                12,
+                rows(csv(HEAD + "Average,45,\n" + "u,30,1\nv,60,2\n".repeat(6)).read()));
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 
 /**
@@ -35,6 +37,9 @@ final class SummaryRows {
             MIN_ROWS = 10,
             HEAD = 20,
             SAMPLE = 2000;
+
+    /** Numbers show a lone summary only if an example would fit them less often than this. */
+    private static final double RARE = 1e-3;
 
     /** These names are rarely values, so their rows get a warning whatever their numbers. */
     private static final Pattern
@@ -50,6 +55,9 @@ final class SummaryRows {
     /** Examples from one row up to another, which is not included. */
     private record Block(int from, int to, int column, Statistic statistic) {}
 
+    /** A statistic of some cells, how far their rounding may have moved it, and their range. */
+    private record Expected(double exact, double slack, double min, double max) {}
+
     private final TextTable table;
     private final TableInput input;
     private final Map<String, Optional<Statistic>> statistics = new HashMap<>();
@@ -57,14 +65,15 @@ final class SummaryRows {
     private final Map<String, Category> means = new HashMap<>();
     private final BitSet named = new BitSet();
 
-    /** The rows that are named like totals in any column, with that name. */
-    private final Map<Integer, String> totals = new HashMap<>();
+    /** The rows that get a warning if they are kept, such as those named like totals in any column, with their names. */
+    private final Map<Integer, String> suspects = new HashMap<>();
 
     /** The names beyond the first columns, where they are more likely values. */
     private final Set<String> far = new HashSet<>();
 
     private final List<double[]> numbers = new ArrayList<>();
-    private final Map<Block, double[]> ofAllRows = new HashMap<>();
+    private final Map<Integer, Double> steps = new HashMap<>();
+    private final Map<Block, List<Expected>> ofAllRows = new HashMap<>();
 
     private SummaryRows(TextTable table, TableInput input) {
         this.table = table;
@@ -94,7 +103,7 @@ final class SummaryRows {
 
     private void look(String cell, int row, int column) {
         if (statistic(cell) == null) return;
-        if (namesTotal(cell)) totals.putIfAbsent(row, cell);
+        if (namesTotal(cell)) suspects.putIfAbsent(row, cell);
         rowsByName.computeIfAbsent(cell, first -> new ArrayList<>()).add(row);
         if (statistic(cell) == Statistic.MEAN)
             means.computeIfAbsent(cell, first -> new Category(table.names().get(column), cell));
@@ -112,11 +121,15 @@ final class SummaryRows {
      * the row {@code first} on, which the caller skips, and warns of all others.
      */
     BitSet sift(boolean totalBelow, int first) {
+        findNames();
+        Map<Integer, String> lastMeans = new HashMap<>();
+        for (String name : means.keySet()) lastMeans.put(Collections.max(rowsByName.get(name)), name);
         Found found = find(totalBelow);
+        if (!input.selection().totalsByName()) noteLastMean(lastMeans, found.sure());
         BitSet skipped = found.sure(), doubtful = found.doubtful();
         doubtful.or(skipped);
         skipped.clear(0, first);
-        totals.keySet().forEach(doubtful::set);
+        suspects.keySet().forEach(doubtful::set);
         doubtful.andNot(skipped);
         doubtful.or(unnamedSums());
         if (!doubtful.isEmpty())
@@ -124,6 +137,15 @@ final class SummaryRows {
                     + table.listed(doubtful.stream().mapToObj(table::line)) + " is read as an example, such as "
                     + name(doubtful.nextSetBit(0)) + "; remove it if it is none");
         return skipped;
+    }
+
+    /** The last example may hold the means of the others, although its name is a category too. */
+    private void noteLastMean(Map<Integer, String> names, BitSet summaries) {
+        int row = summaries.previousClearBit(table.rows() - 1);
+        if (!names.containsKey(row)) return;
+        if (numbers.isEmpty()) readNumbers(table.rows());
+        if (fits(row, 1, c -> values(new Block(0, row, c, Statistic.MEAN), summaries)))
+            suspects.putIfAbsent(row, names.get(row));
     }
 
     /** Looks at the first columns, and at further ones until as many had words. Beyond them, totals are only noted. */
@@ -150,7 +172,7 @@ final class SummaryRows {
     private void noteTotals(int column) {
         int row = 0;
         for (TextColumn.Cursor cell = table.column(column).cursor(); cell.advance(); row++)
-            if (mayBeName(cell, false) && namesTotal(cell.text())) totals.putIfAbsent(row, cell.text());
+            if (mayBeName(cell, false) && namesTotal(cell.text())) suspects.putIfAbsent(row, cell.text());
     }
 
     private boolean namesTotal(String cell) {
@@ -158,20 +180,22 @@ final class SummaryRows {
     }
 
     private Found find(boolean totalBelow) {
-        findNames();
         rowsByName.values().removeIf(rows -> rows.size() > 1 && (3L * rows.size() > table.rows() || adjoin(rows)));
         Found found = new Found(new BitSet(), new BitSet());
         if (rowsByName.isEmpty()) return found;
         rowsByName.values().forEach(rows -> rows.forEach(named::set));
         if (2 * named.cardinality() > table.rows() && named.cardinality() > MIN_ROWS) return found; // names of examples
         readNumbers(table.rows());
-        List<String> fitting = rowsByName.keySet().stream()
-                .filter(name -> rowsByName.get(name).stream().allMatch(row -> bearsOut(row, statistic(name))))
+        List<String> borneOut = rowsByName.keySet().stream()
+                .filter(name -> rowsByName.get(name).stream().allMatch(row -> bearsOut(row, statistic(name), 1)))
                 .filter(name -> !isLevel(name))
                 .toList();
+        boolean coincidence = borneOut.size() == 1 && !totalBelow && mayFitByChance(borneOut.get(0));
+        if (coincidence) rowsByName.get(borneOut.get(0)).forEach(found.doubtful()::set);
+        List<String> fitting = coincidence ? List.of() : borneOut;
         // Max may be the oldest person, so only sums, means and the statistics of several groups stand alone.
         List<Statistic> alone = Arrays.stream(Statistic.values())
-                .filter(one -> one == Statistic.TOTAL || one == Statistic.MEAN || isOfGroups(one, fitting))
+                .filter(one -> isAdditive(one) || isOfGroups(one, fitting))
                 .toList();
         for (String name : fitting)
             if (alone.contains(statistic(name))) rowsByName.get(name).forEach(found.sure()::set);
@@ -191,6 +215,19 @@ final class SummaryRows {
                 found.doubtful().set(rows.get(0));
         });
         return found;
+    }
+
+    /** Whether a single sum or mean has numbers that an example could well have. */
+    private boolean mayFitByChance(String name) {
+        List<Integer> rows = rowsByName.get(name);
+        return !input.selection().totalsByName()
+                && isAdditive(statistic(name))
+                && rows.size() == 1
+                && !bearsOut(rows.get(0), statistic(name), RARE);
+    }
+
+    private static boolean isAdditive(Statistic statistic) {
+        return statistic == Statistic.TOTAL || statistic == Statistic.MEAN;
     }
 
     /** Whether a repeated name such as "Average" is a level, since its rows have classes of their own. */
@@ -264,7 +301,7 @@ final class SummaryRows {
         for (String name : footer()) {
             if (!isTelling(name) && !Statistic.words(name).equals(List.of("all"))) continue;
             int row = rowsByName.get(name).get(0);
-            boolean shown = fits(row, c -> values(new Block(0, row, c, statistic(name)), found.sure()));
+            boolean shown = fits(row, RARE, c -> values(new Block(0, row, c, statistic(name)), found.sure()));
             (shown ? found.sure() : found.doubtful()).set(row);
         }
     }
@@ -317,7 +354,7 @@ final class SummaryRows {
             for (int c = 0; c < sums.length; c++) {
                 double value = numbers.get(c)[row], size = Math.abs(value);
                 if (Double.isNaN(value) || value == 0) continue;
-                if (size > largest[c] && isRounded(value, sums[c])) {
+                if (size > largest[c] && Math.abs(value - sums[c]) <= tolerance(value, sums[c])) {
                     fitting++;
                     odds *= BigDecimal.valueOf(size)
                                     .stripTrailingZeros()
@@ -339,16 +376,16 @@ final class SummaryRows {
     }
 
     /** Whether the row summarises all examples, the group above it, or the group below it. */
-    private boolean bearsOut(int row, Statistic statistic) {
+    private boolean bearsOut(int row, Statistic statistic, double mostChance) {
         int above = named.previousClearBit(row) + 1, below = named.nextClearBit(row);
         int next = named.nextSetBit(below);
-        return summarises(row, statistic, 0, table.rows())
-                || summarises(row, statistic, above == 0 ? 0 : named.previousSetBit(above - 1) + 1, above)
-                || summarises(row, statistic, below, next < 0 ? table.rows() : next);
+        return summarises(row, statistic, mostChance, 0, table.rows())
+                || summarises(row, statistic, mostChance, above == 0 ? 0 : named.previousSetBit(above - 1) + 1, above)
+                || summarises(row, statistic, mostChance, below, next < 0 ? table.rows() : next);
     }
 
-    private boolean summarises(int row, Statistic statistic, int from, int to) {
-        return fits(row, c -> {
+    private boolean summarises(int row, Statistic statistic, double mostChance, int from, int to) {
+        return fits(row, mostChance, c -> {
             Block block = new Block(from, to, c, statistic);
             return to - from == table.rows()
                     ? ofAllRows.computeIfAbsent(block, all -> values(all, named))
@@ -356,39 +393,92 @@ final class SummaryRows {
         });
     }
 
-    /** Most of its numbers must fit. Those of a column in which all rows are alike prove nothing, unless they add up. */
-    private boolean fits(int row, IntFunction<double[]> ofColumn) {
+    /**
+     * Most of its numbers must fit, and an example may have at most this chance to fit as well. Those of a column in which
+     * all rows are alike prove nothing, unless they add up.
+     */
+    private boolean fits(int row, double mostChance, IntFunction<List<Expected>> ofColumn) {
         int fitting = 0, other = 0;
+        double chance = 1;
         for (int c = 0; c < numbers.size(); c++) {
             double value = numbers.get(c)[row];
             if (Double.isNaN(value) || value == 0) continue;
-            double[] expected = ofColumn.apply(c);
-            if (Arrays.stream(expected).anyMatch(exact -> isRounded(value, exact))) fitting++;
-            else if (expected.length > 0) other++;
+            List<Expected> expected = ofColumn.apply(c);
+            Optional<Expected> met = expected.stream()
+                    .filter(one -> Math.abs(value - one.exact()) <= tolerance(value, one.exact()) + one.slack())
+                    .findFirst();
+            if (met.isPresent()) {
+                fitting++;
+                chance *= chance(value, met.get(), columnStep(c));
+            } else if (!expected.isEmpty()) other++;
         }
-        return fitting > other;
+        return fitting > other && (chance <= mostChance || lacksLabel(row));
     }
 
-    private double[] values(Block block, BitSet leftOut) {
+    /** Such a row is no example, whatever the chance. */
+    private boolean lacksLabel(int row) {
+        int label = table.find(input.selection().label());
+        return label >= 0
+                && table.stores(label)
+                && table.column(label).cell(row).isEmpty();
+    }
+
+    /** That an example has this number, if examples spread evenly over their range in these steps. */
+    private static double chance(double value, Expected cells, double step) {
+        if (value < cells.min() || value > cells.max() || step(value) < step) return 0;
+        return step / (step + (cells.max() - cells.min()));
+    }
+
+    private List<Expected> values(Block block, BitSet leftOut) {
         double[] column = numbers.get(block.column());
         DescriptiveStatistics rows = new DescriptiveStatistics();
         for (int row = block.from(); row < block.to(); row++)
             if (!leftOut.get(row) && !Double.isNaN(column[row])) rows.addValue(column[row]);
-        if (rows.getN() < 2) return new double[0];
-        if (rows.getMin() < rows.getMax()) return block.statistic().of(rows);
-        return block.statistic() == Statistic.TOTAL ? new double[] {rows.getSum()} : new double[0];
+        boolean alike = rows.getMin() == rows.getMax();
+        if (rows.getN() < 2 || (alike && block.statistic() != Statistic.TOTAL)) return List.of();
+        return Arrays.stream(
+                        alike ? new double[] {rows.getSum()} : block.statistic().of(rows))
+                .mapToObj(exact -> new Expected(exact, slack(block, rows, exact), rows.getMin(), rows.getMax()))
+                .toList();
     }
 
-    /** To its last digit, but not by more than one per cent. */
-    private static boolean isRounded(double value, double exact) {
-        double step = Math.pow(
+    /**
+     * How far a sum or mean moves if its cells are rounded: by half a step for each, and hardly by more than five standard
+     * deviations. Whole numbers may be exact counts, so they get at most one per cent.
+     */
+    private double slack(Block block, DescriptiveStatistics rows, double exact) {
+        if (input.selection().totalsByName() || !isAdditive(block.statistic())) return 0;
+        double n = (double) rows.getN(), step = columnStep(block.column());
+        double ofSum = step * Math.min(n / 2, 5 * Math.sqrt(n / 12));
+        double slack = exact == rows.getMean() ? ofSum / n : ofSum;
+        return step < 1 ? slack : Math.min(slack, 0.01 * Math.abs(exact));
+    }
+
+    /** The unit of the last decimal that the first examples of a column have. */
+    private double columnStep(int column) {
+        return steps.computeIfAbsent(column, c -> IntStream.range(0, table.rows())
+                .filter(row -> !named.get(row))
+                .mapToDouble(row -> numbers.get(c)[row])
+                .filter(Double::isFinite)
+                .limit(SAMPLE)
+                .map(SummaryRows::step)
+                .min()
+                .orElse(1));
+    }
+
+    private static double step(double value) {
+        return Math.pow(
                 10, -Math.max(0, BigDecimal.valueOf(value).stripTrailingZeros().scale()));
-        return Math.abs(value - exact) <= Math.min(0.01 * Math.abs(exact), 0.51 * step + 1e-6 * Math.abs(exact));
+    }
+
+    /** A value may be rounded to its last digit, but not by more than one per cent. */
+    private static double tolerance(double value, double exact) {
+        return Math.min(0.01 * Math.abs(exact), 0.51 * step(value) + 1e-6 * Math.abs(exact));
     }
 
     /** The name that made a row suspect. */
     private String name(int row) {
-        if (totals.containsKey(row)) return Cells.shown(totals.get(row));
+        if (suspects.containsKey(row)) return Cells.shown(suspects.get(row));
         return rowsByName.entrySet().stream()
                 .filter(entry -> entry.getValue().contains(row))
                 .findFirst()
