@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class ByteBudgetTest {
+    private static final String REMEDY =
+            " the run keeps its rounds, so call untilBytes(bytes) again to wait longer, or run(rounds)";
 
     /** Eight clients with one number of 8 bytes send 16 messages a round: 128 bytes. */
     private static final Experiment AGREE = Experiment.ring(8).consensusOnly();
@@ -61,8 +63,7 @@ class ByteBudgetTest {
                     assertThrows(IllegalArgumentException.class, () -> run.untilBytes(Double.NaN))
                             .getMessage());
             assertEquals(
-                    "untilBytes(bytes) needs clients that send something, got 1000 rounds without a message;"
-                            + " run(rounds) ends by itself",
+                    "untilBytes(bytes) needs clients that send something, got 1000 rounds without a message;" + REMEDY,
                     assertThrows(IllegalStateException.class, () -> alone.untilBytes(1e6))
                             .getMessage());
         }
@@ -72,16 +73,20 @@ class ByteBudgetTest {
     @Tag("slow")
     @Timeout(120)
     void aRunWhoseClientsFallSilentEndsAndKeepsItsRounds() {
+        Experiment pair = Experiment.complete(2).consensusOnly(),
+                triggered = pair.asynchronous().timing(t -> t.trigger(1e-3));
         for (Experiment silent : List.of(
-                AGREE.asynchronous().timing(t -> t.trigger(0.1)),
-                AGREE.availability(a -> a.crash(3, 0, 1, 2, 3, 4, 5, 6, 7))))
+                triggered,
+                pair.availability(a -> a.crash(3, 0, 1)),
+                pair.availability(a -> a.split(3, Integer.MAX_VALUE, 0))))
             try (Run run = silent.evaluateEvery(5000).run(0)) {
+                int limit = silent.equals(triggered) ? 20_000 : 10_000;
                 assertEquals(
-                        "untilBytes(bytes) needs clients that send something, got 10000 rounds without a message;"
-                                + " run(rounds) ends by itself",
+                        "untilBytes(bytes) needs clients that send something, got " + limit
+                                + " rounds without a message;" + REMEDY,
                         assertThrows(IllegalStateException.class, () -> run.untilBytes(1e6))
                                 .getMessage());
-                try (Run before = silent.run(run.rounds() - 10_001)) {
+                try (Run before = silent.run(run.rounds() - limit - 1)) {
                     long sent = run.history().last().bytes();
                     assertTrue(before.history().last().bytes() < sent);
                     assertEquals(sent, before.run(1).history().last().bytes());
@@ -94,6 +99,19 @@ class ByteBudgetTest {
     void aRunGoesOnAfterALongPause() {
         try (Run run = AGREE.algorithm(new RareAveraging()).evaluateEvery(5000).run(0)) {
             assertEquals(3000, run.untilBytes(2 * 128).rounds());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunWaitsForTheEndOfAPartition() {
+        Experiment pair = Experiment.complete(2).consensusOnly().evaluateEvery(5000);
+        try (Run run = pair.availability(a -> a.split(5, 12_000, 0)).run(0)) {
+            assertEquals(12_002, run.untilBytes(7 * 16).rounds());
+        }
+        try (Run run =
+                pair.asynchronous().availability(a -> a.split(0, 5000, 0)).run(0)) {
+            assertEquals(32, run.untilBytes(32).history().last().bytes());
         }
     }
 

@@ -137,7 +137,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      * @param afterRound gets the number of rounds done
      */
     public void until(double time, IntConsumer afterRound) {
-        IntSupplier timeless = roundsWithoutGrowth(execution::time);
+        IntSupplier timeless = roundsWithoutGrowth(execution::time, () -> false);
         run(
                 () -> {
                     if (timeless.getAsInt() >= LONGEST_PAUSE)
@@ -156,17 +156,19 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      */
     public void untilBytes(long bytes, IntConsumer afterRound) {
         execution.budget = bytes;
-        IntSupplier silent = roundsWithoutGrowth(() -> (double) execution.traffic.bytes);
+        IntSupplier silent = roundsWithoutGrowth(() -> (double) execution.traffic.bytes, this::inTemporaryPartition);
         // An asynchronous round is an event of only one or two clients.
-        long pause = Math.max(LONGEST_PAUSE, plan.timing().clocks() == null ? 0 : (long) MOST_SILENT * plan.clients());
-        long before = execution.traffic.bytes;
+        long events = plan.timing().clocks() == null ? 1 : plan.clients();
         try {
             run(
                     () -> {
-                        long most = execution.traffic.bytes == before ? MOST_SILENT : pause;
+                        long most = Math.min(
+                                Integer.MAX_VALUE,
+                                events * (execution.traffic.bytes == 0 ? MOST_SILENT : LONGEST_PAUSE));
                         if (silent.getAsInt() >= most)
                             throw new IllegalStateException("untilBytes(bytes) needs clients that send something, got "
-                                    + most + " rounds without a message; run(rounds) ends by itself");
+                                    + most + " rounds without a message; the run keeps its rounds, so call"
+                                    + " untilBytes(bytes) again to wait longer, or run(rounds)");
                         return true;
                     },
                     afterRound);
@@ -175,12 +177,19 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         }
     }
 
-    /** Counts the rounds since an amount last grew, if it is asked after each round. */
-    private IntSupplier roundsWithoutGrowth(DoubleSupplier amount) {
+    /** Whether the last round lay in a network partition that ends. */
+    private boolean inTemporaryPartition() {
+        double now = plan.timing().clocks() == null ? execution.round - 1 : execution.time();
+        return plan.mixing().availability().split().stream()
+                .anyMatch(split -> split.from() <= now && now < split.to() && split.to() < Integer.MAX_VALUE);
+    }
+
+    /** Counts the rounds since an amount last grew or was excused, if it is asked after each round. */
+    private IntSupplier roundsWithoutGrowth(DoubleSupplier amount, BooleanSupplier excused) {
         double[] last = {amount.getAsDouble()};
         int[] since = {execution.round};
         return () -> {
-            if (amount.getAsDouble() > last[0]) since[0] = execution.round;
+            if (amount.getAsDouble() > last[0] || excused.getAsBoolean()) since[0] = execution.round;
             last[0] = amount.getAsDouble();
             return execution.round - since[0];
         };
