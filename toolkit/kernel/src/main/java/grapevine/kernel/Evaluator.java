@@ -142,16 +142,19 @@ final class Evaluator {
     /** Runs the code from an offset on. */
     Optional<Failure> run(String label, String code, int from, Consumer<Object> show) {
         List<Snippet> declared = new ArrayList<>();
+        CommentEscapes escapes = new CommentEscapes(label, code, from);
         Optional<Piece> next = pieces.next(label, code, from);
         while (next.isPresent()) {
             Piece piece = next.get();
             next = pieces.next(label, code, piece.end());
+            escapes.check(piece);
             warnings.show(piece, next.isEmpty(), show);
             Consumer<Object> last = next.isEmpty() ? show : discarding(piece, show);
             Optional<Failure> failure = piece.isMagic() ? magics.run(piece, last) : run(piece, declared, last);
             if (failure.isEmpty() && thread.interrupted()) failure = Optional.of(errors.interrupted(why(null), null));
             if (failure.isPresent()) return failure;
         }
+        escapes.checkUpTo(code.length());
         warn(declared);
         return Optional.empty();
     }

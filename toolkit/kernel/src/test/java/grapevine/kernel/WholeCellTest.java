@@ -208,17 +208,51 @@ class WholeCellTest {
     @Test
     @Tag("slow")
     void textThatAMagicDoesNotUseIsReported() {
+        assertEquals(
+                "Warning in cell 1, line 1: %%time ignores the rest of its line; move int a = 1; to the next line",
+                warnings(() ->
+                        notebook.value("%%time int a = 1;\nint b = 2;", "%%time // a comment\nb++;", "%time b++;")));
+    }
+
+    @Test
+    @Tag("slow")
+    void aUnicodeEscapeThatEndsACommentIsReportedOnce() {
+        notebook.value("int n = 0;");
+        for (String comment : List.of(
+                "// \\u000a n++;",
+                "// \\\\\\uu000D n++;",
+                "/* \\u002a/ n++; /* */",
+                "/* *\\u002F n++; // */",
+                "/* \\u002A\\u002f n++;"))
+            for (String cell :
+                    List.of("\n#", "\n#\nn--;", "n = '\"';\nn--; #", "\nn #", "%%time\n#\nn--;", "\n#\n%time n--;")) {
+                String code = cell.replace("#", comment), told = warnings(() -> notebook.run(code));
+                assertEquals(
+                        1,
+                        told.lines()
+                                .filter(line -> line.contains("line 2: a Unicode escape ends"))
+                                .count(),
+                        code + told);
+            }
+        assertEquals(
+                "",
+                warnings(() -> notebook.value(
+                        "// \\\\u000a \\u002a/ C:\\users",
+                        "/* \\u000a */ /*\\u002f */",
+                        "var s = \"/* \\u002a/\";",
+                        "s = \"\"\"\n// \\u000a\"\"\";")));
+    }
+
+    private static String warnings(Runnable cells) {
         PrintStream before = System.err;
         ByteArrayOutputStream told = new ByteArrayOutputStream();
         System.setErr(new PrintStream(told, true, StandardCharsets.UTF_8));
         try {
-            notebook.value("%%time int a = 1;\nint b = 2;", "%%time // a comment\nb++;", "%time b++;");
+            cells.run();
         } finally {
             System.setErr(before);
         }
-        assertEquals(
-                "Warning in cell 1, line 1: %%time ignores the rest of its line; move int a = 1; to the next line",
-                told.toString(StandardCharsets.UTF_8).strip());
+        return told.toString(StandardCharsets.UTF_8).strip();
     }
 
     @Test
