@@ -9,6 +9,7 @@ import grapevine.core.internal.ColumnNames;
 import grapevine.data.ByClient;
 import grapevine.graph.Topology;
 import grapevine.simulation.Simulation;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -78,7 +79,8 @@ final class ClientTable {
         if (clients.measured.tested().length < clients.measured.honest().length)
             clients.table.setName("clients, of whom " + clients.measured.tested().length + " are tested");
         latest.values().forEach(clients::addMetric);
-        if (!clients.table.containsColumn("distanceFromMean")) clients.addMetric("distanceFromMean", clients.distances);
+        clients.table.addColumns(
+                DoubleColumn.create(ColumnNames.DISTANCE, clients.measured.spread(clients.distances, clients.n)));
         return NumberFormats.brief(clients.table);
     }
 
@@ -148,7 +150,8 @@ final class ClientTable {
     /** Leaves out a metric of the whole network. Attackers, and clients that are not tested, have no number. */
     private void addMetric(String name, double[] values) {
         if (measured.clients(values.length) == null) return;
-        table.addColumns(
-                DoubleColumn.create(ColumnNames.unique(name, table.columnNames()), measured.spread(values, n)));
+        List<String> taken = new ArrayList<>(table.columnNames());
+        taken.add(ColumnNames.DISTANCE);
+        table.addColumns(DoubleColumn.create(ColumnNames.unique(name, taken), measured.spread(values, n)));
     }
 }

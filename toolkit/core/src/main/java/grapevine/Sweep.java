@@ -347,7 +347,11 @@ public final class Sweep {
                 change.apply(subject(call)) != null,
                 call + "(name, change) needs a change that gives an experiment, got null");
         require(
-                before.keySet().stream().noneMatch(name::equalsIgnoreCase) && !ColumnNames.OF_SWEEPS.contains(name),
+                !ColumnNames.OF_SWEEPS.contains(name),
+                call + "(name, change) needs another name, got " + name
+                        + ", which is reserved for a column of the results");
+        require(
+                before.keySet().stream().noneMatch(name::equalsIgnoreCase),
                 call + "(name, change) needs a new name, got " + Quoted.of(name) + " again");
         if (call.equals("algorithm")) ColumnNames.check(call, name, ColumnNames.OF_SWEEPS);
         Map<String, UnaryOperator<Experiment>> after = new LinkedHashMap<>(before);

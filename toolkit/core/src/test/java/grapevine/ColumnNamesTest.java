@@ -61,6 +61,23 @@ class ColumnNamesTest {
     }
 
     @Test
+    void aMetricOfEachClientGetsOneWarningAndLeavesTheOtherColumnAsItIs() {
+        for (String name : List.of("Value", "distanceFromMean")) {
+            List<String> told = StandardError.linesOf(() -> {
+                try (Run plain = RING.run(0);
+                        Run run = RING.metric(perClient(name)).run(0)) {
+                    assertEquals(
+                            plain.clients().column(name).asList(),
+                            run.clients().column(name).asList());
+                    assertEquals(MARK, run.clients().doubleColumn(name + " (2)").getDouble(0));
+                }
+            });
+            assertEquals(
+                    1, told.stream().filter(line -> line.startsWith("Rename")).count(), told.toString());
+        }
+    }
+
+    @Test
     void aMetricKeepsItsNameWhereThatIsFree() {
         try (Run run = RING.metric(perClient("Seed")).run(1)) {
             assertEquals(MARK, run.value("Seed"));
@@ -77,7 +94,7 @@ class ColumnNamesTest {
         List<Table> usual = tables(faulty, perClient("free"));
         Set<String> names = new TreeSet<>();
         usual.forEach(table -> names.addAll(table.columnNames()));
-        names.removeIf(name -> name.startsWith("free") || name.equals("distanceFromMean")); // which a metric replaces
+        names.removeIf(name -> name.startsWith("free"));
         for (String column : names) {
             String upper = column.toUpperCase(Locale.ROOT),
                     name = upper.equals(column) ? column.toLowerCase(Locale.ROOT) : upper;

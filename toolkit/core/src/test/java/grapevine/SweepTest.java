@@ -185,7 +185,9 @@ class SweepTest {
         refused("rates(grid) needs at least one learning rate, got none", sweep::rates);
         refused("rates(grid) needs learning rates > 0, got 0.0", () -> sweep.rates(0.1, 0));
         refused("algorithm(name, change) needs a new name, got A again", () -> sweep.algorithm("A", e -> e));
-        refused("algorithm(name, change) needs a new name, got source again", () -> sweep.algorithm("source", e -> e));
+        refused(
+                "algorithm(name, change) needs another name, got source, which is reserved for a column of the results",
+                () -> sweep.algorithm("source", e -> e));
         refused(
                 "run(rounds) needs a tuning seed that is not reported, got 1000; call tunedOn(1001)",
                 () -> sweep.rates(0.1, 0.2).seeds(1000).run(1));

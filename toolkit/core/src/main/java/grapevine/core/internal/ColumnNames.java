@@ -24,6 +24,9 @@ public final class ColumnNames {
     public static final List<String> PUBLISHED =
             List.of("run", "key", "data", "revision", "diverged", "rounds", "messages", "bytes", "time", "seconds");
 
+    /** The column after the metrics in the table of clients. */
+    public static final String DISTANCE = "distanceFromMean";
+
     private static final List<String> OF_RUNS = List.of(
             "setting",
             "algorithm",
@@ -37,7 +40,7 @@ public final class ColumnNames {
             "clients_left_out",
             "client");
     private static final List<String> OF_CLIENTS =
-            List.of("site", "examples", "neighbours", "attacker", "counted", "available", "took part");
+            List.of("site", "examples", "neighbours", "attacker", "counted", "available", "took part", DISTANCE);
 
     /** Each warning is printed once, since a sweep gives its names again for every run. */
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
@@ -83,11 +86,12 @@ public final class ColumnNames {
         List<String> taken = new ArrayList<>(OF_RUNS);
         values.forEach((name, numbers) -> {
             checkMetric(name, taken);
+            boolean free = namesake(name, taken).isEmpty();
             taken.add(name);
             if (numbers.length < 2) return;
             check("metric", name, OF_CLIENTS);
             for (String extreme : List.of(name + "_min", name + "_max")) {
-                check("metric", extreme, taken);
+                if (free) check("metric", extreme, taken);
                 taken.add(extreme);
             }
         });
