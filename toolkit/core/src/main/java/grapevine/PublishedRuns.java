@@ -7,6 +7,7 @@ import grapevine.core.Records;
 import grapevine.core.Subject;
 import grapevine.core.WholeFile;
 import grapevine.core.internal.ColumnNames;
+import grapevine.internal.files.LfsPointer;
 import grapevine.internal.names.StoredPaths;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
@@ -107,6 +108,7 @@ final class PublishedRuns {
                 .setSkipHeaderRecord(true)
                 .get();
         try (CSVParser lines = CSVParser.parse(text, format)) {
+            Records.require(!LfsPointer.is(file), LfsPointer.DESCRIPTION);
             List<String> header = lines.getHeaderNames();
             if (!header.stream().limit(COLUMNS.size()).toList().equals(COLUMNS))
                 throw new IllegalArgumentException("its first columns are not " + String.join(", ", COLUMNS));

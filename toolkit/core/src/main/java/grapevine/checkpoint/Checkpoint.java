@@ -11,6 +11,7 @@ import grapevine.checkpoint.internal.Format3;
 import grapevine.core.Algorithm;
 import grapevine.core.Measurement;
 import grapevine.core.Records;
+import grapevine.internal.files.LfsPointer;
 import grapevine.internal.stored.Persistent;
 import grapevine.internal.stored.StoredComponents;
 import java.io.EOFException;
@@ -82,6 +83,7 @@ public record Checkpoint(
         if (!Files.exists(file)) throw new IllegalArgumentException("resume needs a saved run, got no file " + file);
         if (Files.isDirectory(file))
             throw new IllegalArgumentException("resume needs a saved run, got the folder " + file);
+        LfsPointer.refuse(file);
         if (!sealed(file)) throw damaged(file, null);
         try (ZipInputStream zip = open(file, JSON)) {
             byte[] json = zip.readNBytes((int) Math.min(MOST, Files.size(file))); // packed data may claim far more

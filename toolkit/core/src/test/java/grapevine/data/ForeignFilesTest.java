@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.Experiment;
+import grapevine.Run;
+import grapevine.Sweep;
 import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
 import java.io.IOException;
@@ -48,6 +51,14 @@ class ForeignFilesTest {
                 Files.writeString(Files.createDirectories(folder.resolve(name)).resolve(k + "." + extension), POINTER);
         String error = refusal(() -> readers.get(extension).apply(folder.resolve("a/0." + extension)));
         assertTrue(error.contains("a pointer of Git LFS instead of the file; run git lfs pull"), error);
+    }
+
+    @Test
+    void aPointerOfGitLfsIsNamedInsteadOfSavedResults() throws IOException {
+        Path file = Files.writeString(folder.resolve("saved"), POINTER);
+        for (String error : List.of(refusal(() -> Run.resume(file)), refusal(() -> Sweep.of(Experiment.ring(3))
+                .reuse(file))))
+            assertTrue(error.contains("a pointer of Git LFS instead of the file; run git lfs pull"), error);
     }
 
     @Test
