@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
 import grapevine.Experiment;
 import grapevine.PeerSetups;
 import grapevine.attacks.ALittleIsEnough;
@@ -24,11 +25,13 @@ import grapevine.internal.peers.PeerSetup;
 import grapevine.privacy.DpSgd;
 import grapevine.simulation.PeerSimulation;
 import grapevine.simulation.Plan;
+import grapevine.simulation.internal.RealPeer;
 import grapevine.tasks.Agreement;
 import grapevine.training.LocalEpochs;
 import grapevine.training.LocalLayers;
 import grapevine.training.Momentum;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,6 +70,27 @@ class PeerLawsTest {
                     .ifPresent(why -> refused.put(algorithm.getClass().getSimpleName(), why));
         assertTrue(all.size() > 20);
         assertEquals(Set.of("Fzoos"), refused.keySet(), refused.toString());
+    }
+
+    @Test
+    void aPeerGivesTheWeightOfAMissedMessageToItself() {
+        RealPeer hearsOnlyClientOne = new RealPeer() {
+            @Override
+            public int client() {
+                return 0;
+            }
+
+            @Override
+            public Map<Integer, NDList> exchange(
+                    int round, int call, NDList own, List<Integer> receivers, List<Integer> senders) {
+                return Map.of(1, new NDList(own.head().zerosLike().add(12)));
+            }
+        };
+        PeerSetup setup = PeerSetups.of(Experiment.complete(3).task(Agreement.from(3, 12, 30)));
+        try (PeerSimulation peer = PeerSimulation.of(setup.plan(), setup.start(), hearsOnlyClientOne)) {
+            peer.simulation().run(1, round -> {});
+            assertEquals((2 * 3 + 12) / 3.0, peer.ownState().get("models")[0], 1e-12);
+        }
     }
 
     /** It keeps the messages of all links in one row. */
