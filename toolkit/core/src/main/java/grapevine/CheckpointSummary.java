@@ -3,6 +3,7 @@ package grapevine;
 import com.google.gson.JsonObject;
 import grapevine.checkpoint.Checkpoint;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -16,11 +17,20 @@ import java.util.stream.Stream;
  *
  * @param time the virtual time after its last round
  * @param until the argument of the {@code until(time)} that did its last round; infinite after other calls
+ * @param callRounds how many of its rounds that call has done, and so would skip if it ran again
  */
 record CheckpointSummary(
-        Path file, RunIdentity identity, int round, long bytes, double time, double until, double seconds) {
-    static final String UNTIL = "untilTime";
-    private static final int NEWEST = 3, LONGEST = 2;
+        Path file,
+        RunIdentity identity,
+        int round,
+        long bytes,
+        double time,
+        double until,
+        int callRounds,
+        double seconds) {
+    static final String UNTIL = "untilTime", CALL_ROUNDS = "callRounds";
+    private static final int NEWEST = 3, LONGEST = 2, FEWEST_STATES = 3, MOST_STATES = 100;
+    private static final long BYTES_OF_STATES = 1_000_000_000;
 
     /** Empty if the file is no saved run that this version reads. */
     static Optional<CheckpointSummary> read(Path file) throws IOException {
@@ -34,10 +44,15 @@ record CheckpointSummary(
                     saved.bytes(),
                     saved.numbers().get("time.").getAsDouble(),
                     json.has(UNTIL) ? json.get(UNTIL).getAsDouble() : Double.POSITIVE_INFINITY,
+                    callRoundsIn(json),
                     saved.seconds()));
         } catch (RuntimeException damagedOrForeign) {
             return Optional.empty(); // the caller keeps it, and says so
         }
+    }
+
+    static int callRoundsIn(JsonObject saved) {
+        return saved.has(CALL_ROUNDS) ? saved.get(CALL_ROUNDS).getAsInt() : 0;
     }
 
     /** Whether another checkpoint holds the same run after more rounds. */
@@ -47,17 +62,35 @@ record CheckpointSummary(
 
     /**
      * The copies that may go. Of each run's furthest copy, the newest stay, those with most rounds and those that took
-     * longest, so short runs never push out a long one. Of the earlier states of runs, the newest stay.
+     * longest, so short runs never push out a long one. Of the earlier states of the current run, those after
+     * the longest calls stay, which are the same each time that a notebook runs. Of those of other runs, the newest stay.
      *
      * @param copies the newest first
      * @param current the file of {@code checkpointEvery}
      */
-    static List<CheckpointSummary> surplus(List<CheckpointSummary> copies, Optional<CheckpointSummary> current) {
+    static List<CheckpointSummary> surplus(List<CheckpointSummary> copies, Optional<CheckpointSummary> current)
+            throws IOException {
         List<CheckpointSummary> furthest = copies.stream()
                 .filter(copy -> Stream.concat(copies.stream(), current.stream()).noneMatch(copy::precedes))
                 .toList();
         Set<CheckpointSummary> staying = new HashSet<>();
-        copies.stream().filter(copy -> !furthest.contains(copy)).limit(NEWEST).forEach(staying::add);
+        List<CheckpointSummary> states = copies.stream()
+                .filter(copy -> !furthest.contains(copy))
+                .filter(copy -> current.filter(now -> now.identity.matches(copy.identity))
+                        .isPresent())
+                .sorted(Comparator.comparingInt(CheckpointSummary::callRounds)
+                        .reversed()
+                        .thenComparingInt(CheckpointSummary::round))
+                .toList();
+        long size = 0;
+        for (CheckpointSummary state : states.subList(0, Math.min(MOST_STATES, states.size()))) {
+            size += Files.size(state.file);
+            if (size <= BYTES_OF_STATES || staying.size() < FEWEST_STATES) staying.add(state);
+        }
+        copies.stream()
+                .filter(copy -> !furthest.contains(copy) && !states.contains(copy))
+                .limit(NEWEST)
+                .forEach(staying::add);
         furthest.stream().limit(NEWEST).forEach(staying::add);
         for (Comparator<CheckpointSummary> work : List.of(
                 Comparator.comparingInt(CheckpointSummary::round),

@@ -24,6 +24,7 @@ final class Checkpointer {
     private final CheckpointStore store;
     private String code = "", start = ""; // see RunIdentity
     private double until = Double.POSITIVE_INFINITY; // see CheckpointSummary
+    private int callStart; // the round at which the latest call began
     private int savedRound;
     private int skipped;
 
@@ -52,7 +53,15 @@ final class Checkpointer {
         start = RunIdentity.text(saved, RunIdentity.START);
         if (!code.equals(RunIdentity.text(saved, RunIdentity.CODE))
                 || !data.equals(RunIdentity.text(saved, EarlierReaders.CHECKSUM))) branch();
-        if (saving != null && Files.exists(saving.path()) && Files.isSameFile(saving.path(), file)) store.adopt();
+        if (saving != null && Files.exists(saving.path()) && Files.isSameFile(saving.path(), file)) {
+            store.adopt();
+            keepForRerun(CheckpointSummary.callRoundsIn(saved));
+        }
+    }
+
+    /** When the notebook runs again, a call cannot use the checkpoints of later calls, so its last one is kept. */
+    private void keepForRerun(int callRounds) {
+        if (callRounds >= saving.rounds() && !code.equals(RunIdentity.UNKNOWN)) store.keepOwn();
     }
 
     /** Adds to a saved experiment what a later run needs to recognise it. */
@@ -80,7 +89,7 @@ final class Checkpointer {
         String before = code;
         code = OwnCode.fingerprint(setup);
         if (!code.equals(before)) branch();
-        int first = loop.round();
+        callStart = loop.round();
         skipped = 0;
         if (!Thread.currentThread().isInterrupted()) skipAhead(limit, experiment);
         RuntimeException[] unsaved = {null};
@@ -91,9 +100,7 @@ final class Checkpointer {
             afterRound.accept(round);
         });
         if (unsaved[0] != null) throw unsaved[0];
-        // When the notebook runs again, this call cannot use the checkpoints of later calls.
-        boolean repeatable = !Thread.currentThread().isInterrupted() && !code.equals(RunIdentity.UNKNOWN);
-        if (repeatable && savedRound - first > saving.rounds()) store.keepOwn();
+        if (!Thread.currentThread().isInterrupted()) keepForRerun(savedRound - callStart);
     }
 
     /** Goes on from the furthest checkpoint that the call would come by. */
@@ -166,6 +173,7 @@ final class Checkpointer {
             CheckpointStore.Writing writing = () -> loop.checkpoint(json).write(call, path);
             if (saving != null && saving.isTo(path)) {
                 json.addProperty(Saved.EVERY, saving.rounds());
+                json.addProperty(CheckpointSummary.CALL_ROUNDS, loop.round() - callStart);
                 store.replace(() -> identity(json), loop.round(), writing);
                 savedRound = loop.round();
             } else writing.write();

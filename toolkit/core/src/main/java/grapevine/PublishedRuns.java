@@ -233,10 +233,8 @@ final class PublishedRuns {
     /** The note if an earlier revision computed the run, unless it was verified since. */
     Optional<String> outdated(Entry entry) {
         Path file = files.get(entry);
-        Optional<String> note = call.equals(REUSE)
-                ? Corrections.note(entry.revision(), file, "leave out reuse(path)")
-                : Corrections.note(
-                        entry.revision(), file.toAbsolutePath().getParent(), "call fresh() of the Reproduction");
+        Optional<String> note = Corrections.note(
+                entry.revision(), file, call.equals(REUSE) ? "leave out reuse(path)" : "delete that file");
         return note.filter(any -> !verified.computeIfAbsent(file, it -> VerifiedResults.lists(it, earlierRuns(it))));
     }
 

@@ -84,7 +84,8 @@ record RunIdentity(String settings, String code, String data, int revision, Stri
         if (!data.equals(now.data)) return Optional.of("on other data");
         if (!settings.equals(now.settings)) return Optional.of("of another experiment");
         if (code.equals(UNKNOWN) || now.code.equals(UNKNOWN) || code.isEmpty() != now.code.isEmpty())
-            return Optional.of("with code that cannot be compared, so only experiment.resume(path) goes on from it");
+            return Optional.of(
+                    "with code that cannot be compared, so only experiment.resume with the kept file goes on from it");
         if (!code.equals(now.code))
             return Optional.of("with other code, or other values of the variables that it reads");
         return matches(now) ? Optional.empty() : Optional.of("of a run that began differently");

@@ -68,7 +68,9 @@ class CheckpointEveryTest {
                 assertEquals(12, rounds(file), "and goes on saving itself");
             }
         }
-        assertEquals(List.of(file), Files.list(file.getParent()).toList());
+        assertEquals(
+                List.of(file, file.resolveSibling("run.kept")),
+                Files.list(file.getParent()).sorted().toList());
     }
 
     @Test
@@ -177,8 +179,7 @@ class CheckpointEveryTest {
                 assertEquals(4, resumed.rounds(), "saved on an interrupted thread");
                 assertArrayEquals(run.models(), resumed.models());
             }
-            Files.delete(file);
-            Files.delete(place);
+            Files.move(place, place.resolveSibling("moved"));
             Files.createFile(place);
             assertThrows(UncheckedIOException.class, () -> run.run(3));
             assertEquals(6, run.rounds());

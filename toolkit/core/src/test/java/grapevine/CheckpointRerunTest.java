@@ -134,6 +134,36 @@ class CheckpointRerunTest {
     }
 
     @Test
+    void aLoopOfCallsRepeatsNoneOfThem() {
+        for (int again = 0; again < 3; again++) {
+            Run run = saving(RING).run(50);
+            for (int call = 0; call < 6; call++) run.run(10);
+            assertEquals(numbers(RING.run(110)), numbers(run));
+            assertEquals(again == 0 ? RING.run(110).gradients() : 0, run.gradients());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void ofMoreThanAHundredCallsTheShortestAreRepeated() throws IOException {
+        for (int again = 0; again < 2; again++) {
+            Run run = RING.checkpointEvery(1, file()).run(0);
+            for (int call = 0; call < 102; call++) run.run(1);
+            run.run(20).run(1);
+            assertEquals(RING.run(again == 0 ? 123 : 3).gradients(), run.gradients());
+            assertEquals(100, copies());
+        }
+    }
+
+    @Test
+    void aLaterCellThatResumesTheFileRepeatsNothing() {
+        for (int again = 0; again < 3; again++) {
+            assertGoesOn(again == 0 ? 0 : 40, RING.run(40), saving(RING).run(40));
+            assertGoesOn(again == 0 ? 0 : 20, RING.run(60), Run.resume(file()).run(20));
+        }
+    }
+
+    @Test
     @Tag("slow")
     void manyShortRunsNeitherPileUpNorPushOutALongOne() throws IOException {
         saving(RING).run(200);

@@ -84,8 +84,7 @@ class OldResultsTest {
         age(file);
         Runnable reuse = () -> sweep.reuse(file).run(2);
         assertNoted(file, "leave out reuse(path)", reuse);
-        assertNoted(folder, "call fresh() of the Reproduction", () -> new Reproduction(folder, Scale.NOTEBOOK)
-                .run("a", sweep, 2));
+        assertNoted(file, "delete that file", () -> new Reproduction(folder, Scale.NOTEBOOK).run("a", sweep, 2));
         String line = lines(folder).get(0);
         Files.writeString(list, line.replaceFirst("\\d+", "2"));
         assertNoted(file, "leave out reuse(path)", reuse);
