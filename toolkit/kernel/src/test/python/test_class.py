@@ -363,11 +363,12 @@ class PrivateCopies(Course):
     def test_a_notebook_gets_the_files_of_its_own_folder_and_those_of_nobody_are_named(self):
         right, helper = work(self.released), nbformat.writes(nbformat.v4.new_notebook(cells=[new_code_cell("int n;")])).encode()
         self.lay_out("in", {"a/hw/1.ipynb": right, "a/hw/2.ipynb": right, "a/hw/lib.ipynb": helper, "a/n.txt": b"", "b.ipynb": right, "c/c.pdf": b"", "x.txt": b""})
-        self.assertRegex(self.grade(arguments=["in", ASSIGNMENT]), "warning: no notebook gets these files.*: c/c.pdf, x.txt\n")
+        self.assertRegex(self.grade(arguments=["in", ASSIGNMENT]), "warning: no notebook gets these files[^;]*; put a student's file into a folder.*: c/c.pdf, x.txt\n")
         own = ["lib.ipynb", "n.txt"]
         self.assertEqual([[], ["1.ipynb", *own], ["2.ipynb", *own], own, ["b.ipynb"]], self.seen)
 
     def test_loose_files_reach_a_single_notebook_and_count_as_the_teachers_beside_the_assignment_or_without_one(self):
+        self.edit_assignment("# Averaging on a ring", "Read x.txt.")
         right = work(self.released)
         for folder, others, assignment in (
             ("single", {}, [ASSIGNMENT]),
@@ -378,6 +379,72 @@ class PrivateCopies(Course):
                 self.lay_out(folder, {"a.ipynb": right, "x.txt": b"", **others})
                 self.assertNotIn("warning", self.grade(arguments=[folder, *assignment]))
                 self.assertEqual(["a.ipynb", "x.txt"], self.seen[len(assignment)])
+
+
+class AssignmentAmongSubmissions(Course):
+    """An answer with the comment "reads PATTERN" needs such files, each with a 7. The tests check every file *.case."""
+
+    def execute(self, executor, notebook, resources, manager):
+        super().execute(executor, notebook, resources, manager)
+        cells, here = {grade_id(cell): cell for cell in notebook.cells}, Path(resources["metadata"]["path"])
+        cells["average"].outputs = [new_output("stream", text=" ".join(f"sees:{path.name}" for path in here.rglob("*")))]
+        for name, cell in cells.items():
+            for pattern in re.findall(r"reads (\S+)", cell.source):
+                if {path.read_bytes() for path in here.glob(pattern)} != {b"7"}:
+                    cells["five-clients" if name == "average" else name].outputs = [new_output("error", ename="IOException", evalue="", traceback=[])]
+        if any(path.read_bytes() != b"7" or cells["average"].source == HARD_CODED for path in here.glob("*.case")):
+            cells["four-clients"].outputs = [new_output("execute_result", {"text/plain": "false"})]
+
+    def reads(self, pattern):
+        return work(self.released, average=f"{RIGHT} // reads {pattern}")
+
+    def grade_beside(self, files, solution="factor.txt"):
+        """Grades twice, since saved results must give the same rows and warnings."""
+        self.edit_assignment("int n = x.length;", f"int n = x.length; /* reads {solution} */")
+        for name, content in {"hw.ipynb": Path(ASSIGNMENT).read_bytes(), "factor.txt": b"7", **files}.items():
+            Path("in", name).parent.mkdir(parents=True, exist_ok=True)
+            Path("in", name).write_bytes(content)
+        (said, rows), (again, saved) = ((self.grade(arguments=["in", "in/hw.ipynb"]), read_table("in/graded/points.csv")) for _ in range(2))
+        self.assertEqual(([], rows, re.findall("warning.*", said)), (self.executed, saved, re.findall("warning.*", again)))
+        return said, [(row["points"], row["notes"]) for row in rows]
+
+    def test_files_that_nobody_needs_are_withheld_and_replace_no_students_own(self):
+        files = {"ann.ipynb": work(self.released, average=WRONG), "bob.zip": zipped({"b.ipynb": self.reads("mine.txt"), "mine.txt": "7"})}
+        said, rows = self.grade_beside({**files, "cy.zip": zipped({"a.java": ""}), "ring/a.java": b"", "mine.txt": b"3"})
+        self.assertEqual([("0.0", ""), ("3.0", "other files: bob.zip/mine.txt")], rows)
+        self.assertEqual({"ann.ipynb", "factor.txt"}, set(re.findall(r"sees:([\w.]+)", Path("in/graded/ann.ipynb").read_text("utf-8"))))
+        self.assertRegex(said, "\nwarning: .*could be anybody's.*: cy.zip, mine.txt, ring\n")
+        self.assertRegex(said, "\nevery notebook gets .*: factor.txt\n")
+
+    def test_a_notebook_that_needs_a_withheld_file_keeps_its_points_and_its_plot(self):
+        files = {"a.ipynb": self.reads("extra/*"), "b.ipynb": work(self.released, plot="draw(); // reads extra/*"), "extra/1.txt": b"7"}
+        self.assertEqual([("3.0", "ran with files that could be anybody's: extra")] * 2, self.grade_beside(files)[1])
+
+    def test_files_that_the_solution_reads_without_naming_them_are_shared_and_named(self):
+        said, rows = self.grade_beside({"a/a.ipynb": self.reads("part*"), "a/part1": b"3", "b.ipynb": self.reads("part*"), "part1": b"7"}, "part*")
+        self.assertEqual([("3.0", "replaced by a different file beside the assignment: a/part1"), ("3.0", "")], rows)
+        self.assertRegex(said, "warning: every notebook gets .*: factor.txt, part1\n")
+
+    def test_a_test_that_loops_over_files_does_not_pass_for_lack_of_them(self):
+        files = {"a.ipynb": work(self.released), "b.ipynb": work(self.released, average=HARD_CODED), "1.case": b"7"}
+        self.assertEqual([("3.0", ""), ("0.0", "")], self.grade_beside(files)[1])
+
+    def test_only_a_replaced_file_with_other_content_gets_a_note(self):
+        files = {f"{name}/a.ipynb": self.reads("factor.txt") for name in "abc"}
+        said, rows = self.grade_beside({**files, "a/factor.txt": b"7", "b/factor.txt": b"3", "c/factor.txt/x": b"7"})
+        note = "replaced by a different file beside the assignment: "
+        self.assertEqual([("3.0", ""), ("3.0", f"{note}b/factor.txt"), ("3.0", f"{note}c/factor.txt/x")], rows)
+        self.assertNotIn("warning", said)
+
+    def test_the_teachers_data_reach_an_unpacked_download(self):
+        _, rows = self.grade_beside({f"S_{n}_assignsubmission_file/a.ipynb": self.reads("factor.txt") for n in (1, 2)})
+        self.assertEqual([("3.0", "")] * 2, rows[:2])
+
+    def test_a_cut_off_notebook_is_called_unreadable_and_the_teachers_data_are_not_listed_with_it(self):
+        right = work(self.released)
+        said, _ = self.grade_beside({"a.ipynb": right, "b.ipynb": right, "dee.ipynb.txt": right[:-30]})
+        self.assertIn("files that are no notebooks: dee.ipynb.txt\n", said)
+        self.assertEqual(["named like notebooks, but unreadable, so not graded: dee.ipynb.txt"], re.findall("warning: (.*)", said))
 
 
 class GradingAgain(Course):
@@ -716,6 +783,33 @@ class Worksheets(Course):
         self.assertEqual({1: 83.33}, Moodle.imported_marks(self.MARKS))
         self.assertEqual([1], list(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
 
+    def test_a_replaced_mark_is_named_and_is_the_teachers_once_a_later_one_was_on_the_platform(self):
+        self.hand_in(RIGHT, RIGHT)
+        rows = Moodle.worksheet(self.everybody)
+        self.fill(rows)
+        for reason, shown, line in (
+            ("0", "66.67", "the upload replaces.*: Zoë A .1. from 66.67 to 50.00"),
+            ("0", "66.67", "the upload replaces"),  # not uploaded yet
+            ("2", "50.00", "the upload replaces.* from 50.00 to 83.33"),
+            ("2", "66.67", "another mark already"),
+            ("2", "83.33", "their mark already"),
+            ("2", "50.00", "another mark already"),
+        ):
+            with self.subTest(reason=reason, shown=shown):
+                self.enter(0, reason=reason)
+                rows[1][4] = shown
+                self.assertRegex(self.fill(rows), line)
+                self.assertEqual("replaces" in line, 1 in Moodle.imported_marks(self.MARKS))
+
+    def test_a_groups_earlier_mark_is_forgotten_only_for_the_member_who_had_the_later_one(self):
+        self.hand_in_groups("Blue_8", "Red_9")
+        rows = self.group_rows(["Blue", "Blue", "Red"])
+        self.fill(rows)
+        self.enter(0, plot="1")
+        for rows[1][4], rows[2][4] in ("4.00", "4.00"), ("5.00", "4.00"), ("4.00", "4.00"):
+            self.fill(rows)
+        self.assertEqual({2: 5, 3: 6}, Moodle.imported_marks(self.MARKS))
+
     def test_a_group_with_a_students_number_does_not_give_that_student_its_mark(self):
         self.hand_in(RIGHT, RIGHT)
         rows = Moodle.worksheet(self.everybody)
@@ -742,7 +836,9 @@ class Worksheets(Course):
             german[0] = "ID" if seed % 8 < 4 else "Identifier"  # a title without a translation stays English
             header, *rows = self.group_rows(groups, german) if seed % 2 else self.group_rows(groups)
             with self.subTest(seed=seed):
-                self.assertNotIn("warning", self.fill([row[:1] + row[1 + seed // 2 % 2 :] for row in (header, *chance.sample(rows, 6))]))
+                said = self.fill([row[:1] + row[1 + seed // 2 % 2 :] for row in (header, *chance.sample(rows, 6))])
+                clashes = [str(n) for n, group in enumerate(marks, 1) if groups[n - 1] != group]
+                self.assertEqual((bool(clashes), clashes), (said.count("warning"), re.findall(r"\(group (.)\) to ", said)))
                 expected = {f"Participant {n}": marks[group] for n, group in enumerate(groups, 1) if group in marks}
                 self.assertEqual(expected, {row[header[0]]: row[header[4]] for row in read_table(self.MARKS)})
                 self.assertEqual([1, 2], list(Moodle.imported_feedback("download-graded/upload/feedback.zip", None)))
@@ -751,7 +847,7 @@ class Worksheets(Course):
         self.hand_in_groups("A B_1", "Red_2")
         rows = self.group_rows(["Red", "Red", "A B", "A_B"])
         rows[2][4] = "1.00"
-        self.assertRegex(self.fill(rows), r"not in the worksheet: A B \(1\)\n.*another mark already.*: Zoë B \(2\)\n")
+        self.assertRegex(self.fill(rows), r"not in the worksheet: A B \(group 1\)\n.*another mark already.*: Zoë B \(2\)\n")
         self.assertEqual({1: 6}, Moodle.imported_marks(self.MARKS))
 
     def test_an_older_moodle_has_a_folder_for_each_member(self):

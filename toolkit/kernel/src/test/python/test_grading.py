@@ -141,16 +141,16 @@ class PartsTest(unittest.TestCase):
             ExecuteSubmission().setup_kernel(env={"JPY_SESSION_NAME": "gossip.ipynb"})  # as from nbconvert 7.18 on
         setup.assert_called_once_with(env={**ENVIRONMENT, "JPY_SESSION_NAME": "gossip.ipynb"})
 
-    def test_a_file_is_copied_again_only_after_a_run_has_changed_it(self):
+    def test_a_change_that_keeps_a_files_length_and_time_does_not_reach_the_next_run(self):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         original = Path(shutil.copy2(SAMPLE, scratch.name))
-        with temporary_workspace() as workspace, mock.patch("shutil.copy2", wraps=shutil.copy2) as copies:
-            for expected, writes in ((1, False), (1, True), (2, False)):
+        with temporary_workspace() as workspace:
+            for _ in range(2):
                 with workspace.folder({Path("data"): original}) as folder:
-                    self.assertEqual((expected, SAMPLE.read_bytes()), (copies.call_count, (folder / "data").read_bytes()))
-                    if writes:
-                        (folder / "data").write_bytes(SAMPLE.read_bytes()[::-1])
+                    self.assertEqual(SAMPLE.read_bytes(), (folder / "data").read_bytes())
+                    (folder / "data").write_bytes(SAMPLE.read_bytes()[::-1])
+                    shutil.copystat(original, folder / "data")
 
 
 class GradeFolderTest(unittest.TestCase):

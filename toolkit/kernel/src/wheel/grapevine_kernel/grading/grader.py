@@ -23,6 +23,7 @@ from .worksheets import read_worksheet
 from .workspace import temporary_workspace
 
 ENDING = "-graded"  # of the folder of results beside a zip
+MOST_FILES = 20  # that a line names
 
 
 @dataclass
@@ -177,21 +178,39 @@ class _Grader:
         lines = [f"{sum(grade.tests is not None for grade in grades)} of {len(grades)} {what} graded: {self._folder.path / NAME}"]
         if self._reused:
             lines.append(f"results reused: {self._reused}, since nothing has changed; --force runs them again")
-        if self._found.other_files:
-            lines.append(f"files that are no notebooks: {listed(self._found.other_files, 20)}")
+        lines += self._file_lines()
         if waiting := sum(bool(grade.by_hand) for grade in grades):
             where = f"nbgrader's form or {NAME}" if self._form else NAME
             lines.append(f"left to mark by hand: {waiting}; enter the marks in {where}, and run this command again")
         return lines + [f"warning: {text}" for text in self._warnings(grades)]
 
+    def _file_lines(self) -> Iterator[str]:
+        """What became of the files that belong to no submission."""
+        runs, given = self._runs, self._runs.given
+        remedy = "put a student's file into a folder with that student's notebook"
+        if others := runs.without_teachers(self._found.other_files):
+            yield f"files that are no notebooks: {listed(others, MOST_FILES)}"
+        withheld = given.doubtful if runs.withholds_doubtful else []
+        if shared := [name for name in given.loose if name not in withheld]:
+            line = f"every notebook gets these files as yours; {remedy}, or move it away: {listed(shared, MOST_FILES)}"
+            yield f"warning: {line}" if given.doubtful and not withheld else line
+        if withheld:
+            yield (
+                "warning: these files could be anybody's, so a notebook gets them only if it does worse without them;"
+                f" {remedy}, and mention your own in the assignment: {listed(withheld, MOST_FILES)}"
+            )
+        unowned = runs.unowned(others)
+        if damaged := [name for name in unowned if ".ipynb" in Path(name).name.lower()]:
+            yield f"warning: named like notebooks, but unreadable, so not graded: {listed(damaged, MOST_FILES)}"
+        if rest := [name for name in unowned if name not in damaged and not any(up.name.startswith(".") for up in Path(name).parents)]:
+            yield (
+                f"warning: no notebook gets these files, since they could be anybody's; {remedy},"
+                f" and only data for the whole class beside the assignment: {listed(rest, MOST_FILES)}"
+            )
+
     def _warnings(self, grades: list[Grade]) -> Iterator[str]:
         if self._missed:
             yield f"your own solution misses points, so right answers may lose them too: {listed(self._missed)}"
-        if unowned := self._runs.withheld(self._found.other_files):
-            yield (
-                "no notebook gets these files, since they could be anybody's; if one is needed, put it beside the assignment,"
-                f" or into a folder with its student's notebook: {listed(unowned)}"
-            )
         if outdated := [grade for grade in grades if grade.outdated]:
             yield f"{OUTDATED}, so without a total until you change these marks, resolve them in the form or delete that note in {NAME}: {students(outdated)}"
         if gone := sorted(set(self.table.marked_students()) - {row.student.key for row in self.rows}):

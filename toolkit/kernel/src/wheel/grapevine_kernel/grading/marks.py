@@ -120,6 +120,11 @@ def error_notes(cells: list[NotebookNode]) -> list[str]:
     return notes
 
 
+def stopped_cells(cells: list[NotebookNode]) -> int:
+    """How many cells ended with an error."""
+    return sum(bool(_errors(cell)) for cell in cells)
+
+
 def _errors(cell: NotebookNode) -> list[NotebookNode]:
     return [output for output in cell.get("outputs", []) if output.output_type == "error" and output.ename != NO_POINTS]
 

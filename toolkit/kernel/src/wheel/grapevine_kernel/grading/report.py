@@ -27,6 +27,7 @@ class Grade:
     extra: float = 0.0  # from nbgrader's form
     outdated: list[str] = field(default_factory=list)  # cells that were marked for other work, or out of other points
     remarks: list[str] = field(default_factory=list)  # notes about the teacher's marks
+    is_group: bool = False
 
     @property
     def test_names(self) -> list[str]:
@@ -72,7 +73,9 @@ def listed(names: list[str], most: int = MOST_NAMES, between: str = ", ") -> str
 
 def students(grades: list[Grade]) -> str:
     """With their numbers, since names may be equal."""
-    return with_semicolons([f"{grade.student} ({grade.id})" if grade.id else grade.student or grade.submission for grade in grades])
+    return with_semicolons(
+        [f"{g.student} ({'group ' if g.is_group else ''}{g.id})" if g.id else g.student or g.submission for g in grades]
+    )
 
 
 def with_semicolons(names: list[str]) -> str:

@@ -30,6 +30,7 @@ def add_roster(found: Collection, sheet: Worksheet) -> Roster:
     for student in found.students:
         people = claims.get(student.key, [])
         groups = {person.row[column] for person in people} if column else set()
+        student.is_group = bool(people and column and _members(sheet, owners[student.key], column))
         if not people:
             student.notes.append("not in the worksheet")
         elif len(groups) > 1 or any(counts[person.id] > 1 for person in people):
@@ -44,7 +45,7 @@ def add_roster(found: Collection, sheet: Worksheet) -> Roster:
             "--worksheet has none of these students or groups. Is it that of another assignment?"
             " Anonymous grading in Canvas cannot be filled in"
         )
-    has_group_numbers = any(column and _members(sheet, owner, column) for owner in owners.values())
+    has_group_numbers = any(student.is_group for student in found.students)
     _add_absent(found, sheet, roster, has_group_numbers)
     return roster
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import asdict
+from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
@@ -11,16 +12,18 @@ from nbformat import NotebookNode
 from nbgrader.preprocessors import DeduplicateIds, LimitOutput
 from nbgrader.utils import determine_grade, is_solution
 
+from .given_files import GivenFiles
 from .graded_folder import GradedFolder, digest, file_digest
 from .helpers import helper_names
+from .marks import stopped_cells
 from .merge import NO_ANSWER, MergedSubmission, mark_student_lines, merge
 from .notebooks import check_points, grade_id, is_manual, is_test, max_points, new_notebook, read_assignment, read_cells
 from .plain_folder import PlainFolder
 from .preprocessors import ExecuteSubmission, run_solution
-from .report import Grade
+from .report import Grade, listed
 from .solution import SolutionReport
 from .students import Student, Upload
-from .workspace import Files, Workspace, overlay, supplementary_files
+from .workspace import Files, Workspace, overlay
 
 
 class Request(NamedTuple):
@@ -64,23 +67,33 @@ class Runs:
         self._saved, self._workspace, self._timeout = saved, workspace, request.timeout
         self.cells = read_assignment(assignment) if assignment else []
         self._digests: dict[tuple[Path, int, int], str] = {}
-        handed_in = {source / upload.outer for student in students for upload in student.uploads} if source.is_dir() else set()
-        homes = {home for path in handed_in for home in path.parents if source in home.parents}
-        apart = frozenset(path.resolve() for path in (*handed_in, *homes, source, saved.path, request.worksheet or source))
-        self._given = supplementary_files(assignment, apart) if assignment else {}
+        self.given = GivenFiles(assignment, source, students, [saved.path, request.worksheet or source])
         self._plain = PlainFolder(source, [student.key for student in students if student.owner is None], assignment, self.cells)
         self._helpers = helper_names(read_cells(assignment)) if assignment else set()
-        self._common = digest([_content(read_cells(assignment)) if assignment else [], self._fingerprint(self._given)])
+        self._common = digest([_content(read_cells(assignment)) if assignment else [], self._fingerprint(self.given.all)])
 
     def solution(self, assignment: Path) -> SolutionReport:
         """Only a flawless report is reused, since the reason for a flaw may lie outside the notebook."""
         saved = self._saved.result(self._common)
         if saved:
             return SolutionReport(**saved)
-        report = run_solution(assignment, self._executor(), self._workspace, self._given)
+        report = run_solution(assignment, self._executor(), self._workspace, self.given.all)
         if not report.is_warning:
             self._saved.store(self._common, asdict(report))
         return report
+
+    @cached_property
+    def withholds_doubtful(self) -> bool:
+        """Whether there are doubtful files, and the solution earns all points without reading them."""
+        if not (self._assignment and self.given.doubtful):
+            return False
+        key = digest([self._common, self.given.doubtful])
+        found = self._saved.result(key)
+        if found is None:
+            files = self.given.with_doubtful_corrupted(self._workspace.scratch())
+            found = asdict(run_solution(self._assignment, self._executor(), self._workspace, files))
+            self._saved.store(key, found)
+        return not found["is_warning"]
 
     def saved(self, student: Student, upload: Upload, cells: list[NotebookNode]) -> Result | None:
         """The earlier result, unless a cell ran out of time and would now get more."""
@@ -90,23 +103,48 @@ class Runs:
         has_more_time = found["timeout"] > 0 and not 0 < self._timeout <= found["timeout"]
         if has_more_time and any(note.startswith("timed out") for note in found["notes"]):
             return None
-        return Result(upload, nbformat.from_dict(found["notebook"]), found["notes"], work_digest(cells))
+        notes = self._file_notes(student, upload, found.get("withheld", False)) + found["notes"]
+        return Result(upload, nbformat.from_dict(found["notebook"]), notes, work_digest(cells))
 
     def run(self, student: Student, upload: Upload, cells: list[NotebookNode]) -> Result:
-        key = self._key(student, upload, cells)
+        """Withholding files must cost no points, so a notebook with a fault is tried with them too."""
+        key, withheld = self._key(student, upload, cells), self.withholds_doubtful
+        result = self._execute(student, upload, cells, withheld)
+        if withheld and any(_faults(result)):
+            second = self._execute(student, upload, cells, withheld=False)
+            if _faults(second) < _faults(result):
+                note = f"ran with files that could be anybody's: {listed(self.given.doubtful)}"
+                result, withheld = second._replace(notes=[note, *second.notes]), False
+        self._saved.store(key, {"notebook": result.notebook, "notes": result.notes, "timeout": self._timeout, "withheld": withheld})
+        return result._replace(notes=self._file_notes(student, upload, withheld) + result.notes)
+
+    def without_teachers(self, names: list[str]) -> list[str]:
+        """Those files of a plain folder that are not known to be the teacher's."""
+        given = {path.resolve() for path in self.given.without_doubtful().values()}
+        return [name for name in names if (self._source / name).resolve() not in given]
+
+    def unowned(self, names: list[str]) -> list[str]:
+        """Those files of a plain folder that are neither a student's nor given with the assignment."""
+        given = {path.resolve() for path in self.given.all.values()}
+        return [name for name in names if self._plain.is_unowned(name) and (self._source / name).resolve() not in given]
+
+    def _execute(self, student: Student, upload: Upload, cells: list[NotebookNode], withheld: bool) -> Result:
         merged = merge(self.cells, cells) if self._assignment else _as_submitted(cells)
-        with self._workspace.folder(overlay(self._own_files(student, upload), self._given, at=upload.place.parent)) as root:
+        with self._workspace.folder(self._with_given(self._own_files(student, upload), upload, withheld)) as root:
             settings = {"metadata": {"path": str((root / upload.place).parent)}, "helpers": self._helpers}
             notebook, resources = self._executor().preprocess(new_notebook(merged.cells), settings)
             LimitOutput().preprocess(notebook, resources)
-            notes = merged.notes + resources["notes"]
-            self._saved.store(key, {"notebook": notebook, "notes": notes, "timeout": self._timeout})
-        return Result(upload, notebook, notes, work_digest(cells))
+        return Result(upload, notebook, merged.notes + resources["notes"], work_digest(cells))
 
-    def withheld(self, names: list[str]) -> list[str]:
-        """Those files of a plain folder that are neither a student's nor the teacher's."""
-        given = {path.resolve() for path in self._given.values()}
-        return [name for name in names if self._plain.is_unowned(name) and (self._source / name).resolve() not in given]
+    def _with_given(self, own: Files, upload: Upload, withheld: bool) -> Files:
+        return overlay(own, self.given.without_doubtful() if withheld else self.given.all, at=upload.place.parent)
+
+    def _file_notes(self, student: Student, upload: Upload, withheld: bool) -> list[str]:
+        own = self._own_files(student, upload)
+        used = self._fingerprint(self._with_given(own, upload, withheld))
+        labels = {other.place.as_posix(): other.label for other in student.uploads}
+        replaced = [labels.get(name, name) for name, content in self._fingerprint(own).items() if used.get(name) != content]
+        return [f"replaced by a different file beside the assignment: {listed(replaced)}"] if replaced else []
 
     def _executor(self) -> ExecuteSubmission:
         return ExecuteSubmission(timeout=self._timeout, startup_timeout=600, record_timing=False)
@@ -120,7 +158,7 @@ class Runs:
         """A zip counts by its files, since its own bytes change whenever it is packed."""
         ignored = {other.place for other in student.uploads if other.is_opened or other.is_notebook}
         files = {name: path for name, path in self._own_files(student, upload).items() if name not in ignored}
-        parts = [self._common, student.key, upload.place.as_posix(), _content(cells), self._fingerprint(files)]
+        parts = [self._common, student.key, upload.place.as_posix(), _content(cells), self._fingerprint(files), *self.given.doubtful]
         # In a plain folder, release 0.5.0 ran notebooks among the files of other students, so its results must not match.
         return digest([*parts, "private"] if _is_in_plain_folder(student, upload) else parts)
 
@@ -138,6 +176,12 @@ class Runs:
 def work_digest(cells: list[NotebookNode]) -> str:
     """The same for two notebooks that differ only in their outputs, metadata or empty cells."""
     return digest([[cell.source.strip(), cell.get("attachments")] for cell in cells if cell.source.strip()])
+
+
+def _faults(result: Result) -> tuple[float, int]:
+    """The points lost, and the number of errors, which also shows in answers that are marked by hand."""
+    cells = result.notebook.cells
+    return round(sum(max_points(cell) - determine_grade(cell)[0] for cell in cells if is_test(cell)), 10), stopped_cells(cells)
 
 
 def _content(cells: list[NotebookNode]) -> list[object]:

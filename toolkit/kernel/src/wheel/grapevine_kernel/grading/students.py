@@ -53,6 +53,7 @@ class Student:
     owner: Owner | None  # None for a notebook in a plain folder, which may be anybody's
     uploads: list[Upload] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
+    is_group: bool = False  # only a worksheet tells
 
 
 @dataclass
@@ -80,7 +81,7 @@ def collect(source: Path, teachers: list[Path], scratch: Path) -> Collection:
         with open_zip(source) as archive:
             entries, limit = _entries(archive, scratch), Limit(*CLASS_LIMIT, "a class")
             limit.take([entry.size for entry in entries if not entry.name.endswith("/")])
-            names = [entry.name for entry in entries if not _is_litter(entry.name)]
+            names = [entry.name for entry in entries if not is_litter(entry.name)]
             return _by_student(entries, names, scratch, limit)
     except InputError as error:
         raise InputError(f"grade needs a zip file or a folder with notebooks, got '{source}': {error}") from error
@@ -90,7 +91,7 @@ def _entries(archive: ZipFile, scratch: Path) -> list[Entry]:
     return [Entry(entry_name(e), e.file_size, partial(extract, archive, e, scratch)) for e in archive.infolist()]
 
 
-def _is_litter(name: str) -> bool:
+def is_litter(name: str) -> bool:
     *folders, last = name.split("/")
     return not LITTER.isdisjoint(folders) or last in SYSTEM_FILES or last.startswith("._")
 
@@ -104,7 +105,7 @@ def _from_folder(folder: Path, teachers: list[Path], scratch: Path) -> Collectio
         and not (path.exists() and any(map(path.samefile, teachers)))
     ]
     entries = [Entry(p.relative_to(folder).as_posix(), p.stat().st_size if p.exists() else 0, partial(Path, p)) for p in paths]
-    entries = [entry for entry in entries if not _is_litter(entry.name) and ".git" not in entry.name.split("/")]
+    entries = [entry for entry in entries if not is_litter(entry.name) and ".git" not in entry.name.split("/")]
     names, limit = [entry.name for entry in entries], Limit(*CLASS_LIMIT, "a class")
     if platform_origins(names):
         return _by_student(entries, names, scratch, limit)
@@ -128,7 +129,7 @@ def _by_student(entries: list[Entry], names: list[str], scratch: Path, limit: Li
     owned: dict[Owner, list[tuple[Entry, Origin]]] = defaultdict(list)
     for entry in sorted(entries, key=lambda entry: entry.name):
         is_student = entry.name.startswith(wrapper) and entry.name != wrapper and not (origins and entry.name.endswith("/"))
-        if entry.name in origins or (is_student and not _is_litter(entry.name)):
+        if entry.name in origins or (is_student and not is_litter(entry.name)):
             origin = origins.get(entry.name) or plain_origin(entry.name, wrapper)
             owned[origin.owner].append((entry, origin))
     students: list[Student] = []
@@ -185,7 +186,7 @@ class _Unpacker:
         if depth > DEEPEST_ZIP:
             raise InputError(f"past the limit of {DEEPEST_ZIP} zip files inside each other")
         with open_zip(path) as archive:
-            entries = [e for e in _entries(archive, self._scratch) if not e.name.endswith("/") and not _is_litter(e.name)]
+            entries = [e for e in _entries(archive, self._scratch) if not e.name.endswith("/") and not is_litter(e.name)]
             for limit in self._own, self._class:
                 limit.take([entry.size for entry in entries])
             upload.is_opened = bool(entries)

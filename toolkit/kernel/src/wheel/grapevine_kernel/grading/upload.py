@@ -47,6 +47,7 @@ def write_upload(
         noted = [row.grade for row in rows if row.student.uploads and note in row.student.notes]
         lines += [f"{text}: {students(noted)}"] if noted else []
     returned = [row for row in complete if row.returned and row.student.owner and row.student.owner.platform]
+    lines += _number_clashes(returned, sheet, roster) if sheet else []
     folder.write(FEEDBACK, feedback_zip(returned, folder.path, comments, sheet) if returned else None)
     return [f"feedback for {len(returned)} to upload: {folder.path / FEEDBACK}", *lines] if returned else lines
 
@@ -56,20 +57,23 @@ def _write_marks(folder: GradedFolder, rows: list[Row], sheet: Worksheet, roster
     marks: dict[str, str] = {}
     complete: dict[str, Row] = {}
     omitted: dict[Omission, list[str]] = defaultdict(list)
+    history = folder.state("uploaded by participant")  # the marks that were written for an upload, the oldest first
     of = max(sum(row.grade.most.values()) for row in rows)
     for row in rows:
         key, total = row.student.key, row.grade.total
         if key not in roster or total is None:
             omitted[Omission.INCOMPLETE if key in roster else Omission.UNMATCHED].append(students([row.grade]))
             continue
-        mark, earlier = sheet.mark(total, of), folder.state("uploaded").get(key, [])
+        mark = sheet.mark(total, of)
         value = float(mark.replace(",", "."))
         for person in roster[key]:
+            written = history.get(person.id, folder.state("uploaded").get(key, []))  # release 0.5.0 kept them by submission
+            earlier = history[person.id] = _without_superseded(sheet, person, value, written)
             if why := _omission(sheet, person, value, earlier):
                 omitted[why].append(str(person))
             else:
                 marks[person.id] = mark
-                folder.state("uploaded")[key] = sorted({*earlier, value})
+                history[person.id] = [*(known for known in earlier if known != value), value]
             if why in (None, Omission.UNCHANGED):
                 complete[key] = row
     folder.write(MARKS, to_bytes(sheet.filled(marks)) if marks else None)
@@ -77,6 +81,14 @@ def _write_marks(folder: GradedFolder, rows: list[Row], sheet: Worksheet, roster
     lines = [f"marks for {len(marks)} of {len(sheet.students)} to upload{scale}: {folder.path / MARKS}" if marks else "no new marks to upload"]
     lines += [f"{why.value}: {with_semicolons(omitted[why])}" for why in Omission if omitted[why]]
     return [*lines, *_advice(sheet, marks)], list(complete.values())
+
+
+def _without_superseded(sheet: Worksheet, person: Participant, mark: float, written: list[float]) -> list[float]:
+    """Forgets the marks before the one on the platform, and all others if it has the present one. Only a teacher brings them back."""
+    shown = [known for known in written if sheet.shows(person, known)]
+    if sheet.shows(person, mark):
+        return shown
+    return written[written.index(shown[0]) :] if shown else written
 
 
 def _omission(sheet: Worksheet, person: Participant, mark: float, earlier: list[float]) -> Omission | None:
@@ -90,8 +102,24 @@ def _omission(sheet: Worksheet, person: Participant, mark: float, earlier: list[
 
 
 def _advice(sheet: Worksheet, marks: dict[str, str]) -> Iterator[str]:
+    corrected = [person for person in sheet.students.values() if person.id in marks and sheet.has_mark(person)]
+    if corrected:
+        changes = "; ".join(f"{person} from {person.row[sheet.column].strip()} to {marks[person.id]}" for person in corrected)
+        yield f"the upload replaces marks that equal earlier ones from this command; to keep one, delete its row in the worksheet and grade again: {changes}"
     if any(cell.strip() for person in sheet.students.values() for cell in person.row[sheet.width :]):
         yield "the worksheet's comments are not uploaded, so those in Moodle stay as they are"
     if not sheet.is_english:
-        corrects = any(sheet.has_mark(sheet.students[identifier]) for identifier in marks)
-        yield f"warning: {OTHER_LANGUAGE}" if corrects else OTHER_LANGUAGE
+        yield f"warning: {OTHER_LANGUAGE}" if corrected else OTHER_LANGUAGE
+
+
+def _number_clashes(returned: list[Row], sheet: Worksheet, roster: Roster) -> Iterator[str]:
+    clashes = [
+        f"{students([row.grade])} to {person}"
+        for row in returned
+        if (person := sheet.students.get(row.grade.id)) and person not in roster[row.student.key]
+    ]
+    if clashes:
+        yield (
+            "warning: some versions of Moodle give a group's feedback to the participant with the same number; take these groups"
+            f" out of feedback.zip, or check after the upload who got their files: {'; '.join(clashes)}"
+        )

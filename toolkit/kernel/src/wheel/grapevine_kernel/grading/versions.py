@@ -45,6 +45,7 @@ class Row:
         owner = self.student.owner
         grade.notes = [*self.student.notes, *notes, *self.notes]
         grade.student, grade.id = (owner.name or owner.id, owner.id) if owner else ("", "")
+        grade.is_group = self.student.is_group
         self.grade = grade
 
 

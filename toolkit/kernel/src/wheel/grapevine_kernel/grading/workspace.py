@@ -11,7 +11,6 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from uuid import uuid4
 
 # Files and folders, by the relative path under which a notebook finds them. A folder comes before its contents.
 Files = dict[Path, Path]
@@ -57,25 +56,24 @@ def overlay(lower: Files, upper: Files, at: Path) -> Files:
 
 
 class Workspace:
-    """Makes a temporary folder for each run. A file that several runs in a row need and leave alone is copied once."""
+    """Makes a temporary folder for each run."""
 
     def __init__(self, root: Path) -> None:
         self._root = root
-        self._copies: dict[Path, tuple[Path, tuple[int, ...]]] = {}  # for each original: its copy, and that one's state
 
     @contextmanager
     def folder(self, files: Files) -> Iterator[Path]:
         """A folder with these files and no others. Raises OSError if they cannot be copied."""
-        self._update_copies({path for path in files.values() if not path.is_dir()})
+        self._check_space(files)
         private = self.scratch()
         folder = private / NESTING
         try:
             folder.mkdir(parents=True)
             for name, path in files.items():
                 target = folder / name
-                if path in self._copies:
+                if not path.is_dir():
                     target.parent.mkdir(parents=True, exist_ok=True)
-                    _link(self._copies[path][0], target)
+                    shutil.copy2(path, target)
                 else:
                     target.mkdir(parents=True, exist_ok=True)
             yield folder
@@ -86,23 +84,14 @@ class Workspace:
         """An empty folder that lasts as long as the workspace."""
         return Path(tempfile.mkdtemp(dir=self._root))
 
-    def _update_copies(self, originals: set[Path]) -> None:
-        for original, (copy, state) in list(self._copies.items()):
-            if original not in originals or _state(copy) != state:
-                _remove(copy)
-                del self._copies[original]
-        missing = originals - self._copies.keys()
-        size, free = sum(path.stat().st_size for path in missing), shutil.disk_usage(self._root).free
+    def _check_space(self, files: Files) -> None:
+        size, free = sum(path.stat().st_size for path in files.values() if not path.is_dir()), shutil.disk_usage(self._root).free
         if size > free:
             raise OSError(
                 errno.ENOSPC,
                 f"copies of the files beside the notebooks need {size:,} bytes in {self._root.parent}, which has {free:,};"
                 " move unneeded files away, or set TMPDIR",
             )
-        for original in missing:
-            copy = self._root / uuid4().hex
-            shutil.copy2(original, copy)  # with the original's time, so that a write changes the time
-            self._copies[original] = copy, _state(copy)
 
 
 @contextmanager
@@ -137,15 +126,3 @@ def _remove(path: Path) -> OSError | None:
     except OSError as error:
         return error
     return None
-
-
-def _state(path: Path) -> tuple[int, ...]:
-    status = path.stat()
-    return status.st_size, status.st_mtime_ns, status.st_mode
-
-
-def _link(copy: Path, target: Path) -> None:
-    try:
-        os.link(copy, target)
-    except OSError:  # a file system without hard links
-        shutil.copy2(copy, target)
