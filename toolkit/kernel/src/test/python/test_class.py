@@ -436,6 +436,12 @@ class AssignmentAmongSubmissions(Course):
         self.assertEqual([("3.0", ""), ("3.0", f"{note}b/factor.txt"), ("3.0", f"{note}c/factor.txt/x")], rows)
         self.assertNotIn("warning", said)
 
+    def test_a_loose_file_that_the_assignment_mentions_costs_nobody_who_has_their_own(self):
+        files = {"ann.ipynb": work(self.released), "bob.zip": zipped({"b.ipynb": self.reads("mine.txt"), "mine.txt": "7"}), "mine.txt": b"3"}
+        _, (_, bob) = self.grade_beside(files, "factor.txt and hand in mine.txt")
+        self.assertEqual("3.0", bob[0])
+        self.assertIn("did better with its own file than with the one beside the assignment: bob.zip/mine.txt", bob[1])
+
     def test_the_teachers_data_reach_an_unpacked_download(self):
         _, rows = self.grade_beside({f"S_{n}_assignsubmission_file/a.ipynb": self.reads("factor.txt") for n in (1, 2)})
         self.assertEqual([("3.0", "")] * 2, rows[:2])

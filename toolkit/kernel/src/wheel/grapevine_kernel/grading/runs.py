@@ -103,11 +103,11 @@ class Runs:
         has_more_time = found["timeout"] > 0 and not 0 < self._timeout <= found["timeout"]
         if has_more_time and any(note.startswith("timed out") for note in found["notes"]):
             return None
-        notes = self._file_notes(student, upload, found.get("withheld", False)) + found["notes"]
+        notes = self._file_notes(student, upload, found.get("withheld", False), found.get("own_first", False)) + found["notes"]
         return Result(upload, nbformat.from_dict(found["notebook"]), notes, work_digest(cells))
 
     def run(self, student: Student, upload: Upload, cells: list[NotebookNode]) -> Result:
-        """Withholding files must cost no points, so a notebook with a fault is tried with them too."""
+        """Loose files must cost no points. So a notebook with a fault is tried with the withheld ones, and with its own versions."""
         key, withheld = self._key(student, upload, cells), self.withholds_doubtful
         result = self._execute(student, upload, cells, withheld)
         if withheld and any(_faults(result)):
@@ -115,8 +115,14 @@ class Runs:
             if _faults(second) < _faults(result):
                 note = f"ran with files that could be anybody's: {listed(self.given.doubtful)}"
                 result, withheld = second._replace(notes=[note, *second.notes]), False
-        self._saved.store(key, {"notebook": result.notebook, "notes": result.notes, "timeout": self._timeout, "withheld": withheld})
-        return result._replace(notes=self._file_notes(student, upload, withheld) + result.notes)
+        own_first = False
+        if self.given.loose and any(_faults(result)) and self._file_notes(student, upload, withheld):
+            with_own = self._execute(student, upload, cells, withheld, own_first=True)
+            if _faults(with_own) < _faults(result):
+                result, own_first = with_own, True
+        files = {"withheld": withheld, "own_first": own_first}
+        self._saved.store(key, {"notebook": result.notebook, "notes": result.notes, "timeout": self._timeout, **files})
+        return result._replace(notes=self._file_notes(student, upload, withheld, own_first) + result.notes)
 
     def without_teachers(self, names: list[str]) -> list[str]:
         """Those files of a plain folder that are not known to be the teacher's."""
@@ -128,9 +134,14 @@ class Runs:
         given = {path.resolve() for path in self.given.all.values()}
         return [name for name in names if self._plain.is_unowned(name) and (self._source / name).resolve() not in given]
 
-    def _execute(self, student: Student, upload: Upload, cells: list[NotebookNode], withheld: bool) -> Result:
+    def _execute(self, student: Student, upload: Upload, cells: list[NotebookNode], withheld: bool, own_first: bool = False) -> Result:
         merged = merge(self.cells, cells) if self._assignment else _as_submitted(cells)
-        with self._workspace.folder(self._with_given(self._own_files(student, upload), upload, withheld)) as root:
+        own = self._own_files(student, upload)
+        files = self._with_given(own, upload, withheld)
+        if own_first:
+            folders = {folder for name in own for folder in name.parents}
+            files = overlay({name: path for name, path in files.items() if name not in folders}, own, at=Path())
+        with self._workspace.folder(files) as root:
             settings = {"metadata": {"path": str((root / upload.place).parent)}, "helpers": self._helpers}
             notebook, resources = self._executor().preprocess(new_notebook(merged.cells), settings)
             LimitOutput().preprocess(notebook, resources)
@@ -139,12 +150,13 @@ class Runs:
     def _with_given(self, own: Files, upload: Upload, withheld: bool) -> Files:
         return overlay(own, self.given.without_doubtful() if withheld else self.given.all, at=upload.place.parent)
 
-    def _file_notes(self, student: Student, upload: Upload, withheld: bool) -> list[str]:
+    def _file_notes(self, student: Student, upload: Upload, withheld: bool, own_first: bool = False) -> list[str]:
         own = self._own_files(student, upload)
         used = self._fingerprint(self._with_given(own, upload, withheld))
         labels = {other.place.as_posix(): other.label for other in student.uploads}
         replaced = [labels.get(name, name) for name, content in self._fingerprint(own).items() if used.get(name) != content]
-        return [f"replaced by a different file beside the assignment: {listed(replaced)}"] if replaced else []
+        what = "did better with its own file than with the one" if own_first else "replaced by a different file"
+        return [f"{what} beside the assignment: {listed(replaced)}"] if replaced else []
 
     def _executor(self) -> ExecuteSubmission:
         return ExecuteSubmission(timeout=self._timeout, startup_timeout=600, record_timing=False)
