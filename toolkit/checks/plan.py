@@ -82,8 +82,7 @@ class Plan:
         """The Java tests that Surefire's patterns choose, with long ones, in the modules that have them."""
         patterns = ",".join(names)
         modules = self._modules(patterns.split(","))
-        options = [f"-Dtest={patterns}", "-Dsurefire.failIfNoSpecifiedTests=false"]
-        return [[self._build(modules)], [self._java(module, module, "", *options) for module in modules]]
+        return [[self._build(modules)], [self._java(module, module, "", *_only(patterns)) for module in modules]]
 
     def _fast_java(self) -> list[Job]:
         jobs = (self._java(module, module, f"{SECOND_TIER_TAGS},long", "-Dtest.withoutSpark") for module in MODULES)
@@ -109,7 +108,7 @@ class Plan:
         if not home:
             reason = f"it needs a JDK {LATER_JDK}; install one, or name its folder in JAVA_HOME_{LATER_JDK}"
             return Job(stage, name, ["sh", "-c", f'echo "{reason}"; exit {SKIPPED}'])
-        return replace(self._java(name, "kernel", "long", f"-Dtest={EDITING_TESTS}", f"-Djvm={home}/bin/java"), stage=stage)
+        return replace(self._java(name, "kernel", "long", *_only(EDITING_TESTS), f"-Djvm={home}/bin/java"), stage=stage)
 
     def _modules(self, patterns: Sequence[str]) -> list[str]:
         chosen: set[str] = set()
@@ -175,6 +174,11 @@ class Plan:
     def _unittest(self, stage: str, name: str, tests: Path) -> Job:
         reports = self.logs / name
         return Job(stage, name, [sys.executable, HERE / "unittest_xml.py", tests, reports], reports)
+
+
+def _only(patterns: str) -> list[str]:
+    """Maven's options for these tests, which the parent and other modules lack."""
+    return [f"-Dtest={patterns}", "-Dsurefire.failIfNoSpecifiedTests=false"]
 
 
 def _reactor(modules: Sequence[str]) -> list[str]:

@@ -114,7 +114,7 @@ class LabTest(ProjectTest):
 
     def test_the_editing_tests_run_on_jdk_25_or_are_reported_as_skipped(self):
         self.lab("test", "--rest")
-        (names,) = re.findall(rf"-Dtest=(\S+) -Djvm={re.escape(str(self.root))}/jdk/bin/java ", self.calls)
+        (names,) = re.findall(rf"-Dtest=(\S+) -Dsurefire.failIfNoSpecifiedTests=false -Djvm={re.escape(str(self.root))}/jdk/bin/java ", self.calls)
         for name in names.split(","):
             self.assertTrue(list(HERE.parent.glob(f"kernel/src/test/**/{name}.java")), name)
         self.write("jdk/release", 'JAVA_VERSION="21.0.25"')

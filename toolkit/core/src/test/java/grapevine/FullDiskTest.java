@@ -80,7 +80,7 @@ class FullDiskTest {
         /** A history grows, and with it what is saved. */
         private static void checkpoints() throws IOException {
             Path file = disk.resolve("run");
-            try (Run run = FOUR.checkpointEvery(10, file).run(10)) {
+            try (Run run = FOUR.checkpointEvery(10, file).run(5)) {
                 String message = fails(() -> run.run(1000));
                 int stop = run.rounds();
                 assertEquals(

@@ -77,6 +77,7 @@ class ImportsTest {
     }
 
     @Test
+    @Tag("slow")
     void whatUsesATypeFindsItsVariablesWhenTheTypeIsDeclaredAgain() {
         value("int start = 4;");
         value("record Point(int x) {}");

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs scripts as a user does, with a home, Maven settings and a repository of the test's own: no network is used. */
+@Tag("slow")
 class MavenTest {
 
     @TempDir
@@ -125,7 +126,6 @@ class MavenTest {
     }
 
     @Test
-    @Tag("slow")
     void artifactsComeThroughTheProxyWithThePasswordThatAJarOffers() throws Exception {
         HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
         String login = "Basic " + Base64.getEncoder().encodeToString("me:word".getBytes(StandardCharsets.UTF_8));
@@ -179,7 +179,6 @@ class MavenTest {
     }
 
     @Test
-    @Tag("slow")
     void cellsSeeTheirOwnVersionsOfTheResolversLibraries() throws Exception {
         assertEquals(
                 new Ended("added 1 jar\n9\n", ""),
@@ -213,7 +212,6 @@ class MavenTest {
     }
 
     @Test
-    @Tag("slow")
     void anArtifactThatChangedOnItsWayIsRefusedUntilItIsRight() throws Exception {
         Path jar = repository.resolve("test/inner/1.0/inner-1.0.jar"), sum = Path.of(jar + ".sha1");
         Files.writeString(sum, "0".repeat(40));
@@ -231,7 +229,6 @@ class MavenTest {
     }
 
     @Test
-    @Tag("slow")
     void aPomThatChangedOnItsWayIsRefused() throws Exception {
         Files.writeString(repository.resolve("test/inner/1.0/inner-1.0.pom.sha1"), "0".repeat(40));
         String refused = exec("%maven test:outer:1.0").err();
@@ -239,7 +236,6 @@ class MavenTest {
     }
 
     @Test
-    @Tag("slow")
     void aRepositoryOverPlainHttpIsRefusedAlsoWhereAPomNamesIt() throws Exception {
         String named =
                 "<repositories><repository><id>old</id><url>http://repository.example/</url></repository></repositories>";
@@ -255,7 +251,6 @@ class MavenTest {
     }
 
     @Test
-    @Tag("slow")
     void withoutANetworkTheLocalRepositoryIsUsed() throws Exception {
         exec("%maven test:outer:1.0");
         mirror("http://127.0.0.1:1/");
@@ -331,7 +326,6 @@ class MavenTest {
 
     @Test
     @Timeout(TestKernels.PATIENCE)
-    @Tag("slow")
     void aSilenceEndsTheSearchOfAllRepositories() throws Exception {
         try (StallingRepository server = new StallingRepository(repository, ".pom", Fault.NO_ANSWER)) {
             mirrorOnlyCentral();
@@ -354,7 +348,6 @@ class MavenTest {
 
     @Test
     @Timeout(TestKernels.PATIENCE)
-    @Tag("slow")
     void anInterruptEndsAStalledFetchAndTheNextTryWorks() throws Exception {
         try (StallingRepository server = new StallingRepository(repository, ".jar", Fault.HALF)) {
             mirror(server.url());

@@ -59,6 +59,7 @@ class NamesakesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"class Math { static double max(int a, int b) { return 0; } }", "var Math = new Object();"})
+    @Tag("slow")
     void namesOfReservedTypesAreRefusedAndKeepTheirMeaning(String cheat) {
         Evaluator grading = new Evaluator(Settings.of(Map.of("GRAPEVINE_RESERVED", "java.lang java.util")));
         Failure failure = grading.run("cell", cheat, value -> {}).orElseThrow();

@@ -202,6 +202,7 @@ class PythonHabitsTest {
 
     @ParameterizedTest
     @MethodSource("explained")
+    @Tag("slow")
     void whatHasNoSureTranslationGetsAnExample(String python, Habit habit) {
         assertEquals(List.of(habit.explanation()), advice(python));
     }
