@@ -11,11 +11,13 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /** The real files, where a data folder is named; a data set that it lacks is skipped. */
 @EnabledIfEnvironmentVariable(named = "GRAPEVINE_DATASETS", matches = ".+")
+@Tag("slow")
 class RealDataTest {
 
     @BeforeEach
