@@ -80,13 +80,18 @@ class FullDiskTest {
         /** A history grows, and with it what is saved. */
         private static void checkpoints() throws IOException {
             Path file = disk.resolve("run");
-            try (Run run = FOUR.checkpointEvery(10, file).run(5)) {
+            try (Run run = FOUR.checkpointEvery(10, file).run(10)) {
                 String message = fails(() -> run.run(1000));
                 int stop = run.rounds();
                 assertEquals(
                         "round " + stop + ": checkpointEvery(rounds, path) needs a place that can be written, got "
                                 + file + ": " + reason + "; the run stands at this round and can go on, or save(other)",
                         message);
+                Path kept = disk.resolve("run.kept/1-round-10.run");
+                try (Run first = FOUR.resume(kept)) {
+                    assertEquals(10, first.rounds(), "the checkpoint of the first call is whole");
+                }
+                Files.delete(kept);
                 FullDisk.requireOnly(disk, "run");
                 assertTrue(stop > 20 && stop % 10 == 0, "it was saved before: " + stop);
                 try (Run saved = FOUR.resume(file)) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every character of a cell is run or reported. In generated cells, a number takes the place of each #. */
+/** Every character of a cell is run or reported. In generated cells, each # is replaced by a number. */
 class WholeCellTest {
     private static final int SCALE = "yes".equals(System.getenv("LAB_LONG")) ? 10 : 1;
     private static final String RULE =

@@ -42,7 +42,7 @@ public final class ColumnNames {
     private static final List<String> OF_CLIENTS =
             List.of("site", "examples", "neighbours", "attacker", "counted", "available", "took part", DISTANCE);
 
-    /** Each warning is printed once, since a sweep gives its names again for every run. */
+    /** Each warning is printed once, since a sweep checks the same names in every run. */
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
     private ColumnNames() {}
