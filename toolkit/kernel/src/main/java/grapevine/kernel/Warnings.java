@@ -8,7 +8,6 @@ import grapevine.kernel.internal.jshell.Failure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.dflib.jjava.jupyter.kernel.display.DisplayData;
 import org.slf4j.Logger;
@@ -19,9 +18,6 @@ final class Warnings {
     private static final Logger LOG = LoggerFactory.getLogger("grapevine.kernel");
 
     private static final String IMMUTABLE = "META-INF/grapevine/immutable.txt";
-
-    /** Marks a displayed warning, so that the grader can remove those that quote hidden tests. */
-    private static final String MARK = "application/vnd.grapevine.warning+json";
 
     /** While a notebook is graded or validated, warnings are displayed: nbgrader fails a test that writes to stderr. */
     static final boolean GRADED =
@@ -44,7 +40,7 @@ final class Warnings {
         boolean inNotebook = output instanceof CellOutput;
         Collection<Class<?>> shown = inNotebook ? Display.shownWhenDiscarded() : List.of();
         for (String warning : find(piece, last ? List.of(Object.class) : shown)) {
-            if (GRADED) Display.display(marked(warning));
+            if (GRADED) Display.display(new DisplayData(warning));
             else System.err.println(warning);
         }
     }
@@ -66,11 +62,5 @@ final class Warnings {
         lines.addAll(Errors.underlined(piece, warning.start(), warning.end() - warning.start()));
         lines.addAll(List.of(warning.message(), warning.remedy()));
         return new Failure("Warning", warning.message(), lines).plain();
-    }
-
-    private static DisplayData marked(String warning) {
-        DisplayData data = new DisplayData(warning);
-        data.putData(MARK, Map.of());
-        return data;
     }
 }
