@@ -3,6 +3,7 @@ package grapevine.charts;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.internal.figure.Css;
+import grapevine.charts.internal.figure.LogGaps;
 import grapevine.charts.internal.figure.Look;
 import grapevine.charts.internal.figure.Plot;
 import grapevine.charts.internal.figure.Quantity;
@@ -60,7 +61,7 @@ final class Against {
         rows.forEach((name, measured) -> {
             Look look = looks.next();
             List<double[]> dots = measured.stream()
-                    .map(row -> new double[] {width.shown(row.mean(other)), height.shown(row.mean(metric))})
+                    .map(row -> new double[] {row.mean(other), row.mean(metric)})
                     .toList();
             Look faded = new Look(Css.faded(look.color(), 0.75), look.dash(), look.symbol());
             ObjectNode trace = grows
@@ -72,6 +73,7 @@ final class Against {
         });
         Words.noteTestSamples(plot.layout, runs, metric, other);
         Words.noteCrashes(plot.layout, runs.values());
+        LogGaps.hideAndNote(plot);
         return Chart.of(plot.figure);
     }
 

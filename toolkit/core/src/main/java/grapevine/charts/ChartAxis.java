@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import grapevine.charts.internal.figure.Crosses;
 import grapevine.charts.internal.figure.Histograms;
+import grapevine.charts.internal.figure.LogGaps;
 import grapevine.charts.internal.figure.Quantity;
 import grapevine.charts.internal.figure.Range;
 import grapevine.charts.internal.figure.Words;
@@ -98,6 +99,7 @@ public final class ChartAxis {
         ObjectNode axis = figure.withObject("/layout/" + letter + "axis");
         if (title != null) Words.title(axis, Quantity.Unit.title(axis, title));
         if (range == null && log == null && ticks == null) return;
+        if (Boolean.FALSE.equals(log)) LogGaps.restore(figure, letter);
         JsonNode drawn = Shapes.of(figure);
         if (!StillAxis.names(drawn, letter).isEmpty())
             throw new IllegalArgumentException(letter + "(change) needs an axis of numbers for "
@@ -169,11 +171,14 @@ public final class ChartAxis {
      * number, it reaches down to the end of the axis.
      */
     private static void positive(ObjectNode trace, String letter, double lowest) {
+        if (!trace.path("fill").asText().equals("toself")) {
+            LogGaps.hide(trace, letter);
+            return;
+        }
         ArrayNode numbers = trace.withArray("/" + letter);
         for (int i = numbers.size() - 1; i >= 0; i--) {
             if (!numbers.get(i).isNumber() || numbers.get(i).asDouble() > 0) continue;
-            if (!trace.path("fill").asText().equals("toself")) numbers.setNull(i);
-            else if (letter.equals("y")) numbers.set(i, numbers.numberNode(lowest));
+            if (letter.equals("y")) numbers.set(i, numbers.numberNode(lowest));
             else {
                 numbers.remove(i);
                 trace.withArray("/y").remove(i);

@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import grapevine.charts.internal.figure.LogGaps;
 import grapevine.charts.internal.figure.Look;
 import grapevine.charts.internal.figure.Plot;
 import grapevine.charts.internal.figure.Quantity;
@@ -94,6 +95,7 @@ public final class Curves {
         else if (axis.equals("rounds")) plot.rounds((int) Math.max(until, last));
         else Range.upTo(last / unit.size()).write(plot.axis("x", unit.words()));
         unit.write(plot.layout.withObject("/xaxis"));
+        LogGaps.hideAndNote(plot);
         return Chart.of(plot.figure);
     }
 
@@ -112,8 +114,7 @@ public final class Curves {
             int rows = curve.points().size();
             History history = runs.get(curve.name());
             boolean branch = rows > 1 && !history.subject().changes().isEmpty(); // has dots if its whole run would
-            curve.means(
-                    plot, Plot.mode(branch ? measured(history, metric).size() : rows), height, 2.2, rows == 1 ? 9 : 6);
+            curve.means(plot, Plot.mode(branch ? measured(history, metric).size() : rows), 2.2, rows == 1 ? 9 : 6);
         }
         height.write(plot.axis("y", Quantity.words(metric)));
         if (surrounded) Words.subtitle(plot.layout, band.describe(runs.values(), points));

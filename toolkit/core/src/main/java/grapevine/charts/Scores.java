@@ -143,7 +143,7 @@ public final class Scores {
         Range height = log ? Range.logarithmic(numbers) : Range.linear(metric, numbers);
         for (Series series : scores) {
             series.bars(plot, band, height);
-            series.means(plot, mode, height, 2, mode.equals(Plot.DOTS) ? 9 : 7);
+            series.means(plot, mode, 2, mode.equals(Plot.DOTS) ? 9 : 7);
         }
         boolean bars = points(scores).stream().anyMatch(point -> point.numbers().length > 1);
         height.write(plot.axis("y", Quantity.words(metric)));

@@ -41,9 +41,9 @@ record Series(String name, Look look, List<Point> points) {
     }
 
     /** Draws the means. */
-    void means(Plot plot, String mode, Range height, double width, double dots) {
+    void means(Plot plot, String mode, double width, double dots) {
         List<double[]> means = points.stream()
-                .map(point -> new double[] {point.x, height.shown(point.mean())})
+                .map(point -> new double[] {point.x, point.mean()})
                 .toList();
         plot.curve(name, mode, means, look, width, dots)
                 .put("legendgroup", name)
@@ -71,9 +71,7 @@ record Series(String name, Look look, List<Point> points) {
                     .put("legendgroup", name)
                     .put("fill", "toself")
                     .put("fillcolor", Css.faded(look.color(), 0.16));
-        else
-            plot.silent("", thin(band, height), Css.faded(look.color(), 0.5), 0.8)
-                    .put("legendgroup", name);
+        else plot.silent("", thin(band), Css.faded(look.color(), 0.5), 0.8).put("legendgroup", name);
         return true;
     }
 
@@ -91,14 +89,14 @@ record Series(String name, Look look, List<Point> points) {
     }
 
     /** One line after the other, with a gap in between. */
-    private List<double[]> thin(Band band, Range height) {
+    private List<double[]> thin(Band band) {
         List<double[]> lines = new ArrayList<>();
         List<Point> shown = Thinned.evenly(points, THIN);
         int most = points.stream().mapToInt(point -> point.lines.length).max().orElse(0);
         for (int line = 0; line < (band == Band.EDGES ? 2 : most); line++) {
             for (Point point : shown) {
                 double[] each = band == Band.EDGES ? band.around(point.numbers) : point.lines;
-                lines.add(new double[] {point.x, line < each.length ? height.shown(each[line]) : Double.NaN});
+                lines.add(new double[] {point.x, line < each.length ? each[line] : Double.NaN});
             }
             lines.add(new double[] {points.get(points.size() - 1).x, Double.NaN});
         }

@@ -1,6 +1,7 @@
 package grapevine.charts;
 
 import grapevine.charts.internal.figure.Css;
+import grapevine.charts.internal.figure.LogGaps;
 import grapevine.charts.internal.figure.Look;
 import grapevine.charts.internal.figure.Plot;
 import grapevine.charts.internal.figure.Quantity;
@@ -66,6 +67,7 @@ public final class Trajectories {
         height.write(plot.axis("y", words));
         Words.noteTestSamples(plot.layout, Map.of("", history), metric);
         Words.noteCrashes(plot.layout, List.of(history));
+        LogGaps.hideAndNote(plot);
         return Chart.of(plot.figure);
     }
 
@@ -85,7 +87,7 @@ public final class Trajectories {
 
     private static List<double[]> line(List<Measurement> rows, Range height, ToDoubleFunction<Measurement> number) {
         return rows.stream()
-                .map(row -> new double[] {row.round(), height.rounded(height.shown(number.applyAsDouble(row)))})
+                .map(row -> new double[] {row.round(), height.rounded(number.applyAsDouble(row))})
                 .toList();
     }
 

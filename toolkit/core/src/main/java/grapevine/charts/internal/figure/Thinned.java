@@ -23,12 +23,12 @@ public final class Thinned {
     /**
      * The outline of a line: its ends, and the lowest point, the highest point and the first gap of each stretch.
      *
-     * @param line points (x, y), where y is NaN in a gap
+     * @param line points (x, y), where y is not finite in a gap
      * @param most about how many points to keep
      */
     public static List<double[]> outline(List<double[]> line, int most) {
         if (line.size() <= most) return line;
-        Predicate<double[]> gap = point -> Double.isNaN(point[1]);
+        Predicate<double[]> gap = point -> !Double.isFinite(point[1]);
         Comparator<double[]> height = Comparator.comparingDouble(point -> point[1]);
         Set<double[]> kept = new HashSet<>(List.of(line.get(0), line.get(line.size() - 1)));
         int length = 3 * line.size() / most + 1;

@@ -150,6 +150,12 @@ public final class Words {
         subtitle(layout, subtitle(layout).isEmpty() ? note : subtitle(layout) + "; " + note);
     }
 
+    /** Takes such a remark away again. */
+    static void removeFromSubtitle(ObjectNode layout, String note) {
+        List<String> remarks = new ArrayList<>(List.of(subtitle(layout).split("; ", -1)));
+        if (remarks.remove(note)) subtitle(layout, String.join("; ", remarks));
+    }
+
     /** A default title that also names the setting of a sweep, and then as much of the rest as fits on the line. */
     public static String inSetting(String title, String setting) {
         if (setting.isEmpty()) return title;
