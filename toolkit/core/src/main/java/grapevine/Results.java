@@ -353,18 +353,19 @@ public final class Results implements Drawable {
     public Table against(String baseline, String metric) {
         requireKnown("an algorithm", sweep.algorithms(), baseline);
         if (begun()) requireMeasured(metric);
-        Table table = table((row, algorithm) -> row.get(algorithm).against(row.get(baseline), metric));
+        Table table = table((row, algorithm) -> row.get(algorithm).against(row.get(baseline), metric))
+                .setName(metric + " minus that of " + baseline);
         return table.removeColumns(sweep.algorithms().indexOf(baseline) + (sweep.hasSettings() ? 1 : 0));
     }
 
     /** The chosen learning rates. One at an end of those tried is marked, since a better one may lie beyond it. */
     public Table rates() {
-        return table(Cell::rateInWords);
+        return table(Cell::rateInWords).setName("learning rates");
     }
 
     /** The error messages of runs that diverged or failed. */
     public Table failures() {
-        return table(cell -> String.join("; ", cell.failures.values()));
+        return table(cell -> String.join("; ", cell.failures.values())).setName("failures");
     }
 
     private Table table(Function<Cell, String> text) {
@@ -404,7 +405,7 @@ public final class Results implements Drawable {
         Records.require(
                 Arguments.required("beside", reported).length == settings.size(),
                 "beside(paper, reported) needs a row per setting, " + settings.size() + ", got " + reported.length);
-        Table table = Table.create("results", StringColumn.create("setting"), StringColumn.create("source"));
+        Table table = Table.create(metric, StringColumn.create("setting"), StringColumn.create("source"));
         algorithms.forEach(
                 algorithm -> table.addColumns(StringColumn.create(ColumnNames.unique(algorithm, table.columnNames()))));
         for (int row = 0; row < settings.size(); row++) {

@@ -111,6 +111,7 @@ class ResultsTest {
                         column.mean() + half),
                 results.against("slow").get(0, 0));
         assertEquals(List.of("fast"), results.against("slow", "error").columnNames());
+        assertEquals("error minus that of slow", results.against("slow").name());
         refused("an algorithm needs to be one of slow; fast, got none", () -> results.against("none"));
     }
 
