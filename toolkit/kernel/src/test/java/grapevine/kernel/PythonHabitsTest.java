@@ -74,6 +74,8 @@ class PythonHabitsTest {
             matrix[0, 1]                    => INDICES
             array[:1]                       => SLICE
             list.append(2.0)                => APPEND
+            new Table().to_csv("a.csv")     => TO_CSV
+            new Table().csv("a.csv")        => TO_CSV
             X.shape                         => GETTER
             Math.sqrt(X)                    => OPERATOR
             X @ X                           => OPERATOR
@@ -149,6 +151,7 @@ class PythonHabitsTest {
                     Tensor neg() { return this; }
                     int[] getShape() { return new int[] {2, 3}; }
                 }
+                class Table { void write() {} void columns() {} }
                 Tensor X = new Tensor();
                 double x = 2, lambda = 1; int n = 3; boolean ok = true; String name = "a";
                 double[] array = {1, 2}; double[][] matrix = {{1, 2}};

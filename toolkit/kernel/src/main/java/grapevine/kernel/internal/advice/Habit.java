@@ -21,6 +21,7 @@ public enum Habit {
     TO_STRING("Java's str is String.valueOf", "String.valueOf(x)"),
     CAST("Java casts numbers and parses strings", "(int) x + Integer.parseInt(\"12\")"),
     APPEND("an ArrayList grows with add", "list.add(0.5)"),
+    TO_CSV("a table goes into a file with write().csv(\"table.csv\")", ""),
     QUOTES("strings take double quotes", "\"loss\""),
     EQUALS("strings take double quotes and are compared with equals", "name.equals(\"loss\")"),
     FORMAT("Java has no f-strings", "\"x is %.2f\".formatted(x)"),

@@ -99,6 +99,7 @@ record PythonExpressions(Compilation code) {
 
     private Habit ofMember(TypeMirror owner, String name, boolean called) {
         if (name.equals("append") && code.isA(owner, List.class)) return Habit.APPEND;
+        if (name.matches("(?i)(to_?)?csv") && hasAny(owner, "write") && hasAny(owner, "columns")) return Habit.TO_CSV;
         if (called
                 && owner instanceof DeclaredType outer
                 && ElementFilter.typesIn(outer.asElement().getEnclosedElements()).stream()
