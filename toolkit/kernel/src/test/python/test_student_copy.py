@@ -90,6 +90,9 @@ class StudentCopy(unittest.TestCase):
         self.assertEqual([], [path for path in targets if not path.exists() or not path.is_relative_to(self.folder)])
         self.assertLessEqual({self.folder / "docs/images/sweeps.png", self.folder / "course/2-graphs.ipynb"}, targets)
 
+    def test_the_index_says_why_some_pages_have_no_link(self):
+        self.assertRegex(text(self.folder / "docs/README.md"), r"(?s)without a link are not part of it.*\| Teaching \|")
+
     def own_source(self, old, new):
         source = Path(tempfile.mkdtemp(dir=self.top))
         path = shutil.copytree(SOURCE / "graphs", source / "graphs") / "graphs.ipynb"

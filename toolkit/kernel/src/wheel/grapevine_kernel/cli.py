@@ -28,7 +28,7 @@ usage: grapevine COMMAND [OPTION ...]
   grapevine run [PATH ...]         runs notebooks, or folders of them, and writes them with their pages into build/notebooks
   grapevine figures [PATH ...]     writes the papers' figures and tables as PDF and LaTeX into build/figures
   grapevine verify [PATH ...]      recomputes a sample of the saved results of papers and claims, in five minutes
-  grapevine exec FILE.jsh          runs a JShell script with the toolkit; - reads it from standard input
+  grapevine exec FILE.jsh          runs a JShell script with the toolkit, and prints its last value; - reads it from standard input
   grapevine grade DOWNLOAD.zip|FOLDER [ASSIGNMENT.ipynb]
                                    grades a class, and writes points.csv and the files for Moodle or Canvas
   grapevine job FILE N             does the N-th run of a sweep that Cluster.file(path) wrote to FILE

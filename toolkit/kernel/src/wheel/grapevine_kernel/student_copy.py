@@ -18,6 +18,8 @@ FOR_TEACHERS = ("docs/homework/*", "docs/how-to/teaching.md", "docs/how-to/cours
 # These examples of the manual are also answers in lesson 4 and in the first two assignments.
 SOLVED_EXAMPLE = re.compile(rb"```java\s+record (Tracking|EdgeWeight)\(.*?```", re.DOTALL)
 LEFT_OUT = rb"*This copy leaves out the code of `\1`, since it would answer an exercise.*"
+INDEX = "docs/README.md"
+UNLINKED = b"*This copy is for students. Pages and notebooks that are named without a link are not part of it.*"
 README = """\
 # Decentralized learning
 
@@ -59,6 +61,7 @@ def _course(package: Path) -> dict[str, bytes]:
             files[name] = _lesson(content)
         elif name.endswith(".md"):
             files[name] = SOLVED_EXAMPLE.sub(LEFT_OUT, content)
+    files[INDEX] = files[INDEX].replace(b"\n## ", b"\n" + UNLINKED + b"\n\n## ", 1)
     return files
 
 

@@ -87,7 +87,7 @@ def verify(subjects: Sequence[Path], seconds: float, seed: int) -> bool:
         print(f"In all: {total}")
     if total.different:
         files = dict.fromkeys(re.findall(r"(?m)^DIFFERS +([^,:]+)", "\n".join(total.lines)))
-        print(f"Failed: the saved numbers in {', '.join(files)} are not what the code computes here.")
+        print(f"Failed: the saved numbers in {', '.join(files)} are not what the code computes from the data here.")
     elif total.failed:
         print("Failed: not everything could be run.")
     elif not total.checked():

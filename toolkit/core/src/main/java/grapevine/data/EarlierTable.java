@@ -7,9 +7,9 @@ import grapevine.data.internal.io.Memory;
 import java.util.List;
 
 /**
- * A table as release 0.4.0 read it, for the runs that were saved with that reading.
+ * A table that is read by earlier rules, for the runs that were saved with them.
  *
- * <p>That release let guesses overrule declared types, kept subtotals as examples, and took each shard for a client.
+ * <p>Release 0.4.0 let guesses overrule declared types, kept subtotals as examples, and took each shard for a client.
  * A saved run gets this source by itself if its data would change otherwise. Use the table itself for new experiments.
  *
  * <pre>{@code Experiment.ring(8).data(new EarlierTable(new Csv("vowel.arff", "class")))}</pre>
