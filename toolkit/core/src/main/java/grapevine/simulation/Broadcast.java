@@ -194,6 +194,15 @@ final class Broadcast {
         return ended(merged);
     }
 
+    /** The same when nothing is sent, so that a defence is always called in the same way. */
+    static NDList defendedAlone(NDList parts, MessageRules rules) {
+        NDList merged = new NDList(parts);
+        for (int part = 0; part < parts.size(); part++)
+            if (rules.kind(part) != MessageKind.COUNTER)
+                merged.set(part, alone(new NDList(parts.get(part)), rules.how()).singletonOrThrow());
+        return merged;
+    }
+
     private NDArray defended(Arrival arrival, int part, Consensus how, NDArray centre) {
         NDList uploads = new NDList(arrival.received().get(part));
         if (centre == null || part > 0 || !how.centresOnLastAggregate())

@@ -108,6 +108,9 @@ final class Rehearsal {
         return messages.isEmpty()
                 || (untilAddressed && !addressed)
                 || (untilNamed && !named)
+                || (plan.channel().compress() != null
+                        && !shipped()
+                        && messages.stream().noneMatch(Sent::compressed))
                 || (rounds < 2 && plan.channel().delay() > 0)
                 || (!scheduled && !plan.training().schedule().equals(new Training().schedule()));
     }

@@ -157,8 +157,9 @@ final class Step extends LocalStep implements Round, Messages, UploadEffects {
     }
 
     private NDList merged(NDList parts, MessageRules rules) {
-        if (plan.consensus() == null || exchange.now == null || !exchange.reachesServer())
-            return lastMixed.mix(parts, rules);
+        boolean server = exchange.now == null ? plan.served() : exchange.reachesServer();
+        if (plan.consensus() == null || !server) return lastMixed.mix(parts, rules);
+        if (exchange.now == null) return Broadcast.defendedAlone(parts, rules);
         MessageId id = lastMixed.next();
         return lastMixed.defend(parts, rules, part -> {
             if (!rules.needsCentre()) return null;

@@ -2,6 +2,7 @@ package grapevine.internal.warnings;
 
 import grapevine.channel.Availability;
 import grapevine.core.Records;
+import grapevine.core.ScheduledAttack;
 import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Setup;
@@ -45,7 +46,10 @@ record DefenceWarnings(Setup setup, Supplier<Simulation<?>> loop) {
                         .changes()
                         .limit((long) ROUNDS + setup.availability().crash().size()),
                 setup.availability().split().stream().mapToInt(Availability.Split::from));
-        return IntStream.concat(IntStream.range(0, ROUNDS), changes.sorted())
+        ScheduledAttack attack = ScheduledAttack.of(setup.attack().attack());
+        return IntStream.concat(
+                        IntStream.range(attack.from(), attack.until()).limit(ROUNDS),
+                        changes.sorted().filter(attack::activeIn))
                 .mapToObj(t -> graph(mixing, t).flatMap(graph -> exceeded(graph, attackers, " in round " + t)))
                 .flatMap(Optional::stream)
                 .findFirst();

@@ -1,6 +1,7 @@
 package grapevine.internal.warnings;
 
 import static grapevine.fixtures.StandardError.warningsOf;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,7 @@ import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.algorithms.D2;
 import grapevine.algorithms.FedAvg;
+import grapevine.algorithms.FedNova;
 import grapevine.algorithms.GradientTracking;
 import grapevine.algorithms.Monna;
 import grapevine.algorithms.ParallelSgd;
@@ -31,9 +33,11 @@ import grapevine.consensus.Krum;
 import grapevine.consensus.NearestNeighbours;
 import grapevine.consensus.TrimmedMean;
 import grapevine.consensus.WeightedMean;
+import grapevine.core.Algorithm;
 import grapevine.core.Attack;
 import grapevine.core.Compression;
 import grapevine.core.Consensus;
+import grapevine.core.Round;
 import grapevine.graph.Topology;
 import grapevine.tasks.Quadratic;
 import java.util.Arrays;
@@ -146,6 +150,56 @@ class PreconditionWarningsTest {
             }
             assertEquals(Set.of(true, false), seen);
         }
+    }
+
+    @Test
+    void attackersCountOnlyInTheRoundsOfTheirAttack() {
+        Experiment defended = COMPLETE.consensus(new CoordinateMedian());
+        Experiment shrinking = defended.availability(a -> a.crash(5, 6, 7)); // three of six are too many
+        Attack attack = new Huge().by(0, 1, 2);
+        assertEquals("", said(shrinking.attack(3, attack.untilRound(5))));
+        says("among its 6 in round 5.", shrinking.attack(3, attack.untilRound(6)));
+        says("among its 6 in round 500.", shrinking.attack(3, attack.fromRound(500)));
+    }
+
+    /** It sends an integer in every round, and its model in every second one. */
+    record LateModel() implements Algorithm<LateModel.State> {
+        record State(NDArray models) implements Algorithm.State {}
+
+        @Override
+        public State init(NDArray X) {
+            return new State(X);
+        }
+
+        @Override
+        public State step(State state, Round round) {
+            NDArray X = state.models();
+            round.messages().named("age").received(new NDList(X.zerosLike().toType(DataType.INT32, false)));
+            return round.local().t() % 2 == 0
+                    ? state
+                    : new State(round.messages().named("model").mix(X));
+        }
+    }
+
+    @Test
+    void compressionHasAnEffectOnAModelThatIsFirstSentInALaterRound() {
+        assertEquals("", said(compressed(RING.algorithm(new LateModel()), new Quantized(8))));
+    }
+
+    record MeanOfOnePart() implements Consensus {
+        @Override
+        public NDList merge(NDList parts, NDArray weights) {
+            return new NDList(parts.singletonOrThrow().mul(weights).sum(new int[] {1}));
+        }
+    }
+
+    @Test
+    void aServersDefenceGetsOnePartAtATimeAlsoInTheChecksBeforeARun() {
+        for (Experiment plain : List.of(SERVER.algorithm(new FedNova(0.1)), SERVER.algorithm(new Scaffold(0.1))))
+            try (Run mean = plain.run(3);
+                    Run own = plain.consensus(new MeanOfOnePart()).run(3)) {
+                assertArrayEquals(mean.models()[0], own.models()[0], 1e-12);
+            }
     }
 
     /** Its error is 9 times what it compresses. */
