@@ -432,8 +432,41 @@ class Commands(LabCase):
         self.assert_knows_the_records_of("7711a0ec")
 
     @long
-    def test_exec_knows_the_records_of_a_cell_in_the_files_of_the_last_release(self):
-        self.assert_knows_the_records_of("0.5.0")
+    def test_exec_knows_the_records_of_a_cell_in_the_files_of_later_releases(self):
+        for release in "0.5.0", "0.6.0":
+            with self.subTest(release):
+                self.assert_knows_the_records_of(release)
+
+    @long
+    def test_exec_goes_on_with_the_named_messages_shift_and_loss_of_a_release(self):
+        stored = ROOT / "toolkit/core/src/test/resources/stored"
+        shutil.copytree(stored / "0.6.0/own-code", self.folder, dirs_exist_ok=True)
+        script = (stored / "scripts/0.6.0-cell.jsh").read_text("utf-8") + """
+            var gson = new com.google.gson.Gson();
+            for (String name : withOwnCode.keySet())
+                for (Run run : List.of(Run.resume(Path.of(name + ".run")).run(6), Run.from(Path.of(name + ".svg"))))
+                    System.out.println("ended " + gson.toJson(List.of(name, run.models(), run.history().last())));
+            System.out.println("computed " + sweepOf(withOwnCode).saveTo(Path.of("sweep.json")).run(2).computed());
+            System.out.println("computed " + sweepOf(withOwnCode).reuse(Path.of("published.csv")).run(2).computed());
+            withOwnCode.get("send-stale").checkpointEvery(3, "checkpoint.run").run(9).close();
+            System.out.println("revision " + grapevine.internal.stored.Corrections.REVISION + ".");
+        """
+        said = self.lab("exec", "-", typed=script)
+        self.assertNotIn("has changed", said)
+        self.assertEqual(["0"] * 2, re.findall(r"^computed (\d+)", said, re.MULTILINE), said)
+        noted = json.loads((stored / "0.6.0/noted.json").read_text("utf-8"))
+        self.assertIn("goes on from round 6" if f"revision {noted['revision']}." in said else "of another version of Grapevine. It is kept", said)
+        later = {run["name"]: run["later"] for run in map(json.loads, (self.folder / "expected.jsonl").read_text("utf-8").splitlines())}
+        found = [json.loads(line) for line in re.findall(r"^ended (.*)", said, re.MULTILINE)]
+        self.assertEqual(sorted([*later] * 2), [name for name, *_ in found], said)
+        for name, models, last in found:
+            counts, values = ("round", "messages", "bytes", "time"), later[name]["values"]
+            expected = [*noted[f"own-code/{name}"], [later[name][count] for count in counts], *values.values()]
+            actual = [*models, [last[count] for count in counts], *(last["values"][metric] for metric in values)]
+            self.assertEqual(list(map(len, expected)), list(map(len, actual)), name)
+            for row, other in zip(expected, actual):
+                for then, now in zip(row, other):
+                    self.assertAlmostEqual(then, now, delta=1e-5, msg=name)
 
     def assert_knows_the_records_of(self, release):
         stored = ROOT / "toolkit/core/src/test/resources/stored"

@@ -28,7 +28,7 @@ from nbgrader.utils import compute_checksum
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "wheel"))
 
 import made_up_class as made_up
-from effort import LONG
+from effort import LONG, load_tests, long  # noqa: F401
 from grapevine_kernel.grading import students, workspace
 from grapevine_kernel.grading.__main__ import main
 from grapevine_kernel.grading.archives import UniquePaths
@@ -715,9 +715,11 @@ class TeachersMarks(Course):
 class StoredClass(Course):
     """A class that a release graded; toolkit/core/src/test/resources/stored has the script."""
 
+    RELEASE = "0.5.0"
+
     def setUp(self):
         super().setUp()
-        shutil.copytree(STORED / "0.5.0/course", self.folder, dirs_exist_ok=True)
+        shutil.copytree(STORED / self.RELEASE / "course", self.folder, dirs_exist_ok=True)
         self.arguments = ["download.zip", ASSIGNMENT, "--worksheet", "worksheet.csv"]
 
     def assert_marks(self, *options):
@@ -734,7 +736,9 @@ class StoredClass(Course):
         self.assertEqual(4, len(self.executed))  # with the solution
 
     def test_a_mark_that_it_uploaded_can_be_changed(self):
-        shutil.copy("download-graded/upload/marks.csv", "worksheet.csv")
+        uploaded = {row["Identifier"]: row for row in read_table("download-graded/upload/marks.csv")}
+        rows = [row | uploaded.get(row["Identifier"], {}) for row in read_table("worksheet.csv")]
+        Path("worksheet.csv").write_bytes(table([list(rows[0]), *(list(row.values()) for row in rows)]))
         self.enter(self.column("id").index("1"), reason=2)
         self.assertNotIn("warning", self.grade())
         self.assertEqual({1: 6, 3: 5.5}, Moodle.imported_marks("download-graded/upload/marks.csv"))
@@ -755,6 +759,30 @@ class StoredClass(Course):
         self.hand_in(WRONG)
         self.grade()
         self.assertIn("Well seen!", Path("download-graded/earlier/Ada A_1/a-1.ipynb").read_text("utf-8"))
+
+
+@long
+class StoredClassOfSixthRelease(StoredClass):
+    RELEASE = "0.6.0"
+
+
+class StoredGroupsAndFolders(Course):
+    def test_a_groups_earlier_mark_is_replaced_only_for_the_member_who_never_had_the_later_one(self):
+        shutil.copytree(STORED / "0.6.0/groups", self.folder, dirs_exist_ok=True)
+        sheet = Path("worksheet.csv")
+        sheet.write_bytes(sheet.read_bytes().replace(b"5.00", b"4.00"))
+        self.assertRegex(self.grade(arguments=["download.zip", ASSIGNMENT, "--worksheet", sheet.name]), "another mark already.*: Ada A")
+        self.assertEqual({2: 5}, Moodle.imported_marks("download-graded/upload/marks.csv"))
+        self.assertEqual({"8": "", "3": "excused"}, dict(zip(self.column("id"), self.column("remark"))))
+        self.assertEqual([], self.executed)
+
+    def test_the_results_of_a_plain_folder_with_a_withheld_file_are_reused(self):
+        shutil.copytree(STORED / "0.6.0/folder", self.folder, dirs_exist_ok=True)
+        points = Path("download/graded/points.csv")
+        notes = self.column("notes", points)
+        self.grade(arguments=["download", "download/averaging.ipynb"])
+        self.assertEqual((["3.0", "3.0"], notes), (self.column("points", points), self.column("notes", points)))
+        self.assertEqual([], self.executed)
 
 
 class Worksheets(Course):

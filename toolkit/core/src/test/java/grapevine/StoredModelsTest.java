@@ -3,9 +3,11 @@ package grapevine;
 import static grapevine.fixtures.StoredFiles.FIFTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.SINCE_FOURTH;
+import static grapevine.fixtures.StoredFiles.SINCE_SIXTH;
 import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.noted;
+import static grapevine.fixtures.StoredFiles.sinceFifth;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -105,6 +107,14 @@ class StoredModelsTest {
     @ParameterizedTest
     @ValueSource(strings = {"case.arff", "dur.xlsx", "strcode.parquet"})
     void aModelReadsDeclaredTypesAsItDid(String table) throws IOException {
-        assertPredicts(FIFTH_RELEASE, "declared-" + table, file(FOURTH_RELEASE, "tables/data/" + table));
+        for (String release : sinceFifth())
+            assertPredicts(release, "declared-" + table, file(FOURTH_RELEASE, "tables/data/" + table));
+    }
+
+    @ParameterizedTest
+    @MethodSource(SINCE_SIXTH)
+    void aModelKeepsItsRuleForSummaryRows(String release) throws IOException {
+        for (String name : List.of("totals-by-name", "totals-by-numbers"))
+            assertPredicts(release, name, file(FIFTH_RELEASE, "tables/average.csv"));
     }
 }

@@ -42,30 +42,34 @@ class StoredOptionsTest {
     }
 
     static Stream<Arguments> groups() {
-        return Stream.concat(
-                of(
-                        FOURTH_RELEASE,
-                        "delay",
-                        "push-sum",
-                        "top-k",
-                        "quantized",
-                        "choco",
-                        "ties",
-                        "quantized-parts",
-                        "crash",
-                        "server",
-                        "langevin",
-                        "private"),
-                of(
-                        FIFTH_RELEASE,
-                        "staleness",
-                        "shares",
-                        "legacy",
-                        "corrected",
-                        "server",
-                        "ties",
-                        "langevin",
-                        "private"));
+        return Stream.of(
+                        of(
+                                FOURTH_RELEASE,
+                                "delay",
+                                "push-sum",
+                                "top-k",
+                                "quantized",
+                                "choco",
+                                "ties",
+                                "quantized-parts",
+                                "crash",
+                                "server",
+                                "langevin",
+                                "private"),
+                        StoredFiles.sinceFifth().stream()
+                                .flatMap(release -> of(
+                                        release,
+                                        "staleness",
+                                        "shares",
+                                        "legacy",
+                                        "corrected",
+                                        "server",
+                                        "ties",
+                                        "langevin",
+                                        "private")),
+                        StoredFiles.sinceSixth().stream()
+                                .flatMap(release -> of(release, "networks", "uploads", "learning")))
+                .flatMap(groups -> groups);
     }
 
     static Stream<Arguments> pictures() {

@@ -1,7 +1,7 @@
 package grapevine;
 
-import static grapevine.fixtures.StoredFiles.FIFTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
+import static grapevine.fixtures.StoredFiles.SINCE_FIFTH;
 import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
@@ -90,24 +90,26 @@ class StoredPicturesTest {
                 1e-4);
     }
 
-    @Test
-    void aPictureNamesThePlatformThatMadeIt() throws IOException {
+    @ParameterizedTest
+    @MethodSource(SINCE_FIFTH)
+    void aPictureNamesThePlatformThatMadeIt(String release) throws IOException {
         assertEquals(
-                noted(FIFTH_RELEASE, "platform", String.class),
-                Origin.from(Run.class, file(FIFTH_RELEASE, "run.svg")).platform());
+                noted(release, "platform", String.class),
+                Origin.from(Run.class, file(release, "run.svg")).platform());
     }
 
     /** Its runs and models are too large to keep here; they depend on the same names and sizes. */
-    @Test
+    @ParameterizedTest
+    @MethodSource(SINCE_FIFTH)
     @Tag("long")
-    void aPictureOfResNet20IsRepeatedWithTheSameNamedWeights() throws IOException {
-        try (Run run = Run.from(file(FIFTH_RELEASE, "res-net-20.svg"))) {
+    void aPictureOfResNet20IsRepeatedWithTheSameNamedWeights(String release) throws IOException {
+        try (Run run = Run.from(file(release, "res-net-20.svg"))) {
             assertNear(
-                    noted(FIFTH_RELEASE, "res-net-20.svg", Measurement.class),
+                    noted(release, "res-net-20.svg", Measurement.class),
                     run.history().last());
             Map<String, Integer> sizes = new TreeMap<>();
             run.model().weights().forEach((name, numbers) -> sizes.put(name, numbers.length));
-            assertEquals(noted(FIFTH_RELEASE).get("res-net-20.weights"), new Gson().toJsonTree(sizes));
+            assertEquals(noted(release).get("res-net-20.weights"), new Gson().toJsonTree(sizes));
         }
     }
 }

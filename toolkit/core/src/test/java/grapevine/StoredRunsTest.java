@@ -1,11 +1,12 @@
 package grapevine;
 
 import static grapevine.fixtures.Refusals.refusal;
-import static grapevine.fixtures.StoredFiles.FIFTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.FORMAT_3;
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
 import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
+import static grapevine.fixtures.StoredFiles.SINCE_FIFTH;
 import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
+import static grapevine.fixtures.StoredFiles.SIXTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.later;
@@ -82,6 +83,7 @@ class StoredRunsTest {
     static Stream<Arguments> storedRuns() throws IOException {
         List<Arguments> runs = new ArrayList<>();
         for (String release : StoredFiles.RELEASES) {
+            if (release.equals(SIXTH_RELEASE) && !TestSize.LONG) break; // StoredOptionsTest has a sample
             Set<Object> earlier = runs.stream().map(run -> run.get()[0]).collect(Collectors.toSet());
             for (StoredFiles.Expected expected : StoredFiles.expected(release))
                 if (since(FORMAT_3).contains(release) || !earlier.contains(expected.name()))
@@ -241,12 +243,13 @@ class StoredRunsTest {
         }
     }
 
-    @Test
-    void aStoredHistoryLeavesCrashedClientsOutOfItsMeans() throws IOException {
-        try (Run run = Run.resume(file(FIFTH_RELEASE, "crash-sgd.run"))) {
+    @ParameterizedTest
+    @MethodSource(SINCE_FIFTH)
+    void aStoredHistoryLeavesCrashedClientsOutOfItsMeans(String release) throws IOException {
+        try (Run run = Run.resume(file(release, "crash-sgd.run"))) {
             assertEquals(List.of(1), run.history().last().crashed().clients());
             assertArrayEquals(
-                    noted(FIFTH_RELEASE, "crash-sgd.losses", double[].class),
+                    noted(release, "crash-sgd.losses", double[].class),
                     run.history().rows().stream()
                             .mapToDouble(row -> row.mean("loss"))
                             .toArray());

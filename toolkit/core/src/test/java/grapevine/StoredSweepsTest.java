@@ -1,9 +1,10 @@
 package grapevine;
 
-import static grapevine.fixtures.StoredFiles.FIFTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
 import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
+import static grapevine.fixtures.StoredFiles.SINCE_FIFTH;
 import static grapevine.fixtures.StoredFiles.SINCE_FOURTH;
+import static grapevine.fixtures.StoredFiles.SINCE_SIXTH;
 import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
 import static grapevine.fixtures.StoredFiles.assertNear;
@@ -29,6 +30,7 @@ import grapevine.data.LibSvm;
 import grapevine.data.Showers;
 import grapevine.fixtures.StoredFiles;
 import grapevine.graph.Topology;
+import grapevine.internal.stored.Corrections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,12 +41,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Saved and published sweeps, job files, judgements and scorecards that releases wrote. */
 class StoredSweepsTest {
@@ -268,14 +270,15 @@ class StoredSweepsTest {
         }
     }
 
-    @Test
-    void aClaimRepeatsTheWarningOfItsSavedRuns() throws IOException {
-        Path saved = copy(FIFTH_RELEASE, "warned.json");
+    @ParameterizedTest
+    @MethodSource(SINCE_FIFTH)
+    void aClaimRepeatsTheWarningOfItsSavedRuns(String release) throws IOException {
+        Path saved = copy(release, "warned.json");
         Claim claim = claim(RING, RING.gossipSgd(1e4)).untuned().saveTo(saved);
         Matcher stored = Pattern.compile("The loss has exploded[^\"]+").matcher(Files.readString(saved));
         String notes = notes(claim::run);
         assertTrue(stored.results().anyMatch(warning -> notes.contains(warning.group())), notes);
-        assertEquals(-1, Files.mismatch(saved, file(FIFTH_RELEASE, "warned.json")));
+        assertEquals(-1, Files.mismatch(saved, file(release, "warned.json")));
     }
 
     private static Claim claim(Experiment plain, Experiment momentum) {
@@ -323,7 +326,55 @@ class StoredSweepsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE})
+    @MethodSource(SINCE_SIXTH)
+    void aKilledSweepKeepsTheRunsOfItsFileAndOfItsJournal(String release) throws IOException {
+        Sweep sweep = once(StoredCheckpointsTest.EXACT).seeds(1, 2, 3);
+        Results results =
+                sweep.saveTo(copy(release, "killed").resolve("sweep.json")).run(2);
+        assertEquals(1, results.computed());
+        assertArrayEquals(sweep.run(2).values("", "it", "error"), results.values("", "it", "error"));
+    }
+
+    @ParameterizedTest
+    @MethodSource(SINCE_SIXTH)
+    void judgementsAndNumbersAreCalledOldOnlyAfterACorrection(String release) throws IOException {
+        boolean old = noted(release, "revision", Integer.class) < Corrections.REVISION;
+        Reproduction paper = new Reproduction(copy(release, "paper"), Scale.NOTEBOOK);
+        for (String said : List.of(
+                notes(() -> Judgement.from(file(release, "judgement.json"))),
+                notes(() -> paper.numbers("pixels", () -> new double[0][]))))
+            assertEquals(old, said.contains("results of an earlier Grapevine"), said);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource(SINCE_SIXTH)
+    void aSweepWithMeasuredNetworksAndCompressedUploadsIsReused(String release) throws IOException {
+        Sweep sweep = once(RING);
+        for (String name : noted(release, "options.jobs", String[].class))
+            try (Run run = Run.resume(file(release, name + ".run"))) {
+                Experiment experiment = run.experiment();
+                sweep = sweep.setting(name, e -> experiment);
+            }
+        assertEquals(0, sweep.saveTo(copy(release, "options.json")).run(2).computed());
+        assertEquals(0, sweep.reuse(file(release, "options.csv")).run(2).computed());
+        assertAnswered(release, "options.jobs", sweep);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource(SINCE_SIXTH)
+    void jobsWithSuchOptionsOrNamedMessagesGetTheAnswersThatTheirReleaseGave(String release) throws IOException {
+        for (String name : List.of("options.jobs", "named-messages.jobs"))
+            checkJobs(release, name, noted(release, name, String[].class).length);
+    }
+
+    static Stream<String> releasesWithFaults() {
+        return Stream.concat(Stream.of(FOURTH_RELEASE), StoredFiles.sinceFifth().stream());
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithFaults")
     void aSweepWithFaultsIsReusedAndItsPictureIsRepeated(String release) throws IOException {
         Sweep sweep = Sweep.of(RING.data(new Showers(40, 20, 1)))
                 .setting("delay", e -> e.channel(c -> c.delay(1)))

@@ -1,4 +1,7 @@
-"""Grades three made-up students, and marks them as a teacher does: grading.py LAB FOLDER. It needs only Python's own library."""
+"""Grades three made-up students, and marks them as a teacher does: grading.py LAB FOLDER [groups|folder].
+
+It needs only Python's own library. Groups and a plain folder are for releases from 0.6.0 on.
+"""
 
 import csv
 import json
@@ -51,17 +54,57 @@ def grade():
     subprocess.run([lab, "grade", "download.zip", ASSIGNMENT, "--worksheet", "worksheet.csv"], cwd=course, check=True)
 
 
-(course / ASSIGNMENT).parent.mkdir(parents=True)
-(course / ASSIGNMENT).write_text(notebook(solution(RIGHT), solution('"a plot"'), "It shrinks by a factor."), "utf-8")
-with zipfile.ZipFile(course / "download.zip", "w", zipfile.ZIP_DEFLATED) as download:
-    for number, (name, answer) in enumerate(ANSWERS.items(), 1):
-        download.writestr(f"{name}_{number}_assignsubmission_file/a.ipynb", notebook(answer, '"my plot"', f"{name} sees it fall."))
-header = ["Identifier", "Full name", "Status", "Grade", "Maximum grade", "Last modified (grade)"]
-write_table(course / "worksheet.csv", [header, *([f"Participant {n}", name, "", "", "6.00", "-"] for n, name in enumerate(ANSWERS, 1))])
+def write_assignment(path):
+    path.parent.mkdir(parents=True)
+    path.write_text(notebook(solution(RIGHT), solution('"a plot"'), "It shrinks by a factor."), "utf-8")
 
-grade()
-enter("1", plot=1, reason=1.5, remark="très bien")
-enter("2", plot=0, reason=1, **{"four-clients": 0.5})
-grade()
-enter("3", plot=0.5, reason=2)  # only the table has these marks
-(course / "download-graded/.saved/lock").unlink()
+
+def hand_in(answers, first_number):
+    write_assignment(course / ASSIGNMENT)
+    with zipfile.ZipFile(course / "download.zip", "w", zipfile.ZIP_DEFLATED) as download:
+        for number, (name, answer) in enumerate(answers.items(), first_number):
+            download.writestr(f"{name}_{number}_assignsubmission_file/a.ipynb", notebook(answer, '"my plot"', f"{name} sees it fall."))
+
+
+def students():
+    hand_in(ANSWERS, 1)
+    header = ["Identifier", "Full name", "Status", "Grade", "Maximum grade", "Last modified (grade)"]
+    write_table(course / "worksheet.csv", [header, *([f"Participant {n}", name, "", "", "6.00", "-"] for n, name in enumerate(ANSWERS, 1))])
+    grade()
+    enter("1", plot=1, reason=1.5, remark="très bien")
+    enter("2", plot=0, reason=1, **{"four-clients": 0.5})
+    grade()
+    enter("3", plot=0.5, reason=2)  # only the table has these marks
+
+
+def grade_groups(*shown):
+    """With these marks on the platform."""
+    header = ["Identifier", "Full name", "Status", "Group", "Grade", "Maximum grade", "Last modified (grade)"]
+    members = enumerate(zip(ANSWERS, ["Blue", "Blue", "Red"], shown), 1)
+    write_table(course / "worksheet.csv", [header, *([f"Participant {n}", name, "", group, mark, "6.00", "-"] for n, (name, group, mark) in members)])
+    grade()
+
+
+def groups():
+    """Blue's mark goes from 4 to 5, which reaches only its first member. Red hands nothing in, and its member gets a remark."""
+    hand_in({"Blue": RIGHT}, 8)
+    grade_groups("", "", "")
+    enter("8", plot=0, reason=1)
+    enter("3", remark="excused")
+    grade_groups("", "", "")
+    enter("8", plot=1)
+    grade_groups("4.00", "4.00", "")
+    grade_groups("5.00", "4.00", "")
+
+
+def folder():
+    """The assignment lies among the submissions, beside a file that could be anybody's."""
+    write_assignment(course / "download/averaging.ipynb")
+    (course / "download/notes.txt").write_text("anybody's\n", "utf-8")
+    for name in "Ada A", "Cy C":
+        (course / f"download/{name}.ipynb").write_text(notebook(ANSWERS[name], '"my plot"', f"{name} sees it fall."), "utf-8")
+    subprocess.run([lab, "grade", "download", "download/averaging.ipynb"], cwd=course, check=True)
+
+
+{(): students, ("groups",): groups, ("folder",): folder}[tuple(sys.argv[3:])]()
+next(course.glob("**/.saved/lock")).unlink()

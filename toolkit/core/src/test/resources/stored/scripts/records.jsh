@@ -36,5 +36,6 @@ for (String root : List.of("Setup", "Parcel$Made", "Origin", "SavedRuns$Line", "
         "inference.internal.ModelDescription", "studies.ScoreLedger$Entry", "ClaimJob", "studies.DiffusionExperts$Description", "studies.GbrlPolicy$Description",
         "peers.internal.run.PlanFile$Contents", "peers.internal.run.PeerLoop$Owner"))
     note(shipped.stream().filter(type -> storedNames.get(type).equals("grapevine." + root)).findFirst().orElseThrow());
+shipped.stream().filter(type -> storedNames.get(type).equals("grapevine.JudgementFile$Header")).forEach(type -> note(type)); // from 0.6.0 on
 Files.write(out.resolve("records.txt"), shapes);
 end();

@@ -25,18 +25,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans, throwaway keys and checkpoints that a release wrote; toolkit/core/src/test/resources/stored has the script. */
 @Timeout(300)
 class StoredPeersTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
-    private static final String FOURTH_RELEASE = "7711a0ec", FIFTH_RELEASE = "0.5.0";
+    private static final String FOURTH_RELEASE = "7711a0ec", FIFTH_RELEASE = "0.5.0", SIXTH_RELEASE = "0.6.0";
     private static final List<String> SITES = List.of("north", "south");
 
     /** A checkpoint belongs to its plan's fingerprint, which covers the ports. So these cannot be chosen freely. */
@@ -51,6 +51,10 @@ class StoredPeersTest {
     /** How a site ended in the release. */
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
     private record Ending(double[] model, List<Measurement> history) {}
+
+    static List<String> sinceFifth() {
+        return "yes".equals(System.getenv("LAB_LONG")) ? List.of(FIFTH_RELEASE, SIXTH_RELEASE) : List.of(FIFTH_RELEASE);
+    }
 
     private static Path file(String release, String name) {
         return STORED.resolve(release).resolve(name);
@@ -69,7 +73,7 @@ class StoredPeersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE})
+    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE, SIXTH_RELEASE})
     void aKeyFindsItsSiteInPlansThatKeepTheirFingerprints(String release) throws IOException {
         for (int i = 0; i < SITES.size(); i++) {
             Path key = copyKey(release, SITES.get(i));
@@ -118,7 +122,25 @@ class StoredPeersTest {
         "0.5.0, private, killed, 3",
         "0.5.0, private, finished, 5",
         "0.5.0/upgraded, table, stopped, 4",
-        "0.5.0/upgraded, private, stopped, 4"
+        "0.5.0/upgraded, private, stopped, 4",
+        "0.6.0, table, new, 0",
+        "0.6.0, table, stopped, 3",
+        "0.6.0, code, new, 0",
+        "0.6.0, code, stopped, 3",
+        "0.6.0, required, new, 0",
+        "0.6.0, required, stopped, 3",
+        "0.6.0, private, new, 0",
+        "0.6.0, private, stopped, 3",
+        "0.6.0, required, behind, 2",
+        "0.6.0, private, killed, 3",
+        "0.6.0, private, deleted, 0",
+        "0.6.0, private, finished, 5",
+        "0.6.0/upgraded, table, stopped, 4",
+        "0.6.0/upgraded, private, stopped, 4",
+        "0.6.0/upgraded-0.5.0, table, stopped, 4",
+        "0.6.0/upgraded-0.5.0, private, stopped, 4",
+        "0.6.0/own-code, code, new, 0",
+        "0.6.0/own-code, code, stopped, 3"
     })
     void sitesOfLaterReleasesEndAsTheyDidThere(String release, String plan, String state, int storedRows)
             throws Exception {
@@ -140,20 +162,22 @@ class StoredPeersTest {
                             .preview());
     }
 
-    @Test
-    void finishedSitesRememberWhoSkippedRounds() throws Exception {
-        for (PeerRun run : assertEndsAsNoted(FIFTH_RELEASE, "table", "skipped", Integer.MAX_VALUE)) {
+    @ParameterizedTest
+    @MethodSource("sinceFifth")
+    void finishedSitesRememberWhoSkippedRounds(String release) throws Exception {
+        for (PeerRun run : assertEndsAsNoted(release, "table", "skipped", Integer.MAX_VALUE)) {
             assertFalse(run.complete());
             assertTrue(run.toString().contains("south skipped 3 rounds from round 4 to 6"), run.toString());
         }
     }
 
-    @Test
-    void aPlanKeepsItsOutboundSiteAndRequiresAllSites() throws IOException {
-        Peer south = Peers.join(file(FIFTH_RELEASE, "required.plan"), copyKey(FIFTH_RELEASE, "south"));
+    @ParameterizedTest
+    @MethodSource("sinceFifth")
+    void aPlanKeepsItsOutboundSiteAndRequiresAllSites(String release) throws IOException {
+        Peer south = Peers.join(file(release, "required.plan"), copyKey(release, "south"));
         assertTrue(
                 south.toString()
-                        .contains(noted(FIFTH_RELEASE, "required.plan", String.class)
+                        .contains(noted(release, "required.plan", String.class)
                                 + ", which has 12 rounds and requires all sites."),
                 south.toString());
         assertThrows(IllegalArgumentException.class, () -> south.listen("127.0.0.1"));
@@ -162,11 +186,13 @@ class StoredPeersTest {
     @ParameterizedTest
     @CsvSource({"north, what this key has sent without DpSgd", "all-peers, for the examples of every peer"})
     void aModelKeepsItsEpsilonAndWhatThatCovers(String name, String covers) throws IOException {
-        TrainedModel model = TrainedModel.load(file(FIFTH_RELEASE, name + ".safetensors"));
-        assertEquals(
-                noted(FIFTH_RELEASE, name + ".epsilon", Double.class),
-                model.epsilon().orElseThrow());
-        assertTrue(model.toString().contains(covers), model.toString());
+        for (String release : sinceFifth()) {
+            TrainedModel model = TrainedModel.load(file(release, name + ".safetensors"));
+            assertEquals(
+                    noted(release, name + ".epsilon", Double.class),
+                    model.epsilon().orElseThrow());
+            assertTrue(model.toString().contains(covers), model.toString());
+        }
     }
 
     private void assertComplete(String release, String plan, String state, int storedRows) throws Exception {
@@ -217,7 +243,7 @@ class StoredPeersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE})
+    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE, SIXTH_RELEASE})
     void theModelOfASitePredictsWhatItDid(String release) throws IOException {
         double[][] expected = noted(release, "north.safetensors", double[][].class);
         double[][] actual = TrainedModel.load(file(release, "north.safetensors"))
