@@ -62,6 +62,14 @@ final class Errors {
                 .findFirst();
     }
 
+    /** The compiler crashes on some typos instead of reporting them. */
+    Failure compilerCrash(Piece piece, InternalError crash) {
+        String message = "the compiler failed on the code from here on; look for a typo, such as a stray bracket";
+        List<String> lines = compileError(piece, Pieces.skipBlank(piece.source(), 0), 1, message);
+        lines.add(crash.toString());
+        return new Failure("CompileError", message, lines);
+    }
+
     private static List<String> compileError(Piece piece, int start, int length, String message) {
         List<String> lines = new ArrayList<>(List.of(Failure.bold("Compile error") + " in " + piece.at(start)));
         lines.addAll(underlined(piece, start, length));

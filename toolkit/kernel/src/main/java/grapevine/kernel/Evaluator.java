@@ -239,7 +239,12 @@ final class Evaluator {
         }
         Display.begin();
         classFiles.tidy();
-        List<SnippetEvent> events = declarations.eval(piece);
+        List<SnippetEvent> events;
+        try {
+            events = declarations.eval(piece);
+        } catch (InternalError crash) { // JShell wraps the compiler's; what a cell throws comes as an event
+            return Optional.of(errors.compilerCrash(piece, crash));
+        }
         Object value = control.takeValue();
         Optional<Failure> failure = accept(piece, events, declared).or(() -> errors.openComment(piece));
         declarations.settle(piece);

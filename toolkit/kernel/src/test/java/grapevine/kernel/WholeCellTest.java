@@ -173,6 +173,14 @@ class WholeCellTest {
     }
 
     @Test
+    void aTypoThatCrashesTheCompilerIsACompileErrorInItsLine() {
+        String said = notebook.failure("int n = 7;\nabstract cla)ss A { abstract void f(); static {} }\n;int last = 1;")
+                .plain();
+        assertEquals("Compile error in cell 1, line 2", said.lines().findFirst().orElseThrow(), said);
+        assertEquals(8, notebook.value("n + 1"));
+    }
+
+    @Test
     void codeFromAStrayBraceOnIsOnePiece() {
         assertEquals(List.of(RULE, "}} int a = 1;"), pieces(RULE + "}} int a = 1;"));
     }
