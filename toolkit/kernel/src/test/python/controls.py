@@ -9,6 +9,7 @@ import time
 from effort import long
 
 PICTURE = "document.querySelector('.grapevine-animation svg')"
+STILL = ".jp-OutputArea img[src^='data:image/png']"
 SAYS = f"({PICTURE}?.ariaLabel ?? '')"
 ROUND = rf"Number({SAYS}.match(/Round (\d+)/)?.[1])"
 ACCURACY = rf"Number({SAYS}.match(/accuracy ([\d.]+)/)?.[1])"
@@ -167,7 +168,7 @@ class ControlTests:
         self.press("Step")
         self.page.get_by_role("alert").filter(has_text="Mine changed after play()").wait_for()
         self.page.evaluate("window.jupyterapp.shell.currentWidget.sessionContext.restartKernel()")
-        self.page.locator(".jp-OutputArea .jp-RenderedImage img").wait_for()
+        self.page.locator(STILL).wait_for()
         self.assertFalse(self.page.get_by_role("button", name="Step", exact=True).is_visible())
         self.picture("playground-restarted")
 
@@ -202,7 +203,7 @@ class ControlTests:
         self.saved_outputs()
         self.end_kernel()
         self.page.reload()
-        self.page.locator(".jp-OutputArea .jp-RenderedImage img").wait_for()
+        self.page.locator(STILL).wait_for()
         self.page.wait_for_selector(f"pre:has-text('.run({played});')")
         time.sleep(5)  # in which JupyterLab gives up looking for the widgets
         self.assertNotRegex(self.page.inner_text(".jp-Notebook"), "Error displaying|Loading widget")
