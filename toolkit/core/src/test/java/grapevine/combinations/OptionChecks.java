@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Run;
+import grapevine.algorithms.Bristle;
 import grapevine.algorithms.JustOneByte;
 import grapevine.algorithms.LocalOnly;
 import grapevine.algorithms.ParallelSgd;
 import grapevine.algorithms.PushSum;
 import grapevine.consensus.CentredClipping;
 import grapevine.core.Metric;
+import grapevine.core.OnUpdates;
 import grapevine.core.Records;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.OnePeerExponential;
@@ -55,6 +57,13 @@ final class OptionChecks {
                 && c.value("consensus") instanceof CentredClipping
                 && List.of("localSteps", "schedule").contains(option.name())) // longer updates are clipped to the same
         return effect(c.without(other -> other.name().equals("consensus")), option);
+        boolean onUpdates = option.name().equals("compress") || option.value() instanceof OnUpdates;
+        // Without gradients, all updates to a server are 0.
+        if (onUpdates && c.served() && c.problem() == Problem.MEAN)
+            return effect(Records.with(c, "problem", Problem.PARABOLAS), option);
+        // Bristle rightly gives the weight 0 to a last layer that was forged behind other hidden layers.
+        if (c.algorithm() instanceof Bristle && option.name().equals("attack") && c.has("differentStarts"))
+            return effect(c.without(other -> other.name().equals("differentStarts")), option);
         if (namesTheDefault(c, option)) return "names the default";
         assertTrue(
                 LongStream.range(0, 8).anyMatch(seed -> showsLater(Records.with(c, "seed", c.seed() + seed), option)),
