@@ -132,7 +132,7 @@ final class Broadcast {
         NDList merged = merged(parts, rules);
         boolean fromBeforeFork = shares != null && !shares.isEmpty() && rules.route() == Route.MODELS;
         if (fromBeforeFork) merged = withArrivedShares(merged);
-        ended(givesModels(rules) ? merged : new NDList());
+        ended(givesModels(rules) ? merged : new NDList(), rules.treatsOwnRowLikeOthers());
         return merged;
     }
 
@@ -141,8 +141,8 @@ final class Broadcast {
         return rules.how() == null || !rules.how().relative();
     }
 
-    private NDList ended(NDList results) {
-        if (exchange.references != null) exchange.references.ended(last(), lastSent, results);
+    private NDList ended(NDList results, boolean oneAnswer) {
+        if (exchange.references != null) exchange.references.ended(last(), lastSent, results, oneAnswer);
         return results;
     }
 
@@ -191,7 +191,7 @@ final class Broadcast {
                     rules.kind(part) == MessageKind.COUNTER
                             ? arrival.links().average(arrival.received().get(part))
                             : defended(arrival, part, seeded(rules.how()), centres.apply(part)));
-        return ended(merged);
+        return ended(merged, true);
     }
 
     /** The same when nothing is sent, so that a defence is always called in the same way. */
@@ -265,7 +265,7 @@ final class Broadcast {
             return AddressedMessages.emptyInboxes((int) parts.head().size(0));
         NDList sent = send(parts, rules, false);
         Arrival arrival = receive(sent, rules, false);
-        ended(new NDList());
+        ended(new NDList(), false);
         if (arrival == null) return AddressedMessages.emptyInboxes(clients.length);
         List<List<Message>> inboxes = arrival.links().received(arrival.received(), arrival.damaged());
         for (int part = 0; part < parts.size(); part++) {

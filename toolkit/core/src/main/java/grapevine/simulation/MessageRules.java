@@ -100,6 +100,11 @@ record MessageRules(Plan plan, List<MessageKind> kinds, Consensus how) {
         return how == null || how.averages();
     }
 
+    /** Whether all clients of a server get the same result. */
+    boolean treatsOwnRowLikeOthers() {
+        return linear() || how.promises().contains(Promise.OWN_LIKE_OTHERS);
+    }
+
     /** Only a weighted sum can add up shares. A server answers at once, so nothing is in transit there. */
     Route route() {
         if (!kinds.contains(MessageKind.SHARES)

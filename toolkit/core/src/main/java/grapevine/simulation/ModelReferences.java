@@ -13,6 +13,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -119,8 +120,12 @@ final class ModelReferences {
         return NDArrays.concat(rows);
     }
 
-    /** Keeps what the last call of {@link #of} led to: its results, or what it sent if the algorithm merges itself. */
-    void ended(MessageId id, NDList sent, NDList results) {
+    /**
+     * Keeps what the last call of {@link #of} led to: its results, or what it sent if the algorithm merges itself.
+     *
+     * @param oneAnswer whether a server gives all clients the same result
+     */
+    void ended(MessageId id, NDList sent, NDList results, boolean oneAnswer) {
         copied.clear();
         unknown.clear();
         for (int part = 0; part < sent.size(); part++) {
@@ -128,8 +133,18 @@ final class ModelReferences {
             NDArray last = Fusion.read((mixed ? results : sent).get(part));
             if (mixed && part == 0 && fits(last, start))
                 merged = Rows.copies(new NDList(last), start.getManager()).head();
-            if (toKeep.get(part)) keep(id, part, last, mixed && plan.served());
+            if (!toKeep.get(part)) continue;
+            if (mixed && plan.served() && !oneAnswer) keepEachAnswer(id, part, last);
+            else keep(id, part, last, mixed && plan.served());
         }
+    }
+
+    /** Those who sent nothing get an answer too, unless nobody did. One for all may be left from before a fork. */
+    private void keepEachAnswer(MessageId id, int part, NDArray rows) {
+        if (Arrays.stream(exchange.clients).noneMatch(exchange.present())) return;
+        exchange.store.queue(id.key(Use.REFERENCE, MessageId.ALL, part), List.of());
+        for (int row = 0; row < exchange.clients.length; row++)
+            exchange.store.put(id.key(Use.REFERENCE, exchange.clients[row], part), new NDList(rows.get(Rows.at(row))));
     }
 
     private void keep(MessageId id, int part, NDArray rows, boolean oneForAll) {

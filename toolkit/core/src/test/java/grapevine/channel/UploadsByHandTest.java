@@ -16,6 +16,7 @@ import grapevine.Run;
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.FedNova;
 import grapevine.algorithms.GossipSgd;
+import grapevine.algorithms.Monna;
 import grapevine.algorithms.ParallelSgd;
 import grapevine.algorithms.PushSum;
 import grapevine.algorithms.Scaffold;
@@ -67,6 +68,15 @@ class UploadsByHandTest {
                 .algorithm(new GossipSgd(1).order(GossipSgd.Order.COMBINE_THEN_ADAPT));
         assertArrayEquals(x(0, 0, 4), e.run(2).received(0, 0)[0]);
         assertArrayEquals(x(1, 1, 4), e.run(3).received(0, 0)[0]); // (0, 0, 8) + Q(0, 1, -4)
+    }
+
+    /** Each client averages with its nearest, so the last gets (0, 20, 24), and the others (0, 0, 6). */
+    @Test
+    void clientsThatGetDifferentAnswersHaveDifferentReferences() {
+        Experiment e = around(x(0, 0, 4), x(0, 0, 8), x(0, 40, 40))
+                .channel(c -> c.compress(new Quantized(1)))
+                .algorithm(new Monna(1, 0, 1));
+        assertArrayEquals(x(0, 40, 44), e.run(2).received(2, 2)[0]); // (0, 20, 24) + Q(0, 20, 16)
     }
 
     /** Of (4, 1), the 1 stays behind. The next update (0, 1) makes it 2, and the third is (0, -1). */
