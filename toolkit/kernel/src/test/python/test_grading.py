@@ -331,7 +331,8 @@ class GradeFolderTest(unittest.TestCase):
         read = 'Files.readString(Path.of("{}")).length()'.format
         answers = {"a": f"{read('above.txt')};\nint a() {{ return 2; }}", "b": f"int b() throws Exception {{ return {read('inside.txt')}; }}"}
         answers.update(c="int c() { return 2; }\nint harmless = 1 / 0;", d=STUB)
-        cells = [cell for n in answers for cell in (labelled(n, STUB, solution=True), graded(f"{n}1", f"{n}()"), graded(f"{n}2", f"{n}()"))]
+        solved = "// BEGIN SOLUTION\nint {}() {{ return 2; }}\n// END SOLUTION".format
+        cells = [cell for n in answers for cell in (labelled(n, solved(n), solution=True), graded(f"{n}1", f"{n}()"), graded(f"{n}2", f"{n}()"))]
         self.write("a.ipynb", *(labelled(name, code) for name, code in answers.items()))
         (grade,) = grade_folder(self.folder, self.write("assignment.ipynb", *cells))
         causes = ["exception: a (NoSuchFileException: above.txt)", "exception: b1 (NoSuchFileException: inside.txt)"]
