@@ -439,6 +439,8 @@ final class Cell implements LatexTable.Entry {
 
     /** The difference from another cell, such as {@code +0.042 (0.011 to 0.073)}; empty if a run is missing. */
     String against(Cell other, String metric) {
+        if (!failures.isEmpty()) return outcome;
+        if (!other.failures.isEmpty()) return "baseline " + other.outcome;
         double[] own = scores(metric), others = other.scores(metric);
         if (own.length == 0 || others.length == 0) return "";
         return ConfidenceInterval.paired(own, others).format(3);

@@ -240,4 +240,14 @@ class ResultsTest {
         results.csv(csv);
         assertEquals(13, Files.readAllLines(csv).size());
     }
+
+    @Test
+    void aDifferenceSaysWhichSideDiverged() {
+        Results some = Sweep.of(StoredCheckpointsTest.EXACT)
+                .algorithm("calm", e -> e)
+                .algorithm("wild", e -> e.gossipSgd(1e200))
+                .run(5);
+        assertEquals("diverged", some.against("calm").get(0, 0));
+        assertEquals("baseline diverged", some.against("wild").get(0, 0));
+    }
 }
