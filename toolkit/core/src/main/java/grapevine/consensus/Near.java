@@ -3,6 +3,7 @@ package grapevine.consensus;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
+import grapevine.core.internal.TooFewRowsException;
 import grapevine.machine.internal.rows.FloatRows;
 import grapevine.machine.internal.rows.GroupSums;
 import grapevine.machine.internal.rows.SortedColumns;
@@ -80,7 +81,7 @@ final class Near {
     /** Rejects too few rows to outvote the attackers. */
     static void check(String operator, int rows, long outvoted) {
         if (rows <= outvoted)
-            throw new IllegalArgumentException(operator + " needs more than " + outvoted + " rows to merge, got " + rows
+            throw new TooFewRowsException(operator + " needs more than " + outvoted + " rows to merge, got " + rows
                     + "; a client merges its own row and one per neighbour");
     }
 }

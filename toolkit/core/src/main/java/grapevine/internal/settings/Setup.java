@@ -17,6 +17,7 @@ import grapevine.core.ScheduledAttack;
 import grapevine.core.Subject;
 import grapevine.core.Task;
 import grapevine.core.internal.Contexts;
+import grapevine.core.internal.TooFewRowsException;
 import grapevine.data.ByClient;
 import grapevine.data.HeldOut;
 import grapevine.data.IndexPartition;
@@ -397,12 +398,24 @@ public record Setup(
     private void checkRound(Mixing all, int round) {
         MixingMatrix W = all.at(streams(), round, 0);
         try {
-            algorithm.check(W);
+            checkWithAbsences(W, all, round);
         } catch (IllegalArgumentException asModels) {
             if (served() || channel.legacy()) throw asModels;
-            algorithm.check(ShareWeights.of(
-                    Records.with(all, "availability", new Availability()).at(streams(), round, 0), W));
+            algorithm.check(ShareWeights.of(withoutAbsences(all, round), W));
         }
+    }
+
+    /** A defence merges fewer rows while clients are away. */
+    private void checkWithAbsences(MixingMatrix W, Mixing all, int round) {
+        try {
+            algorithm.check(W);
+        } catch (TooFewRowsException whileAway) {
+            algorithm.check(withoutAbsences(all, round));
+        }
+    }
+
+    private MixingMatrix withoutAbsences(Mixing all, int round) {
+        return Records.with(all, "availability", new Availability()).at(streams(), round, 0);
     }
 
     /** Rejects weights that suit only shares, if the algorithm mixes something else. */
@@ -415,7 +428,7 @@ public record Setup(
                 channel.staleness() == 0 || all.usual().rowsSumToOne(),
                 "staleness(rounds) needs shares on weights whose rows do not sum to 1, got the models of "
                         + Text.name(algorithm.getClass()) + "; call messages().mix(A, MessageKind.SHARES)");
-        roundsWithChurn().forEach(t -> algorithm.check(all.at(streams(), t, 0)));
+        roundsWithChurn().forEach(t -> checkWithAbsences(all.at(streams(), t, 0), all, t));
     }
 
     private static void refuse(String needs, String got) {

@@ -38,6 +38,8 @@ import grapevine.core.Attack;
 import grapevine.core.Compression;
 import grapevine.core.Consensus;
 import grapevine.core.Round;
+import grapevine.graph.RandomEdges;
+import grapevine.graph.RandomRegular;
 import grapevine.graph.Topology;
 import grapevine.tasks.Quadratic;
 import java.util.Arrays;
@@ -160,6 +162,21 @@ class PreconditionWarningsTest {
         assertEquals("", said(shrinking.attack(3, attack.untilRound(5))));
         says("among its 6 in round 5.", shrinking.attack(3, attack.untilRound(6)));
         says("among its 6 in round 500.", shrinking.attack(3, attack.fromRound(500)));
+    }
+
+    /** Without momentum, MoNNA is gossip SGD with its defence. */
+    @Test
+    void aDefenceInsideAnAlgorithmNeedsEnoughRowsOnlyWithoutAbsences() {
+        Experiment churning = COMPLETE.availability(a -> a.churn(0.3)),
+                monna = churning.algorithm(new Monna(0.1, 0, 1));
+        try (Run inside = monna.run(5);
+                Run beside = churning.gossipSgd(0.1)
+                        .consensus(new NearestNeighbours(1))
+                        .run(5)) {
+            for (int i = 0; i < 8; i++) assertArrayEquals(beside.models()[i], inside.models()[i], 1e-12);
+        }
+        assertEquals("", said(monna.graphs(new RandomRegular(4))));
+        assertThrows(IllegalArgumentException.class, () -> said(monna.graphs(new RandomEdges(0.1))));
     }
 
     /** It sends an integer in every round, and its model in every second one. */
