@@ -118,14 +118,8 @@ public final class Verifier {
         return true;
     }
 
-    /** A model that is named by its checksum is not fetched on first use, so that is done here. */
     private static Recomputation recompute(SavedResult result, double whole) {
-        try {
-            return result.recompute(whole, 0);
-        } catch (RuntimeException failure) {
-            MissingDownload.in(failure).orElseThrow(() -> failure).download();
-            return result.recompute(whole, 0);
-        }
+        return MissingDownload.retryAfterDownload(() -> result.recompute(whole, 0));
     }
 
     private Recomputation limited(Callable<Recomputation> work, double seconds)

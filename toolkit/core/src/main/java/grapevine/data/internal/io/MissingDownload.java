@@ -1,6 +1,7 @@
 package grapevine.data.internal.io;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A data set or a model would have to be downloaded, and downloads are switched off or have to be asked for. */
 public final class MissingDownload extends IllegalStateException {
@@ -24,6 +25,19 @@ public final class MissingDownload extends IllegalStateException {
         for (Throwable cause = failure; cause != null; cause = cause.getCause())
             if (cause instanceof MissingDownload missing) return Optional.of(missing);
         return Optional.empty();
+    }
+
+    /**
+     * Does the work, and does it once more after fetching what it missed. A model that is named by its checksum is not
+     * fetched on first use.
+     */
+    public static <T> T retryAfterDownload(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (RuntimeException failure) {
+            in(failure).orElseThrow(() -> failure).download();
+            return work.get();
+        }
     }
 
     /** Fetches what is missing, or throws this exception again if nothing can. */

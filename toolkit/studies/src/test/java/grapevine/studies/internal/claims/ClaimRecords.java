@@ -1,5 +1,7 @@
 package grapevine.studies.internal.claims;
 
+import static grapevine.data.internal.io.MissingDownload.retryAfterDownload;
+
 import grapevine.Claim;
 import grapevine.Judgement;
 import grapevine.Scale;
@@ -28,8 +30,7 @@ final class ClaimRecords {
     }
 
     /** The claim as it is judged. Its runs are kept in the user's cache, so that a stopped one goes on. */
-    private static Claim full(PublishedClaim claim) throws IOException {
-        Files.createDirectories(cache(claim).getParent());
+    private static Claim full(PublishedClaim claim) {
         return claim.claim()
                 .apply(Scale.NOTEBOOK)
                 .seeds(LongStream.range(claim.firstSeed(), claim.firstSeed() + claim.seeds())
@@ -56,11 +57,14 @@ final class ClaimRecords {
             return;
         }
         for (PublishedClaim claim : Claims.named(List.of(arguments).subList(1, arguments.length))) {
+            Files.createDirectories(cache(claim).getParent());
             long begun = System.nanoTime();
             switch (step) {
-                case "pilot" -> System.out.println(full(claim).pilot().printAll());
+                case "pilot" ->
+                    System.out.println(
+                            retryAfterDownload(() -> full(claim).pilot()).printAll());
                 case "judge" -> {
-                    save(full(claim).run(), judged(claim));
+                    save(retryAfterDownload(() -> full(claim).run()), judged(claim));
                     Files.deleteIfExists(cache(claim)); // the algorithm may change before it is judged again
                 }
                 case "small" -> save(small(claim), recorded(claim));
