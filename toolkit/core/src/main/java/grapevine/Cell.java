@@ -8,6 +8,7 @@ import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.Subject;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.NumberText;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.internal.RateSearch;
 import grapevine.internal.report.Checklist;
@@ -390,9 +391,10 @@ final class Cell implements LatexTable.Entry {
     String rateInWords() {
         double rate = rate();
         if (Double.isNaN(rate)) return "";
-        if (tuning.size() < 2) return Double.toString(rate);
-        if (rate == Collections.min(tuning.keySet())) return rate + " (lowest)";
-        return rate == Collections.max(tuning.keySet()) ? rate + " (highest)" : Double.toString(rate);
+        String text = NumberText.asTyped(rate);
+        if (tuning.size() < 2) return text;
+        if (rate == Collections.min(tuning.keySet())) return text + " (lowest)";
+        return rate == Collections.max(tuning.keySet()) ? text + " (highest)" : text;
     }
 
     boolean measured(String metric) {

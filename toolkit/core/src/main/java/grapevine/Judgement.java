@@ -10,6 +10,7 @@ import grapevine.core.Measurement;
 import grapevine.core.Records;
 import grapevine.core.Subject;
 import grapevine.core.Verdict;
+import grapevine.core.internal.NumberText;
 import grapevine.internal.Arguments;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.saving.OwnCode;
@@ -104,7 +105,7 @@ public final class Judgement implements Drawable {
         /** The chosen value, marked if a better one may lie beyond it. */
         String tuned() {
             if (Double.isNaN(chosen)) return "";
-            String text = parameter + " " + chosen;
+            String text = parameter + " " + NumberText.asTyped(chosen);
             if (tried.isEmpty()) return text + " (not tuned)";
             if (chosen == Collections.min(tried.keySet())) return text + " (lowest tried)";
             return chosen == Collections.max(tried.keySet()) ? text + " (highest tried)" : text;

@@ -74,6 +74,15 @@ class ClaimTest {
     }
 
     @Test
+    void aTunedValueIsPrintedWithoutTheRoundingErrorOfItsGrid() {
+        Contender peak = Contender.of("peak", "peak", (step, seed, heldOut) -> new Outcome(-Math.abs(step - 0.009), 1))
+                .tune("step", 0.003, 3 * 0.003, 0.027);
+        Judgement judged = claim(peak, peak).run();
+        assertEquals("step 0.009", judged.table().getString(0, "tuned"));
+        assertEquals(0.009000000000000001, judged.chosen(Role.SYSTEM));
+    }
+
+    @Test
     void aMarginExcusesTheRivalButNeitherAnotherControlNorTheFloor() {
         Contender better = plus("better", 0.3);
         Claim claim = claim(GOOD, POOR).rival(better).margin(0.2);

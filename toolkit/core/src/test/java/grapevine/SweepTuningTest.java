@@ -16,6 +16,19 @@ import org.junit.jupiter.api.Test;
 /** How a sweep chooses learning rates. */
 class SweepTuningTest {
     @Test
+    void aRateIsPrintedWithoutTheRoundingErrorOfItsGrid() {
+        Results results = Sweep.of(bowl())
+                .algorithm("SGD", e -> e.gossipSgd())
+                .rates(0.3, 3 * 0.3, 2.7)
+                .seeds(0)
+                .run(5);
+        assertEquals(0.8999999999999999, results.rate("SGD"));
+        assertEquals("0.9", results.rates().get(0, 0));
+        assertTrue(results.checklist().contains("SGD, learning rate 0.9: "), results.checklist());
+        assertTrue(results.checklist().contains("the best of 0.3, 0.9, 2.7,"), results.checklist());
+    }
+
+    @Test
     void theRateThatComesFarthestOnTheTuningSeedIsTaken() {
         // after 5 steps of x <- (1 - eta) x the least error has the eta nearest to 1; at 3 it grows to (-2)^5
         Results results = Sweep.of(bowl())

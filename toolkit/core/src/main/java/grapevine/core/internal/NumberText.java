@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /** Numbers and long lists in the short texts that values show in a notebook. */
 public final class NumberText {
-    private static final MathContext DIGITS = new MathContext(4);
+    private static final MathContext DIGITS = new MathContext(4), TYPED = new MathContext(15);
     private static final int MOST_LINES = 40;
 
     private NumberText() {}
@@ -19,6 +19,11 @@ public final class NumberText {
         double size = Math.abs(number);
         if (size != 0 && (size < 1e-4 || size >= 1e4)) return String.format(Locale.ROOT, "%.3e", number);
         return BigDecimal.valueOf(number).round(DIGITS).stripTrailingZeros().toPlainString();
+    }
+
+    /** A finite number in full, but without the rounding error of a product: {@code 3 * 0.3} gives {@code 0.9}. */
+    public static String asTyped(double number) {
+        return Double.toString(BigDecimal.valueOf(number).round(TYPED).doubleValue());
     }
 
     /** Such as {@code 1 round} or {@code 1,200 rounds}. */

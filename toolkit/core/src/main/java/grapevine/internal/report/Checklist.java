@@ -3,6 +3,7 @@ package grapevine.internal.report;
 import static java.util.stream.Collectors.joining;
 
 import ai.djl.engine.Engine;
+import grapevine.core.internal.NumberText;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
 import grapevine.machine.internal.gpu.Devices;
@@ -75,18 +76,20 @@ public record Checklist(int rounds, long[] seeds, double[] grid, long tuningSeed
 
     private static String call(Facts cell) {
         if (!Double.isNaN(cell.rate()))
-            return "  - " + cell.name() + ", learning rate " + cell.rate() + ": `" + cell.call() + "`";
+            return "  - " + cell.name() + ", learning rate " + NumberText.asTyped(cell.rate()) + ": `" + cell.call()
+                    + "`";
         return "  - " + cell.name() + ": "
                 + (cell.tuned() > 0 ? "all learning rates diverged or failed" : "`" + cell.call() + "`");
     }
 
     private String rates() {
-        if (grid.length == 1) return grid[0] + " for all";
+        if (grid.length == 1) return NumberText.asTyped(grid[0]) + " for all";
         if (grid.length == 0)
             return cells.stream().allMatch(cell -> Double.isNaN(cell.rate()))
                     ? "as they stand above; none was tuned here"
                     : "as another sweep chose them";
-        return "for each experiment the best of " + list(Arrays.toString(grid))
+        return "for each experiment the best of "
+                + Arrays.stream(grid).mapToObj(NumberText::asTyped).collect(joining(", "))
                 + ", and of further ones where it lay at an end: that with "
                 + goals.stream().map(Checklist::words).collect(joining(" or "))
                 + " after as many rounds, with the seed "
