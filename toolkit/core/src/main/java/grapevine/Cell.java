@@ -318,7 +318,12 @@ final class Cell implements LatexTable.Entry {
                     file.outdated(entry).ifPresent(notes::add);
                     Verification.current()
                             .ifPresent(verification -> verification.offer(
-                                    entry.key(), new PublishedRunCheck(file.fileName(entry), job, entry)));
+                                    entry.key(),
+                                    new PublishedRunCheck(
+                                            file.fileName(entry),
+                                            job,
+                                            entry,
+                                            experiment.setup().learning())));
                     return entry.whole(experiment.setup().subject());
                 });
     }

@@ -11,6 +11,7 @@ import grapevine.core.internal.evaluation.TestSample;
 import grapevine.internal.report.Tolerance;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.SavedRuns;
+import grapevine.internal.settings.Learning;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
 import grapevine.internal.verify.Recomputation;
@@ -20,6 +21,7 @@ import grapevine.internal.verify.SavedResult.Unverifiable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /**
@@ -27,8 +29,9 @@ import java.util.concurrent.CancellationException;
  * has begun.
  *
  * @param group the name of its file
+ * @param data those of the sweep, of which a run for tuning trains on a part
  */
-record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry) implements SavedResult {
+record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learning data) implements SavedResult {
     private static final int LAST_PLACES = 8; // of one nudge
 
     @Override
@@ -90,6 +93,15 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry) imple
         for (Measurement saved : entry.rows()) if (saved.round() <= rounds) numbers.addAll(compare(saved, now));
         double seconds = now.get(now.size() - 1).seconds() * job.rounds() / rounds;
         return new Recomputation(extent, numbers, rounds == job.rounds() ? Double.NaN : seconds);
+    }
+
+    @Override
+    public Optional<String> causeOfDifference() {
+        String here = data.checksum();
+        return here.equals(entry.data())
+                ? Optional.empty()
+                : Optional.of("it was saved with other data, of the checksum " + Quoted.of(entry.data())
+                        + " instead of " + here);
     }
 
     private Experiment nudged(int steps) {

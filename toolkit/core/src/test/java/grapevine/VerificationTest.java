@@ -138,6 +138,24 @@ class VerificationTest {
         assertTrue(said.contains(column + " in round " + round + ": "), said);
     }
 
+    /** Runs for tuning train on a part of the data, and are saved with the checksum of all. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDifferenceNamesTheDataOnlyIfTheyAreNotThoseOfTheSavedRun(boolean otherData) throws IOException {
+        Sweep tuned = SWEEP.rates(0.1, 0.3);
+        int size = paper().run("table-1", tuned, 2).size();
+        String here = RING.setup().learning().checksum(), saved = otherData ? "0123abcd" : here;
+        List<String> lines = new ArrayList<>(Files.readAllLines(runs));
+        int messages = List.of(lines.get(0).split(",", -1)).indexOf("messages");
+        lines.replaceAll(line -> line.replace(here, saved)
+                .replaceFirst("^(\"[^\"]+\"(,[^,]*){" + (messages - 1) + "}),\\d+", "$1,1000000"));
+        Files.write(runs, lines);
+        Report report = verify(paper -> paper.run("table-1", tuned, 2));
+        assertEquals(List.of(0, size, 0), counts(report), report.toString());
+        String cause = "; it was saved with other data, of the checksum " + saved + " instead of " + here;
+        for (String line : report.lines()) assertEquals(otherData, line.endsWith(cause), line);
+    }
+
     @Test
     void theLastDigitsOfAnotherProcessorAgree() throws IOException {
         paper().run("table-1", SWEEP, 6);

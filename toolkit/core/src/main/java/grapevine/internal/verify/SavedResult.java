@@ -1,5 +1,7 @@
 package grapevine.internal.verify;
 
+import java.util.Optional;
+
 /** Saved numbers, and the computation that should give them again. */
 public interface SavedResult {
 
@@ -27,6 +29,11 @@ public interface SavedResult {
      * @throws Unverifiable if something that it needs is missing
      */
     Recomputation recompute(double whole, int nudge);
+
+    /** What is known to have changed since it was saved, such as its data. */
+    default Optional<String> causeOfDifference() {
+        return Optional.empty();
+    }
 
     /** Says why a result cannot be recomputed here, which is no evidence against it. */
     final class Unverifiable extends RuntimeException {

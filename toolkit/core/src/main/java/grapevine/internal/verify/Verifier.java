@@ -104,7 +104,8 @@ public final class Verifier {
                 int nudge = NUDGES[k];
                 judged = judged.allowing(limited(() -> result.recompute(whole, nudge), Double.POSITIVE_INFINITY));
             }
-            if (first.agrees() || !judged.agrees()) report(judged.agrees(), name + ", " + judged);
+            if (first.agrees()) report(true, name + ", " + first);
+            else if (!judged.agrees()) report(false, name + ", " + judged + cause(result));
             else if (!first.beginsAlike()) skip(UNSTABLE);
             else report(true, name + ", " + first.firstTrained() + "; rounding grows in this run");
         } catch (ExecutionException failed) {
@@ -116,6 +117,10 @@ public final class Verifier {
             throw new CancellationException("verify was interrupted");
         }
         return true;
+    }
+
+    private static String cause(SavedResult result) {
+        return result.causeOfDifference().map(cause -> "; " + cause).orElse("");
     }
 
     private static Recomputation recompute(SavedResult result, double whole) {
