@@ -50,6 +50,7 @@ final class SystemsPage {
             Scores are means over 20 seeds unless a section says otherwise, and brackets hold 95 % intervals. The settings and the number of seeds
             were fixed before these ran. Hyperparameters were tuned on held-out data with three other seeds, by [the protocol of claims](../../docs/how-to/claims.md),
             whose word for the simple baseline is *floor*. `./lab claims` measures the claims again and writes this page.
+            The intervals leave out the noise of tuning: where two rates score nearly the same, another processor may choose the other one, and an answer can change.
             Claims with *fresh seeds* were written when the other answers were known, and judged on seeds that nothing had used. Those that name a
             *precondition* repeat a claim that failed, in a setting chosen to suit the method. The two settings differ in more than that, so they do not prove that the precondition is the cause.
             [The saved judgements](results/claims) hold each contender's code and every score.""";
