@@ -21,8 +21,9 @@ public final class NumberText {
         return BigDecimal.valueOf(number).round(DIGITS).stripTrailingZeros().toPlainString();
     }
 
-    /** A finite number in full, but without the rounding error of a product: {@code 3 * 0.3} gives {@code 0.9}. */
+    /** A number in full, but without the rounding error of a product: {@code 3 * 0.3} gives {@code 0.9}. */
     public static String asTyped(double number) {
+        if (!Double.isFinite(number)) return Double.toString(number);
         return Double.toString(BigDecimal.valueOf(number).round(TYPED).doubleValue());
     }
 
