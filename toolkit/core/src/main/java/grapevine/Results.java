@@ -691,7 +691,9 @@ public final class Results implements Drawable {
     /** Plots the held-out score of each learning rate tried in a setting, with a line for each algorithm. */
     public Chart tuning(String setting) {
         requireSetting(setting);
-        Records.require(sweep.parts.rates().length > 1, "tuning(setting) needs a sweep with rates(grid), got " + sweep);
+        int rates = sweep.parts.rates().length;
+        Records.require(
+                rates > 1, "tuning(setting) needs a sweep with at least two rates in rates(grid), got " + rates);
         requireBegun();
         String metric =
                 sweep.parts.goal() == null ? headline() : sweep.parts.goal().metric();

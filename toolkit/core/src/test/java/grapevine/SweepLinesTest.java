@@ -47,6 +47,18 @@ class SweepLinesTest {
     }
 
     @Test
+    void aChartOfTuningAsksForASecondRate() {
+        Results results = Sweep.of(BOWL)
+                .algorithm("SGD", e -> e.gossipSgd())
+                .rates(0.5)
+                .seeds(0)
+                .run(1);
+        assertEquals(
+                "tuning(setting) needs a sweep with at least two rates in rates(grid), got 1",
+                assertThrows(IllegalArgumentException.class, results::tuning).getMessage());
+    }
+
+    @Test
     void learningRatesStandOnALogarithmicAxisHoweverCloseTheyAre() throws Exception {
         Results results = Sweep.of(BOWL)
                 .algorithm("SGD", e -> e.gossipSgd())
