@@ -4,7 +4,6 @@ import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.NotFinite;
-import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.Subject;
 import grapevine.core.internal.MetricTable;
@@ -125,10 +124,7 @@ final class Cell implements LatexTable.Entry {
         String here = experiment.setup().learning().checksum();
         for (Cell other : published)
             if (!other.data.equals(here) && other.source().equals(source()))
-                throw new IllegalArgumentException(
-                        "reuse(path) needs the data of the published runs to compute " + name
-                                + ", checksum " + Quoted.of(other.data) + ", got " + here
-                                + "; leave out reuse(path), or call fresh() of a Reproduction, to compute all runs on your data");
+                throw sweep.parts.published().otherData(other.name, other.data, here);
         data = here;
     }
 

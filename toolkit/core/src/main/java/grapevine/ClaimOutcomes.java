@@ -85,10 +85,8 @@ final class ClaimOutcomes {
         PublishedRuns.Entry entry = found.stream()
                 .filter(one -> one.data().equals(data))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("reuse(path) needs the data of the published runs of "
-                        + Quoted.of(run.contender.toString()) + ", checksum "
-                        + Quoted.of(found.get(0).data()) + ", got " + data
-                        + "; leave out reuse(path) to compute all runs on your data"));
+                .orElseThrow(() -> claim.published()
+                        .otherData(run.contender.toString(), found.get(0).data(), data));
         require(
                 !entry.rows().isEmpty() && entry.measured("value") && entry.measured("cost"),
                 "reuse(path) needs a value and a cost for each run, got none for " + Quoted.of(entry.name()));

@@ -232,6 +232,14 @@ final class PublishedRuns {
         return String.valueOf(files.get(entry).getFileName());
     }
 
+    /** The error if the data at hand are not those of a published run; both are given by their checksums. */
+    IllegalArgumentException otherData(String name, String saved, String here) {
+        return new IllegalArgumentException(call + " needs the data that " + Quoted.of(name)
+                + " was saved with, checksum "
+                + Quoted.of(saved) + ", got other data, checksum " + here + "; restore them, or "
+                + (call.equals(REUSE) ? "leave out " + REUSE : "call fresh()") + " to compute all runs on your data");
+    }
+
     /** The note if an earlier revision computed the run, unless it was verified since. */
     Optional<String> outdated(Entry entry) {
         Path file = files.get(entry);

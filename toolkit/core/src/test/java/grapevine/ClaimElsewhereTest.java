@@ -143,7 +143,7 @@ class ClaimElsewhereTest {
         Claim changed = claim(RING.data(new Csv(table, "label"))).untuned().reuse(file);
         String refusal =
                 assertThrows(IllegalArgumentException.class, changed::run).getMessage();
-        assertTrue(refusal.startsWith("reuse(path) needs the data of the published runs of gossip, checksum"), refusal);
+        assertTrue(refusal.startsWith("reuse(path) needs the data that gossip was saved with, checksum"), refusal);
     }
 
     private static String rows(int count) {

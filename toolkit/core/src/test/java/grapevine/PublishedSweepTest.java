@@ -130,12 +130,30 @@ class PublishedSweepTest {
                 assertThrows(IllegalArgumentException.class, () -> more.run(2)).getMessage();
         assertTrue(
                 message.matches(
-                        "reuse\\(path\\) needs the data of the published runs to compute table, gossip, checksum"
-                                + " \\w+, got \\w+; leave out reuse\\(path\\), or call fresh\\(\\) of a Reproduction, to"
-                                + " compute all runs on your data"),
+                        "reuse\\(path\\) needs the data that table, gossip was saved with, checksum \\w+, got other"
+                                + " data, checksum \\w+; restore them, or leave out reuse\\(path\\) to compute all runs"
+                                + " on your data"),
                 message);
         Files.writeString(table, rows(40));
         assertEquals(1, more.run(2).computed());
+    }
+
+    @Test
+    void aReproductionOnChangedDataNamesItsOwnRemedy() throws IOException {
+        Path table = Files.writeString(folder.resolve("table.csv"), rows(40)), results = folder.resolve("changed-data");
+        Sweep sweep = Sweep.of(Experiment.ring(3).data(new Csv(table, "label")).model("softmax"))
+                .algorithm("gossip", e -> e)
+                .seeds(0);
+        new Reproduction(results, Scale.NOTEBOOK).run("table", sweep, 2);
+        Files.writeString(table, rows(41));
+        Reproduction paper = new Reproduction(results, Scale.NOTEBOOK);
+        String message = assertThrows(IllegalArgumentException.class, () -> paper.run("table", sweep, 2))
+                .getMessage();
+        assertTrue(
+                message.matches("Reproduction needs the data that gossip was saved with, checksum \\w+, got other data,"
+                        + " checksum \\w+; restore them, or call fresh\\(\\) to compute all runs on your data"),
+                message);
+        assertEquals(1, paper.fresh().run("table", sweep, 2).computed());
     }
 
     @Test
