@@ -234,10 +234,18 @@ final class PublishedRuns {
 
     /** The error if the data at hand are not those of a published run; both are given by their checksums. */
     IllegalArgumentException otherData(String name, String saved, String here) {
-        return new IllegalArgumentException(call + " needs the data that " + Quoted.of(name)
-                + " was saved with, checksum "
-                + Quoted.of(saved) + ", got other data, checksum " + here + "; restore them, or "
-                + (call.equals(REUSE) ? "leave out " + REUSE : "call fresh()") + " to compute all runs on your data");
+        String remedy = call.equals(REUSE)
+                ? "leave out " + REUSE
+                : files.keySet().stream()
+                        .filter(entry -> entry.data().equals(saved))
+                        .map(entry -> files.get(entry).toString())
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(" and ", "delete ", ""));
+        return new IllegalArgumentException(
+                call + " needs the data that " + Quoted.of(name) + " was saved with, checksum "
+                        + Quoted.of(saved) + ", got other data, checksum " + here + "; restore them, or " + remedy
+                        + " to compute all runs on your data");
     }
 
     /** The note if an earlier revision computed the run, unless it was verified since. */

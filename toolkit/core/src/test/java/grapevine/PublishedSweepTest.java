@@ -149,11 +149,15 @@ class PublishedSweepTest {
         Reproduction paper = new Reproduction(results, Scale.NOTEBOOK);
         String message = assertThrows(IllegalArgumentException.class, () -> paper.run("table", sweep, 2))
                 .getMessage();
+        Path saved = results.resolve("table.runs.csv");
+        assertTrue(message.startsWith("Reproduction needs the data that gossip was saved with, checksum"), message);
         assertTrue(
-                message.matches("Reproduction needs the data that gossip was saved with, checksum \\w+, got other data,"
-                        + " checksum \\w+; restore them, or call fresh\\(\\) to compute all runs on your data"),
-                message);
-        assertEquals(1, paper.fresh().run("table", sweep, 2).computed());
+                message.endsWith("; restore them, or delete " + saved + " to compute all runs on your data"), message);
+        Files.delete(saved);
+        assertEquals(1, paper.run("table", sweep, 2).computed());
+        assertEquals(
+                0,
+                new Reproduction(results, Scale.NOTEBOOK).run("table", sweep, 2).computed());
     }
 
     @Test
