@@ -127,7 +127,7 @@ class ReproductionTest {
         Files.writeString(table, Files.readString(table).replace(",a\n", ",c\n") + "1,1,b\n");
         String message = assertThrows(IllegalArgumentException.class, () -> paper.run("table-1", sweep.rates(0.1), 2))
                 .getMessage();
-        assertTrue(message.contains("call fresh()"), message);
+        assertTrue(message.contains("restore them, or delete " + folder.resolve("table-1.runs.csv")), message);
     }
 
     @Test
