@@ -30,6 +30,8 @@ import grapevine.internal.settings.Learning;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.verify.Verification;
 import grapevine.internal.warnings.OptionWarnings;
+import grapevine.internal.warnings.WarningLog;
+import grapevine.simulation.internal.AlgorithmUsage;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,6 +39,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,6 +87,8 @@ final class Cell implements LatexTable.Entry {
     private String outcome = "";
     private String otherData; // those of a published run of its own code, if they differ from the data here
     private boolean warned;
+    private WarningLog optionWarnings; // null: nobody is told
+    private final Set<AlgorithmUsage> examined = new HashSet<>(); // for those
     private boolean earlierRule; // of RateSearch, if its picture or a run for tuning was stored under that rule
 
     /**
@@ -141,9 +146,11 @@ final class Cell implements LatexTable.Entry {
         data = here;
     }
 
-    /** None if all its runs are published ones, which need no data. */
-    Stream<OptionWarnings.Findings> optionWarnings() {
-        return reused > 0 && ready().isEmpty() ? Stream.empty() : Stream.of(OptionWarnings.find(experiment.setup()));
+    /** Warns of its options, now and when runs have ended; not if all its runs are published ones, which need no data. */
+    void warnTo(WarningLog log) {
+        if (reused > 0 && ready().isEmpty()) return;
+        optionWarnings = log;
+        log.print(OptionWarnings.find(experiment.setup()));
     }
 
     /** The settings of its first seed; none if all its runs are published ones. */
@@ -291,6 +298,8 @@ final class Cell implements LatexTable.Entry {
             if (whole.failed() == null && tuning.size() < grid().size())
                 earlierRule |= RateSearch.earlierRuleIn(whole.revision());
             seconds += whole.seconds();
+            if (optionWarnings != null && whole.usage() != null && examined.add(whole.usage()))
+                optionWarnings.print(OptionWarnings.find(experiment.setup(), whole.usage()));
             run.measured().accept(whole.orThrow());
         } catch (RuntimeException | Error failure) {
             if (Thread.currentThread().isInterrupted()) return false; // not a failure of the run

@@ -20,6 +20,7 @@ import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
+import grapevine.simulation.internal.AlgorithmUsage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,8 +111,12 @@ record ClaimJob(
     public SavedRuns.Whole run() {
         long begun = System.nanoTime();
         String[] warning = {""};
+        AlgorithmUsage[] usage = {null};
         var recorder = setup == null || hasOwnFunction() ? null : new FirstRounds.Recorder(setup);
-        Outcome outcome = outcome(found -> warning[0] = found, run -> {
+        Outcome outcome = outcome(run -> {
+            run.warning().ifPresent(found -> warning[0] = found);
+            usage[0] = run.simulation().usage();
+        }, run -> {
             if (recorder != null) recorder.afterRound(run.simulation());
         });
         Map<String, double[]> values =
@@ -121,12 +126,12 @@ record ClaimJob(
                 ? recorder.result(history)
                 : hasOwnFunction() ? FirstRounds.of(history.last(), setup) : null;
         return new SavedRuns.Whole(
-                code, (System.nanoTime() - begun) / 1e9, history, null, null, Corrections.REVISION, warning[0], first);
+                code, (System.nanoTime() - begun) / 1e9, history, null, null, Corrections.REVISION, warning[0], first, usage[0]);
     }
 
-    private Outcome outcome(Consumer<String> warn, Consumer<Run> afterRound) {
+    private Outcome outcome(Consumer<Run> ended, Consumer<Run> afterRound) {
         try {
-            Outcome outcome = trial != null ? trial.run(value, seed, heldOut) : train(warn, afterRound);
+            Outcome outcome = trial != null ? trial.run(value, seed, heldOut) : train(ended, afterRound);
             requireNoInterrupt();
             require(outcome != null, "the trial " + Quoted.of(name) + " needs to return an outcome, got null");
             return outcome;
@@ -135,7 +140,7 @@ record ClaimJob(
         }
     }
 
-    private Outcome train(Consumer<String> warn, Consumer<Run> afterRound) {
+    private Outcome train(Consumer<Run> ended, Consumer<Run> afterRound) {
         if (data != null) Job.requireData(setup, data);
         try (Run run = Run.of(Experiment.of(setup.unsaved()), true)) { // all seeds would share one checkpoint
             long[] gradients = {0}; // a round that the budget takes back does not count
@@ -146,7 +151,7 @@ record ClaimJob(
             if (time > 0) run.until(time, counted);
             else run.run(rounds, budget, counted);
             requireNoInterrupt();
-            run.warning().ifPresent(warn);
+            ended.accept(run);
             double cost = unit.equals(Contender.GRADIENTS)
                     ? (double) gradients[0]
                     : run.history().last().on(unit);

@@ -15,6 +15,7 @@ import grapevine.internal.saving.StoredKey;
 import grapevine.internal.saving.StoredRun;
 import grapevine.internal.verify.ClaimRunCheck;
 import grapevine.internal.verify.Verification;
+import grapevine.simulation.internal.AlgorithmUsage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -32,6 +34,7 @@ final class ClaimOutcomes {
     private final Claim.Parts claim;
     private final ReuseCheck check = new ReuseCheck();
     private final SavedRuns saved;
+    private final BiConsumer<Contender, AlgorithmUsage> used;
     private final Map<RunKey, SavedRuns.Whole> known = new HashMap<>();
     private final Map<RunKey, PublishedRuns.Entry> entries = new LinkedHashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
@@ -68,7 +71,9 @@ final class ClaimOutcomes {
         }
     }
 
-    ClaimOutcomes(Claim.Parts claim) {
+    /** @param used is told what the algorithm of a contender has used in each of its runs */
+    ClaimOutcomes(Claim.Parts claim, BiConsumer<Contender, AlgorithmUsage> used) {
+        this.used = used;
         this.claim = claim;
         this.saved = new SavedRuns(claim.file(), check);
     }
@@ -148,6 +153,7 @@ final class ClaimOutcomes {
                 !claim.ratios() || !(outcome.value() < 0),
                 "ratios() needs a metric >= 0, got " + outcome.value() + " for " + Quoted.of(run.contender.toString()));
         known.put(run, result);
+        if (result.usage() != null) used.accept(run.contender, result.usage());
         entries.put(
                 run,
                 new PublishedRuns.Entry(

@@ -11,14 +11,18 @@ import grapevine.internal.RateSearch;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.warnings.OptionWarnings;
 import grapevine.internal.warnings.UnusedExamples;
+import grapevine.internal.warnings.WarningLog;
+import grapevine.simulation.internal.AlgorithmUsage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -39,6 +43,8 @@ final class ClaimRuns {
     private final Claim.Parts claim;
     private final Map<Role, Contender> contenders;
     private final ClaimOutcomes outcomes;
+    private final WarningLog optionWarnings = new WarningLog();
+    private final Set<List<Object>> examined = new HashSet<>(); // contenders, with what they have used
 
     /**
      * The result of tuning.
@@ -54,7 +60,7 @@ final class ClaimRuns {
         this.contenders = contenders;
         if (claim.file() != null) requireOwnTexts("saveTo(path)");
         else if (!claim.published().isEmpty()) requireOwnTexts("reuse(path)");
-        this.outcomes = new ClaimOutcomes(claim);
+        this.outcomes = new ClaimOutcomes(claim, this::warnOfOptions);
         if (contenders.values().stream()
                         .flatMap(one -> one.data().stream())
                         .distinct()
@@ -65,11 +71,19 @@ final class ClaimRuns {
         UnusedExamples.print(contenders.values().stream()
                 .flatMap(one -> Stream.ofNullable(one.parts.experiment()))
                 .map(Experiment::setup));
-        OptionWarnings.print(contenders.entrySet().stream()
-                .filter(one -> one.getKey() != Role.FLOOR
-                        && one.getValue().parts.experiment() != null) // a floor is meant to do little
-                .flatMap(one ->
-                        OptionWarnings.find(one.getValue().parts.experiment().setup()).warnings().stream()));
+        for (Contender one : contenders.values())
+            if (isExamined(one)) optionWarnings.print(OptionWarnings.find(one.parts.experiment().setup()).warnings());
+    }
+
+    /** A floor is meant to do little. */
+    private boolean isExamined(Contender contender) {
+        return contender.parts.experiment() != null
+                && contenders.entrySet().stream().anyMatch(one -> one.getKey() != Role.FLOOR && one.getValue().equals(contender));
+    }
+
+    private void warnOfOptions(Contender contender, AlgorithmUsage usage) {
+        if (isExamined(contender) && examined.add(List.of(contender, usage)))
+            optionWarnings.print(OptionWarnings.find(contender.parts.experiment().setup(), usage).warnings());
     }
 
     /** Saved runs of trials are found by their texts. */

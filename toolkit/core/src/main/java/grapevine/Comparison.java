@@ -19,8 +19,8 @@ import grapevine.internal.settings.Choice;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.ForkText;
 import grapevine.internal.settings.Saving;
-import grapevine.internal.warnings.OptionWarnings;
 import grapevine.internal.warnings.UnusedExamples;
+import grapevine.internal.warnings.WarningLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,7 +69,8 @@ public final class Comparison implements AutoCloseable, Drawable {
                 throw refused;
             }
         }
-        OptionWarnings.printCompared(runs.values().stream().map(Run::findings));
+        WarningLog log = new WarningLog();
+        runs.values().forEach(run -> run.warningTo(log));
         UnusedExamples.print(runs.values().stream().map(run -> run.experiment().setup()));
         return new Comparison(Collections.unmodifiableMap(runs));
     }
@@ -150,7 +151,8 @@ public final class Comparison implements AutoCloseable, Drawable {
             runs.values().forEach(Run::close);
             throw refused;
         }
-        OptionWarnings.printCompared(runs.values().stream().map(Run::findings));
+        WarningLog log = new WarningLog();
+        runs.values().forEach(run -> run.warningTo(log));
         UnusedExamples.print(runs.values().stream().map(run -> run.experiment().setup()));
         Comparison again = new Comparison(Collections.unmodifiableMap(runs));
         again.runEach(rounds::get);
@@ -169,7 +171,11 @@ public final class Comparison implements AutoCloseable, Drawable {
         return runEach(run -> rounds);
     }
 
-    private Comparison runEach(ToIntFunction<Run> rounds) {
+    private Comparison runEach(ToIntFunction<Run> wanted) {
+        Map<Run, Integer> ends = new HashMap<>();
+        for (Run run : runs.values()) ends.put(run, (int) Math.min(Integer.MAX_VALUE, (long) run.rounds() + wanted.applyAsInt(run)));
+        runs.values().stream().skip(1).filter(run -> ends.get(run) > 1).forEach(Run::checkOptions);
+        ToIntFunction<Run> rounds = run -> ends.get(run) - run.rounds();
         return shown(
                 (int) Math.min(
                         Integer.MAX_VALUE,
@@ -181,6 +187,7 @@ public final class Comparison implements AutoCloseable, Drawable {
     /** Runs each experiment until this virtual time, >= 0, however many rounds that takes. */
     public Comparison until(double time) {
         Arguments.requireTime(time);
+        if (time > 0) runs.values().stream().skip(1).forEach(Run::checkOptions);
         return shown((run, progress) -> run.until(time, progress));
     }
 

@@ -16,6 +16,7 @@ import grapevine.internal.saving.StoredKey;
 import grapevine.internal.saving.StoredRun;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.Setup;
+import grapevine.simulation.internal.AlgorithmUsage;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -80,14 +81,17 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
         long begun = System.nanoTime();
         History history = null;
         String diverged = null;
+        AlgorithmUsage[] usage = {null};
         var first = new FirstRounds.Recorder(experiment.setup());
         try (Run run = Run.of(experiment, rounds > 0)) {
             run.run(rounds, budget, round -> {
                 first.afterRound(run.simulation());
+                if (usage[0] == null) usage[0] = run.simulation().usage().soFar(); // in case it diverges
                 afterRound.accept(round, run);
             });
             if (run.rounds() < rounds
                     && (budget == UNLIMITED || Thread.currentThread().isInterrupted())) return null;
+            usage[0] = run.simulation().usage();
             history = TestSample.withFinal(run.history(), run.simulation()::latestFull);
         } catch (CancellationException interrupted) {
             Thread.currentThread().interrupt();
@@ -103,7 +107,8 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
                         history,
                         diverged,
                         null)
-                .withFirst(first.result(history));
+                .withFirst(first.result(history))
+                .withUsage(usage[0]);
     }
 
     /** The job as another machine can do it. */

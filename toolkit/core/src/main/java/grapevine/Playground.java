@@ -16,6 +16,7 @@ import grapevine.internal.playground.PlayedRun;
 import grapevine.internal.settings.ForkText;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
+import grapevine.internal.warnings.WarningLog;
 import grapevine.simulation.Simulation;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -66,8 +67,7 @@ public final class Playground implements AutoCloseable, Drawable {
         @Override
         public Played restart(Setup setup, Consumer<String> notes) {
             Run start = Run.of(Experiment.of(setup), true);
-            List<String> known = run.optionWarnings().toList();
-            start.optionWarnings().filter(warning -> !known.contains(warning)).forEach(notes);
+            start.warningTo(new WarningLog(line -> notes.accept(line.replaceFirst("^warning: ", "")), notes).after(run.optionWarnings()));
             return new Played(start, own);
         }
 

@@ -24,8 +24,8 @@ import grapevine.internal.running.RunTables;
 import grapevine.internal.running.TestingHint;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.SavedRuns;
-import grapevine.internal.warnings.OptionWarnings;
 import grapevine.internal.warnings.UnusedExamples;
+import grapevine.internal.warnings.WarningLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -77,7 +77,8 @@ public final class Results implements Drawable {
         }
         List<Cell> published = all().stream().filter(cell -> cell.reused > 0).toList();
         all().forEach(cell -> cell.check(published));
-        OptionWarnings.printCompared(all().stream().flatMap(Cell::optionWarnings));
+        WarningLog log = new WarningLog();
+        all().forEach(cell -> cell.warnTo(log));
         UnusedExamples.print(all().stream().flatMap(Cell::firstSetup));
     }
 

@@ -36,8 +36,8 @@ import grapevine.internal.saving.RunLimit;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
-import grapevine.internal.warnings.OptionWarnings;
 import grapevine.internal.warnings.UnusedExamples;
+import grapevine.internal.warnings.WarningLog;
 import grapevine.machine.internal.gpu.Devices;
 import grapevine.metrics.ClassificationReport;
 import grapevine.privacy.CuriousClient;
@@ -217,17 +217,33 @@ public final class Run implements AutoCloseable, Drawable {
                 .toArray(Run[]::new));
     }
 
-    Stream<String> optionWarnings() {
+    /** The log to which it warns of its options. */
+    WarningLog optionWarnings() {
         return runner.optionWarnings();
     }
 
-    OptionWarnings.Findings findings() {
-        return runner.findings();
+    /** Warns of its options to a log, now and after further rounds. */
+    Run warningTo(WarningLog log) {
+        runner.warnTo(log);
+        return this;
     }
+
+    /** Does the first round if that may refuse an option, so that a comparison does not end with this after long runs. */
+    synchronized void checkOptions() {
+        Setup setup = runner.setup;
+        boolean options = setup.consensus() != null || !setup.training().trainWith().isEmpty();
+        if (!options || loop.round() > 0 || setup.checkpointEvery() != null) return;
+        try {
+            loop.run(1, round -> {});
+        } catch (IllegalStateException failed) {
+            return; // the round was taken back, and fails again in the run's turn, where the others go on
+        }
+    }
+
 
     /** This run, after the warnings about its options are printed. */
     Run announced() {
-        OptionWarnings.print(optionWarnings());
+        runner.warnTo(new WarningLog());
         UnusedExamples.print(Stream.of(runner.setup));
         return this;
     }
@@ -317,7 +333,14 @@ public final class Run implements AutoCloseable, Drawable {
     private void running(RunLimit limit, IntConsumer afterRound, Checkpointer.Rounds rounds) {
         runner.goingOn();
         try {
-            runner.checkpointer.run(limit, () -> RunFile.experiment(runner), afterRound, rounds);
+            boolean[] first = {true};
+            IntConsumer warning = round -> {
+                if (first[0]) runner.warnOfOptions(false);
+                first[0] = false;
+                afterRound.accept(round);
+            };
+            runner.checkpointer.run(limit, () -> RunFile.experiment(runner), warning, rounds);
+            runner.warnOfOptions(true);
         } catch (RuntimeException | Error failure) {
             FAILED.set(this);
             throw failure;

@@ -21,7 +21,7 @@ import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.EarlierChannels;
-import grapevine.internal.warnings.OptionWarnings;
+import grapevine.internal.warnings.WarningLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -110,7 +110,7 @@ final class RunFile {
             run.begunInFormat3 = Format3Defaults.applyTo(json);
             run.revision = Math.min(run.revision, RunIdentity.revision(json));
             run.checkpointer.resumed(json, file);
-            OptionWarnings.print(run.optionWarnings());
+            run.warnTo(new WarningLog());
             return run;
         } catch (IOException e) {
             run.close();

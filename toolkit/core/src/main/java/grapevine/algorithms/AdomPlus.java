@@ -1,16 +1,22 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.ZERO;
 import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
+import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.Condition;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.MessageShape;
 import grapevine.graph.MixingMatrix;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -60,7 +66,7 @@ import java.util.Set;
             Condition.LOST_UPLOADS,
             Condition.PARTIAL_PARTICIPATION
         })
-public record AdomPlus(double smoothness, double convexity, double spectralGap) implements Algorithm<AdomPlus.State> {
+public record AdomPlus(double smoothness, double convexity, double spectralGap) implements Algorithm<AdomPlus.State>, FixedMessages {
 
     /**
      * The variables of the equations, each of shape (n, d).
@@ -109,6 +115,11 @@ public record AdomPlus(double smoothness, double convexity, double spectralGap) 
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return List.of(MessageShape.of(MessageKind.MODEL, 2L * layout.size()));
+    }
+
+    @Override
     public State init(NDArray X0) {
         NDArray zeros = X0.zerosLike();
         return new State(X0, X0, zeros, zeros, zeros, zeros, zeros);
@@ -131,7 +142,7 @@ public record AdomPlus(double smoothness, double convexity, double spectralGap) 
         NDArray nextY = y.add(q.mul(beta).sub(s.div(nu)).sub(a).mul(theta)).div(1 + theta * (beta + b));
         NDArray nextX = a.add(nextY.mul(b)); // (2)
         NDArray u = s.mul(gamma / nu).add(state.residual()),
-                mixed = round.messages().balanced(round.mix(u.concat(s, 1)));
+                mixed = round.messages().balanced(round.messages().relativeTo(ZERO).mix(u.concat(s, 1)));
         long d = x.getShape().get(1);
         NDArray m = mixed.get(":, :" + d), Ws = mixed.get(":, " + d + ":");
         return new State(

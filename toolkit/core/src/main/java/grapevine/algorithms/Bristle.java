@@ -1,5 +1,7 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
@@ -9,6 +11,7 @@ import grapevine.algorithms.internal.LastLayer;
 import grapevine.algorithms.internal.NormFilter;
 import grapevine.algorithms.internal.NormFilter.Model;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
@@ -16,7 +19,9 @@ import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.MessageShape;
 import grapevine.internal.stored.Added;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,7 +74,7 @@ import java.util.stream.IntStream;
         unless = {Condition.NO_LAYERS})
 public record Bristle(
         double learningRate, int batches, @Added DistancePrioritiser prioritiser, @Added("false") boolean consolidated)
-        implements Algorithm<Bristle.State> {
+        implements Algorithm<Bristle.State>, FixedMessages {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -121,6 +126,12 @@ public record Bristle(
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        long body = layout.slices().size() > 1 ? lastLayer(layout.slices()).offset() : 0;
+        return List.of(MessageShape.of(MessageKind.MODEL, layout.size() - body));
+    }
+
+    @Override
     public State init(NDArray X0) {
         return new State(X0);
     }
@@ -138,7 +149,7 @@ public record Bristle(
             NDArray G = columns(local.gradients(k == 0 ? X : joined(body, last), k), from, all);
             return last.sub((trained == null ? G : G.mul(trained)).mul(round.scheduled(learningRate)));
         });
-        List<List<Message>> received = round.messages().received(new NDList(head), MessageKind.MODEL);
+        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(head), MessageKind.MODEL);
         if (layered && received.stream().anyMatch(some -> !some.isEmpty())) head = merged(body, head, received, local);
         return new State(joined(body, head));
     }

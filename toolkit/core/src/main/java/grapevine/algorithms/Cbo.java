@@ -1,14 +1,22 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+import static grapevine.core.MessageReference.ZERO;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import grapevine.core.Algorithm;
 import grapevine.core.Consensus;
+import grapevine.core.Layout;
+import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.MessageShape;
 import grapevine.internal.stored.Added;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -44,7 +52,7 @@ import java.util.Set;
         to = "search between the clients' models",
         unless = {Condition.EQUAL_STARTS})
 public record Cbo(double drift, double noise, double alpha, boolean hopping, @Added("false") boolean isotropic)
-        implements Algorithm<Cbo.State> {
+        implements Algorithm<Cbo.State>, FixedMessages {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -94,6 +102,11 @@ public record Cbo(double drift, double noise, double alpha, boolean hopping, @Ad
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.MODEL, 1));
+    }
+
+    @Override
     public State init(NDArray X0) {
         return new State(X0);
     }
@@ -101,8 +114,7 @@ public record Cbo(double drift, double noise, double alpha, boolean hopping, @Ad
     @Override
     public State step(State state, Round round) {
         NDArray X = state.models(), z = round.local().gaussian(X);
-        NDArray best = round.messages()
-                .mix(new NDList(X, round.local().losses(X)), new Best(alpha))
+        NDArray best = round.messages().relativeTo(LAST_EXCHANGE, ZERO).mix(new NDList(X, round.local().losses(X)), new Best(alpha))
                 .head();
         if (hopping) return new State(best.add(z.mul(noise))); // (3)
         NDArray difference = X.sub(best);

@@ -1,5 +1,6 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
 import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.internal.ExampleScores;
 import grapevine.core.Algorithm;
@@ -122,7 +123,7 @@ public record CurriculumFedAvg(double learningRate, Order order, Scoring scoring
         int[][] ordered = ordered(state, local); // (1)
         int[] H = local.clientSteps();
         NDArray Y = local.descend(X, round.scheduled(learningRate), local.steps(), k -> pools(ordered, k, H)); // (2)
-        NDArray mean = round.mix(Y); // (3)
+        NDArray mean = round.messages().relativeTo(LAST_EXCHANGE).mix(Y); // (3)
         return new State(
                 round.messages().reachServer() ? mean : X, Y, state.trained().onesLike());
     }

@@ -1,10 +1,13 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
 import grapevine.graph.MixingMatrix;
 import grapevine.internal.stored.Added;
@@ -50,7 +53,7 @@ import java.util.Set;
             Condition.PARTIAL_PARTICIPATION,
             Condition.LOCAL_STEPS_ON_CHANGING_LINKS
         })
-public record D2(double learningRate, @Added("true") boolean lazy) implements Algorithm<D2.State> {
+public record D2(double learningRate, @Added("true") boolean lazy) implements Algorithm<D2.State>, FixedMessages {
 
     /**
      * @param models X, shape (n, d)
@@ -112,7 +115,7 @@ public record D2(double learningRate, @Added("true") boolean lazy) implements Al
     public State step(State state, Round round) {
         NDArray X = state.models(), Y = X.sub(round.gradients(X).mul(round.scheduled(learningRate))); // (1)
         NDArray Z = Y.add(X).sub(state.stepped()); // (2)
-        NDArray mixed = round.mix(Z);
+        NDArray mixed = round.messages().relativeTo(LAST_EXCHANGE).mix(Z);
         if (round.messages().staleness() > 0)
             Y = Y.add(mixed.sub(round.messages().balanced(mixed)).div(lazy ? 2 : 1));
         return new State(lazy ? Z.add(mixed).div(2) : mixed, Y); // (3)

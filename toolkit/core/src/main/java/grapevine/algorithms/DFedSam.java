@@ -1,9 +1,17 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
+import grapevine.core.MessageKind;
 import grapevine.core.Round;
+import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.MessageShape;
 import grapevine.core.internal.PlainGossip;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * DFedSAM and DFedSAM-MGS: clients step along the gradient at the worst nearby point, which leads to flat minima, then
@@ -29,7 +37,7 @@ import grapevine.core.internal.PlainGossip;
  * @param gossipSteps Q in (2), >= 1
  */
 public record DFedSam(double learningRate, double rho, int gossipSteps)
-        implements Algorithm<DFedSam.State>, PlainGossip {
+        implements Algorithm<DFedSam.State>, PlainGossip, FixedMessages {
     private static final double TINY = 1e-12; // avoids division by zero
 
     /** @param models X, shape (n, d) */
@@ -64,6 +72,11 @@ public record DFedSam(double learningRate, double rho, int gossipSteps)
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return Collections.nCopies(gossipSteps, MessageShape.of(MessageKind.MODEL, layout.size()));
+    }
+
+    @Override
     public State init(NDArray X0) {
         return new State(X0);
     }
@@ -76,7 +89,7 @@ public record DFedSam(double learningRate, double rho, int gossipSteps)
             G = round.gradients(X.add(G.div(length).mul(rho))); // (1)
         }
         X = X.sub(G.mul(round.scheduled(learningRate)));
-        for (int q = 0; q < gossipSteps; q++) X = round.mix(X); // (2)
+        for (int q = 0; q < gossipSteps; q++) X = round.messages().relativeTo(LAST_EXCHANGE).mix(X); // (2)
         return new State(X);
     }
 }

@@ -1,5 +1,7 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
@@ -11,6 +13,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.internal.FixedMessages;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +51,7 @@ import java.util.Set;
  * @param learningRate eta in (1), > 0
  * @param batches number of mini-batches used in (2), >= 1
  */
-public record Dimat(double learningRate, int batches) implements Algorithm<Dimat.State> {
+public record Dimat(double learningRate, int batches) implements Algorithm<Dimat.State>, FixedMessages {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -85,7 +88,7 @@ public record Dimat(double learningRate, int batches) implements Algorithm<Dimat
         Optional<HiddenLayers> hidden = local.hiddenLayers(); // refuses other models before any training
         NDArray X = state.models();
         X = X.sub(round.gradients(X).mul(round.scheduled(learningRate))); // (1)
-        List<List<Message>> received = round.messages().received(new NDList(X), MessageKind.MODEL);
+        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(X), MessageKind.MODEL);
         if (received.stream().allMatch(List::isEmpty)) return new State(X);
         NeighbourMatching matching = new NeighbourMatching(X, hidden, local, batches);
         return new State(matching.merged(received, Dimat::mean)); // (2), (3)

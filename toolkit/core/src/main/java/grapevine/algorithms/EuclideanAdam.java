@@ -1,13 +1,19 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
+import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.MessageShape;
 import grapevine.internal.stored.Added;
+import java.util.List;
 
 /**
  * Euclidean Adam: each client takes an Adam step on its own data, then averages its model with its neighbours, but not
@@ -37,7 +43,7 @@ import grapevine.internal.stored.Added;
  */
 public record EuclideanAdam(
         double learningRate, double b1, double b2, double eps, @Added("false") boolean secondMomentConsensus)
-        implements Algorithm<EuclideanAdam.State> {
+        implements Algorithm<EuclideanAdam.State>, FixedMessages {
 
     /**
      * @param models X, shape (n, d)
@@ -86,6 +92,12 @@ public record EuclideanAdam(
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        MessageShape model = MessageShape.of(MessageKind.MODEL, layout.size());
+        return secondMomentConsensus ? List.of(model, MessageShape.of(MessageKind.POSITIVE, layout.size())) : List.of(model);
+    }
+
+    @Override
     public State init(NDArray X0) {
         NDArray t = X0.getManager().zeros(new Shape(X0.getShape().get(0), 1), X0.getDataType());
         return new State(X0, X0.zerosLike(), X0.zerosLike(), t);
@@ -99,7 +111,7 @@ public record EuclideanAdam(
         NDArray V = state.second().mul(b2).add(G.square().mul(1 - b2)); // (1)
         NDArray Mhat = M.div(Moments.correction(b1, t)), Vhat = V.div(Moments.correction(b2, t));
         NDArray stepped = X.sub(Mhat.div(Vhat.sqrt().add(eps)).mul(eta));
-        NDArray mixed = round.messages().mixInPlace(stepped); // (2)
+        NDArray mixed = round.messages().relativeTo(LAST_EXCHANGE).mixInPlace(stepped); // (2)
         if (secondMomentConsensus) // delay(k) and flipped bits can make W V negative
         V = round.messages().mix(V, MessageKind.POSITIVE).maximum(0);
         return new State(mixed, M, V, t);

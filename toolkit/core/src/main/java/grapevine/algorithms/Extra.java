@@ -1,10 +1,13 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
 import grapevine.graph.MixingMatrix;
 import java.util.EnumSet;
@@ -52,7 +55,7 @@ import java.util.Set;
             Condition.PARTIAL_PARTICIPATION,
             Condition.LOCAL_STEPS_ON_CHANGING_LINKS
         })
-public record Extra(double learningRate) implements Algorithm<Extra.State> {
+public record Extra(double learningRate) implements Algorithm<Extra.State>, FixedMessages {
 
     /**
      * @param models X, shape (n, d)
@@ -95,7 +98,7 @@ public record Extra(double learningRate) implements Algorithm<Extra.State> {
 
     @Override
     public State step(State state, Round round) {
-        NDArray X = state.models(), mixed = round.mix(X), both = X.add(mixed);
+        NDArray X = state.models(), mixed = round.messages().relativeTo(LAST_EXCHANGE).mix(X), both = X.add(mixed);
         NDArray step = round.gradients(X).mul(round.scheduled(learningRate)),
                 C = both.div(2).sub(step); // (2)
         if (round.messages().staleness() > 0)

@@ -1,5 +1,7 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.ZERO;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import grapevine.consensus.WeightedMean;
@@ -9,6 +11,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.LooksAhead;
 import grapevine.internal.stored.Added;
 
 /**
@@ -41,7 +44,7 @@ import grapevine.internal.stored.Added;
         to = Guarantee.OPTIMUM,
         unless = {Condition.ROUNDING, Condition.CRASHES, Condition.DEFENCE})
 public record FedAmd(double learningRate, double anchors, int batches, @Added("1.0") double serverRate)
-        implements Served<FedAmd.State> {
+        implements Served<FedAmd.State>, LooksAhead {
 
     /**
      * @param models X, shape (n, d)
@@ -105,8 +108,7 @@ public record FedAmd(double learningRate, double anchors, int batches, @Added("1
             Y = Y.sub(g.mul(round.scheduled(learningRate))); // (2)
         }
         NDList parts = new NDList(Y.sub(X).mul(miner), change, miner);
-        NDList mixed = round.messages()
-                .mix(parts, new WeightedMean(), MessageKind.SHARES, MessageKind.SHARES, MessageKind.COUNTER);
+        NDList mixed = round.messages().relativeTo(ZERO).mix(parts, new WeightedMean(), MessageKind.SHARES, MessageKind.SHARES, MessageKind.COUNTER);
         NDArray moved = mixed.get(0), mining = mixed.get(2);
         return new State(
                 moved.div(mining.maximum(1e-12)).mul(serverRate).add(Served.answer(X)), // (3)

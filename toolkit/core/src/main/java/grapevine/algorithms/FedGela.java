@@ -1,5 +1,6 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.index.NDIndex;
@@ -110,7 +111,7 @@ public record FedGela(
                             .addSliceDim(0, body.getShape().get(1)))
                     .mul(round.scheduled(learningRate))); // (3)
         });
-        NDArray mean = round.mix(B); // (4)
+        NDArray mean = round.messages().relativeTo(LAST_EXCHANGE).mix(B); // (4)
         return new State(joined(mean, all), joined(fineTuned ? B : mean, own));
     }
 

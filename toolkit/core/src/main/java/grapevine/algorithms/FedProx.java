@@ -1,9 +1,12 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
+import grapevine.core.internal.FixedMessages;
 import grapevine.internal.stored.Added;
 
 /**
@@ -29,7 +32,7 @@ import grapevine.internal.stored.Added;
  *     up to release 0.5.0
  */
 public record FedProx(double learningRate, double mu, @Added("false") boolean legacy)
-        implements Algorithm<FedProx.State> {
+        implements Algorithm<FedProx.State>, FixedMessages {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -80,6 +83,6 @@ public record FedProx(double learningRate, double mu, @Added("false") boolean le
             NDArray G = legacy ? local.gradients(y, k).add(pull) : local.gradients(y, k, pull);
             return y.sub(G.mul(eta)); // (1)
         });
-        return new State(round.mix(Y)); // (2)
+        return new State(round.messages().relativeTo(LAST_EXCHANGE).mix(Y)); // (2)
     }
 }

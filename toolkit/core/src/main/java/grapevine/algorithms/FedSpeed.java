@@ -1,5 +1,6 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
@@ -83,7 +84,7 @@ public record FedSpeed(double learningRate, double lambda, double rho) implement
             return y.sub(G.add(pull).mul(round.scheduled(learningRate))); // (2)
         });
         Messages messages = round.messages();
-        NDArray average = round.mix(Y),
+        NDArray average = round.messages().relativeTo(LAST_EXCHANGE).mix(Y),
                 moved = messages.zeroLocalLayers(Y.sub(X)).mul(messages.participating());
         NDArray mean = state.mean()
                 .add(messages.zeroLocalLayers(Served.answer(average.sub(X))).mul(messages.participantsShare()));

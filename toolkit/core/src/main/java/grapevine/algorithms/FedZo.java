@@ -1,11 +1,14 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.internal.RestartedAdam;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.internal.FixedMessages;
 import grapevine.internal.stored.Added;
 import java.util.Set;
 
@@ -32,7 +35,7 @@ import java.util.Set;
  * @param adam whether (2) is a step of Adam, whose moments start at zero in each round, as in the experiments of FZooS
  */
 public record FedZo(double learningRate, double distance, int directions, @Added("false") boolean adam)
-        implements Algorithm<FedZo.State> {
+        implements Algorithm<FedZo.State>, FixedMessages {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -104,6 +107,6 @@ public record FedZo(double learningRate, double distance, int directions, @Added
             }
             Y = Y.sub((adam ? moments.direction(G) : G).mul(round.scheduled(learningRate))); // (2)
         }
-        return new State(round.mix(Y)); // (3)
+        return new State(round.messages().relativeTo(LAST_EXCHANGE).mix(Y)); // (3)
     }
 }

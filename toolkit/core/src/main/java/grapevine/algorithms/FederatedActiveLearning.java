@@ -1,5 +1,6 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.ZERO;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
@@ -164,8 +165,7 @@ public record FederatedActiveLearning(double learningRate, LabelBudget budget, C
         int[][] labelled = labels.labelled();
         NDArray share = Rows.column(IntStream.range(0, labelled.length).mapToDouble(i -> labelled[i].length), X)
                 .div(round.local().samples());
-        NDList means = round.messages()
-                .mix(
+        NDList means = round.messages().relativeTo(ZERO).mix(
                         new NDList(Y.sub(X).mul(share), share),
                         new WeightedMean(),
                         MessageKind.SHARES,

@@ -1,5 +1,6 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Round;
@@ -53,7 +54,7 @@ public record FineTunedFedAvg(double learningRate) implements Served<FineTunedFe
         NDArray X = state.models();
         NDArray Y = round.local()
                 .descend(X, round.scheduled(learningRate), round.local().steps()); // (1)
-        NDArray mean = round.mix(Y); // (2)
+        NDArray mean = round.messages().relativeTo(LAST_EXCHANGE).mix(Y); // (2)
         return new State(round.messages().reachServer() ? mean : X, Y);
     }
 }

@@ -1,5 +1,7 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import grapevine.algorithms.internal.NormFilter;
@@ -12,6 +14,7 @@ import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.ClientJobs;
+import grapevine.core.internal.FixedMessages;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +45,7 @@ import java.util.Set;
  *
  * @param learningRate eta of the local steps, > 0
  */
-public record FoolsGold(double learningRate) implements Algorithm<FoolsGold.State> {
+public record FoolsGold(double learningRate) implements Algorithm<FoolsGold.State>, FixedMessages {
 
     /**
      * All that the clients keep.
@@ -80,7 +83,7 @@ public record FoolsGold(double learningRate) implements Algorithm<FoolsGold.Stat
     public State step(State state, Round round) {
         Local local = round.local();
         NDArray Y = local.descend(state.models(), round.scheduled(learningRate), local.steps());
-        List<List<Message>> received = round.messages().received(new NDList(Y), MessageKind.MODEL);
+        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(Y), MessageKind.MODEL);
         double[][] next = Rows.of(Y);
         ClientJobs.each(Y, next.length, i -> {
             List<double[]> models = new ArrayList<>();

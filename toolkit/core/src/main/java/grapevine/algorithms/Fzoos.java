@@ -1,5 +1,8 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+import static grapevine.core.MessageReference.ZERO;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
@@ -7,11 +10,16 @@ import grapevine.algorithms.internal.GaussianProcess;
 import grapevine.algorithms.internal.RestartedAdam;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.Local;
+import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.MessageShape;
 import grapevine.internal.stored.Added;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 
@@ -60,7 +68,7 @@ public record Fzoos(
         boolean corrected,
         @Added ActiveQueries queries,
         @Added("false") boolean adam)
-        implements Algorithm<Fzoos.State> {
+        implements Algorithm<Fzoos.State>, FixedMessages {
     private static final double NEARBY = 0.3; // standard deviation of a nearby point
     private static final int FIRST_QUERIES = 10; // random ones, before active queries
 
@@ -123,6 +131,12 @@ public record Fzoos(
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        MessageShape point = MessageShape.of(MessageKind.MODEL, layout.size());
+        return queries == null ? List.of(point.and(MessageKind.MODEL, Surrogate.FEATURES)) : List.of(point, MessageShape.of(MessageKind.MODEL, Surrogate.FEATURES));
+    }
+
+    @Override
     public State init(NDArray X0) {
         long n = X0.getShape().get(0), d = X0.getShape().get(1);
         NDArray none = X0.getManager().zeros(new Shape(n, Surrogate.FEATURES), X0.getDataType());
@@ -152,7 +166,7 @@ public record Fzoos(
             double[][] fitted = log.weights(steps.surrogate); // (2)
             if (k == local.steps()) {
                 NDArray w = Rows.array(fitted, X);
-                NDList mixed = round.messages().mix(new NDList(Y, w), new WeightedMean()); // (4)
+                NDList mixed = round.messages().relativeTo(LAST_EXCHANGE, ZERO).mix(new NDList(Y, w), new WeightedMean()); // (4)
                 return log.state(mixed.get(0), w, mixed.get(1));
             }
             Y = steps.next(Y, k, (i, y) -> steps.surrogate.gradient(fitted[i], y));
@@ -166,13 +180,13 @@ public record Fzoos(
         for (int k = 0; k < local.steps(); k++) {
             GaussianProcess[] fits = log.processes(length);
             Y = steps.next(Y, k, (i, y) -> fits[i].gradient(y));
-            if (k == local.steps() - 1) Y = round.mix(Y); // (4)
+            if (k == local.steps() - 1) Y = round.messages().relativeTo(LAST_EXCHANGE).mix(Y); // (4)
             log.query(Y);
             queryLeastCertain(Y, fits, log, local);
         }
         NDArray w = Rows.array(log.weights(steps.surrogate), X); // (2)
         return log.state(
-                Y, w, round.messages().mix(new NDList(w), new WeightedMean()).head()); // (4)
+                Y, w, round.messages().relativeTo(ZERO).mix(new NDList(w), new WeightedMean()).head()); // (4)
     }
 
     /** Evaluates the losses at Y and at this many random points nearby. */

@@ -1,5 +1,7 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
@@ -7,6 +9,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.ClassWeighting;
 import grapevine.core.Consensus;
 import grapevine.core.GradientTransform;
+import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.LossFunction;
 import grapevine.core.MessageKind;
@@ -16,7 +19,9 @@ import grapevine.core.Sampler;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.Activity;
 import grapevine.core.internal.Condition;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.MessageShape;
 import grapevine.graph.MixingMatrix;
 import java.util.Arrays;
 import java.util.List;
@@ -90,7 +95,7 @@ import java.util.function.IntToDoubleFunction;
         })
 public record GossipLangevin(
         double learningRate, double decay, double beta, List<Integer> steps, double priorVariance, double temperature)
-        implements Algorithm<GossipLangevin.State>, Sampler, DeprecatedGossipLangevin {
+        implements Algorithm<GossipLangevin.State>, Sampler, DeprecatedGossipLangevin, FixedMessages {
 
     /**
      * @param models w, shape (n, d)
@@ -182,6 +187,11 @@ public record GossipLangevin(
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.COUNTER, 1));
+    }
+
+    @Override
     public State init(NDArray X0) {
         long n = X0.getShape().get(0);
         return new State(X0, X0.getManager().zeros(new Shape(n, 1), X0.getDataType()));
@@ -193,7 +203,7 @@ public record GossipLangevin(
         NDArray w = state.models(), tau = state.meetings();
         if (activity.partialServer()) w = langevin(w, tau, activity, round);
         NDList merged =
-                round.messages().mix(new NDList(w, tau), Fusion.MEAN_AND_LEAST, MessageKind.MODEL, MessageKind.COUNTER);
+                round.messages().relativeTo(LAST_EXCHANGE).mix(new NDList(w, tau), Fusion.MEAN_AND_LEAST, MessageKind.MODEL, MessageKind.COUNTER);
         if (activity.partialServer()) w = merged.get(0);
         else {
             w = w.mul(1 - 2 * beta).add(merged.get(0).mul(2 * beta)); // (3)

@@ -1,12 +1,18 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.MessageShape;
 import grapevine.graph.MixingMatrix;
+import java.util.List;
 
 /**
  * Gradient tracking: clients average gradients as well as models, so each client steps along an estimate of the mean
@@ -47,7 +53,7 @@ import grapevine.graph.MixingMatrix;
             Condition.LOST_UPLOADS,
             Condition.PARTIAL_PARTICIPATION
         })
-public record GradientTracking(double learningRate) implements Algorithm<GradientTracking.State> {
+public record GradientTracking(double learningRate) implements Algorithm<GradientTracking.State>, FixedMessages {
 
     /**
      * @param models X, shape (n, d)
@@ -79,6 +85,11 @@ public record GradientTracking(double learningRate) implements Algorithm<Gradien
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return List.of(MessageShape.of(MessageKind.SHARES, layout.size()), MessageShape.of(MessageKind.MODEL, layout.size()));
+    }
+
+    @Override
     public State init(NDArray X0) {
         return new State(X0, X0.zerosLike(), X0.zerosLike());
     }
@@ -89,6 +100,6 @@ public record GradientTracking(double learningRate) implements Algorithm<Gradien
         NDArray X = state.models(), G = round.gradients(X);
         NDArray Y =
                 round.messages().mix(state.tracker(), MessageKind.SHARES).add(G).sub(state.gradients()); // (1)
-        return new State(round.messages().mixInPlace(X.sub(Y.mul(eta))), Y, G); // (2)
+        return new State(round.messages().relativeTo(LAST_EXCHANGE).mixInPlace(X.sub(Y.mul(eta))), Y, G); // (2)
     }
 }

@@ -7,19 +7,24 @@ import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.Local;
+import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.RandomStreams;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.MessageShape;
 import grapevine.core.internal.RowBuffers;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -68,7 +73,7 @@ import java.util.Set;
             Condition.DIFFERENT_STARTS
         })
 public record JustOneByte(double learningRate, double distance, int directions, long seed)
-        implements Algorithm<JustOneByte.State> {
+        implements Algorithm<JustOneByte.State>, FixedMessages {
     private static final int MIDDLE = 64; // the byte of a slope of 1
 
     /** @param models X, shape (n, d) */
@@ -100,6 +105,11 @@ public record JustOneByte(double learningRate, double distance, int directions, 
     @Override
     public boolean draws() {
         return true;
+    }
+
+    @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return List.of(new MessageShape(List.of(new MessageShape.Part(MessageKind.MODEL, directions, Optional.of(DataType.INT8))), false));
     }
 
     @Override

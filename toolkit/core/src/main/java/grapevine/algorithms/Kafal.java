@@ -1,11 +1,14 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.internal.LastLayer;
 import grapevine.core.Algorithm;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
 import grapevine.core.Round;
+import grapevine.core.internal.FixedMessages;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +43,7 @@ import java.util.stream.IntStream;
  * @param choice which examples are labelled
  */
 public record Kafal(double learningRate, int labels, int times, int rounds, Choice choice)
-        implements Algorithm<Kafal.State> {
+        implements Algorithm<Kafal.State>, FixedMessages {
     private static final double SMOOTHING = 0.01; // added to each count, since log 0 is infinite
 
     /** Which examples are labelled. */
@@ -119,7 +122,7 @@ public record Kafal(double learningRate, int labels, int times, int rounds, Choi
                     labelled, choice == Choice.RANDOM ? random(local, X) : scores(local, X, Y, counts)); // (2)
         double[][] kept = Rows.of(init(X).labelled());
         for (int i = 0; i < kept.length; i++) for (int k = 0; k < labelled[i].length; k++) kept[i][k] = labelled[i][k];
-        return new State(round.mix(Y), Rows.array(kept, X)); // (3)
+        return new State(round.messages().relativeTo(LAST_EXCHANGE).mix(Y), Rows.array(kept, X)); // (3)
     }
 
     /** Adds the examples with the highest scores to the labelled ones. */

@@ -1,17 +1,24 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+import static grapevine.core.MessageReference.ZERO;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
 import grapevine.consensus.Geometry;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.MessageKind;
 import grapevine.core.Posterior;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
+import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.MessageShape;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -76,7 +83,7 @@ public record KlAdam(
         boolean momentumConsensus,
         GossipSgd.Order order,
         boolean varianceConsensus)
-        implements Algorithm<KlAdam.State>, DeprecatedKlAdam {
+        implements Algorithm<KlAdam.State>, DeprecatedKlAdam, FixedMessages {
     private static final double MAX_STEP = 10; // in (2), in units of eta
 
     /**
@@ -156,6 +163,13 @@ public record KlAdam(
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        MessageShape model = MessageShape.of(MessageKind.MODEL, layout.size());
+        MessageShape first = varianceConsensus ? model.and(MessageKind.POSITIVE, layout.size()) : model;
+        return momentumConsensus ? List.of(first, model) : List.of(first);
+    }
+
+    @Override
     public State init(NDArray X0) {
         NDArray t = X0.getManager().zeros(new Shape(X0.getShape().get(0), 1), X0.getDataType());
         NDArray s2 = X0.onesLike().div(eps + 1 / priorVariance); // (3) for v = 0 and N = 1, finite even without a prior
@@ -188,18 +202,17 @@ public record KlAdam(
     private State combined(State state, Round round) {
         if (!varianceConsensus)
             return new State(
-                    round.mix(state.models()), momentum(state, round), state.root(), state.steps(), state.variance());
+                    round.messages().relativeTo(LAST_EXCHANGE).mix(state.models()), momentum(state, round), state.root(), state.steps(), state.variance());
         double N = round.local().totalSamples(), least = eps + prior(round);
         NDArray s2 = state.root().add(least).mul(N).pow(-1); // (3)
-        NDList bar = round.messages()
-                .mix(new NDList(state.models(), s2), geometry, MessageKind.MODEL, MessageKind.POSITIVE); // (4)
+        NDList bar = round.messages().relativeTo(LAST_EXCHANGE).mix(new NDList(state.models(), s2), geometry, MessageKind.MODEL, MessageKind.POSITIVE); // (4)
         NDArray within = bar.get(1), root = within.mul(N).pow(-1).sub(least).maximum(0); // (5)
         return new State(bar.head(), momentum(state, round), root, state.steps(), within.add(bar.get(2))); // (6)
     }
 
     /** h, averaged with the neighbours if so chosen. */
     private NDArray momentum(State state, Round round) {
-        return momentumConsensus ? round.mix(state.first()) : state.first();
+        return momentumConsensus ? round.messages().relativeTo(ZERO).mix(state.first()) : state.first();
     }
 
     /** The precision of the prior, divided by the number of examples. */

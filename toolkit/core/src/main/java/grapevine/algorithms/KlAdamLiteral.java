@@ -1,15 +1,22 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
+import grapevine.core.MessageKind;
 import grapevine.core.Posterior;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
+import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.MessageShape;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -50,7 +57,7 @@ public record KlAdamLiteral(
         double priorVariance,
         double startVariance,
         double leastVariance)
-        implements Algorithm<KlAdamLiteral.State> {
+        implements Algorithm<KlAdamLiteral.State>, FixedMessages {
 
     /**
      * @param models m = mu1, shape (n, d)
@@ -115,6 +122,11 @@ public record KlAdamLiteral(
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.MODEL, layout.size()));
+    }
+
+    @Override
     public State init(NDArray X0) {
         NDArray t = X0.getManager().zeros(new Shape(X0.getShape().get(0), 1), X0.getDataType());
         NDArray mu2 = X0.square().add(startVariance);
@@ -129,7 +141,7 @@ public record KlAdamLiteral(
                 v1 = mean(b2, state.square1(), g.get(0).square());
         NDArray f2 = mean(b1, state.first2(), g.get(1)),
                 v2 = mean(b2, state.square2(), g.get(1).square());
-        NDList mu = round.messages().mix(new NDList(m, state.second()), new WeightedMean()); // (1)
+        NDList mu = round.messages().relativeTo(LAST_EXCHANGE).mix(new NDList(m, state.second()), new WeightedMean()); // (1)
         NDArray mu1 = mu.get(0).add(ascent(f1, v1, t, round)), mu2 = mu.get(1).add(ascent(f2, v2, t, round)); // (4)
         return new State(mu1, mu2.maximum(mu1.square().add(leastVariance)), f1, v1, f2, v2, t); // (4)
     }

@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.internal.SendsNothing;
 import grapevine.graph.MixingMatrix;
 import java.util.Set;
 
@@ -24,7 +25,7 @@ import java.util.Set;
  *
  * @param learningRate eta in (1), > 0
  */
-public record LocalOnly(double learningRate) implements Algorithm<LocalOnly.State> {
+public record LocalOnly(double learningRate) implements Algorithm<LocalOnly.State>, SendsNothing {
 
     /**
      * All that the clients keep.

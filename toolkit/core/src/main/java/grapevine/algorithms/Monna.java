@@ -1,5 +1,7 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.consensus.NearestNeighbours;
 import grapevine.core.Algorithm;
@@ -7,6 +9,7 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
+import grapevine.core.internal.FixedMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.Set;
 
@@ -35,7 +38,7 @@ import java.util.Set;
  * @param beta decay rate of the momentum, in [0, 1)
  * @param attackers f, the largest number of Byzantine neighbours of any client, >= 1
  */
-public record Monna(double learningRate, double beta, int attackers) implements Algorithm<Monna.State> {
+public record Monna(double learningRate, double beta, int attackers) implements Algorithm<Monna.State>, FixedMessages {
 
     /**
      * @param models X, shape (n, d)
@@ -100,6 +103,6 @@ public record Monna(double learningRate, double beta, int attackers) implements 
         NDArray M =
                 state.momentum().mul(beta).add(round.gradients(state.models()).mul(1 - beta)); // (1)
         NDArray half = state.models().sub(M.mul(round.scheduled(learningRate)));
-        return new State(round.messages().mix(half, new NearestNeighbours(attackers)), M); // (2)
+        return new State(round.messages().relativeTo(LAST_EXCHANGE).mix(half, new NearestNeighbours(attackers)), M); // (2)
     }
 }

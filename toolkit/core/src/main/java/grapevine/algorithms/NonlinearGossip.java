@@ -1,10 +1,13 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.consensus.Coupling;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.PlainGossip;
 import grapevine.graph.MixingMatrix;
 import java.util.EnumSet;
@@ -66,7 +69,7 @@ import java.util.Set;
  * @param order which of (3), (4), (5)
  */
 public record NonlinearGossip(double learningRate, double p, double gamma, GossipSgd.Order order)
-        implements Algorithm<NonlinearGossip.State>, PlainGossip {
+        implements Algorithm<NonlinearGossip.State>, PlainGossip, FixedMessages {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -152,7 +155,7 @@ public record NonlinearGossip(double learningRate, double p, double gamma, Gossi
 
     /** V + gamma Phi(V). */
     private NDArray coupled(NDArray V, Round round) {
-        return round.messages().mix(V, new Coupling(p)).mul(gamma).add(V); // (2)
+        return round.messages().relativeTo(LAST_EXCHANGE).mix(V, new Coupling(p)).mul(gamma).add(V); // (2)
     }
 
     /** eta G(X). */

@@ -1,5 +1,7 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import grapevine.core.Algorithm;
@@ -9,6 +11,7 @@ import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Records;
 import grapevine.core.Round;
+import grapevine.core.internal.FixedMessages;
 import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.List;
@@ -44,7 +47,7 @@ import java.util.stream.IntStream;
  * @param earliest the first round in which clusters may form, >= 0
  * @param clustering the method in (3); null: {@link AverageLinkage}
  */
-public record Ocfl(double learningRate, int earliest, @Added Clustering clustering) implements Algorithm<Ocfl.State> {
+public record Ocfl(double learningRate, int earliest, @Added Clustering clustering) implements Algorithm<Ocfl.State>, FixedMessages {
 
     /**
      * @param models X, shape (n, d)
@@ -102,7 +105,7 @@ public record Ocfl(double learningRate, int earliest, @Added Clustering clusteri
                 own = Rows.of(Y),
                 together = Rows.of(state.together()),
                 temperature = Rows.of(state.temperature());
-        List<List<Message>> received = round.messages().received(new NDList(Y), MessageKind.MODEL);
+        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(Y), MessageKind.MODEL);
         double[][] next = new double[own.length][];
         for (int i = 0; i < own.length; i++) {
             double[][] known = new double[own.length][];

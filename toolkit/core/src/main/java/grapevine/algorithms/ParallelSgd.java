@@ -2,12 +2,16 @@ package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.MessageShape;
 import grapevine.core.internal.UploadEffects;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -47,7 +51,7 @@ import java.util.Set;
             Condition.DIFFERENT_STARTS,
             Condition.OWN_ROW_UNCOMPRESSED
         })
-public record ParallelSgd(double learningRate) implements Algorithm<ParallelSgd.State> {
+public record ParallelSgd(double learningRate) implements Algorithm<ParallelSgd.State>, FixedMessages {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -70,6 +74,11 @@ public record ParallelSgd(double learningRate) implements Algorithm<ParallelSgd.
     @Override
     public boolean separable() {
         return true;
+    }
+
+    @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return List.of(MessageShape.of(MessageKind.SHARES, layout.size()));
     }
 
     @Override

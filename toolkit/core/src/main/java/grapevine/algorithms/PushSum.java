@@ -1,17 +1,23 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.MessageShape;
 import grapevine.core.internal.PlainGossip;
 import grapevine.graph.MixingMatrix;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -44,7 +50,7 @@ import java.util.Set;
 @Guarantee(
         to = Guarantee.MEAN,
         unless = {Condition.DROPS, Condition.DUPLICATES, Condition.ROUNDING, Condition.TRIGGER, Condition.CRASHES})
-public record PushSum(double learningRate) implements Algorithm<PushSum.State>, PlainGossip {
+public record PushSum(double learningRate) implements Algorithm<PushSum.State>, PlainGossip, FixedMessages {
 
     /**
      * @param models Z, shape (n, d)
@@ -82,6 +88,11 @@ public record PushSum(double learningRate) implements Algorithm<PushSum.State>, 
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return List.of(MessageShape.of(MessageKind.SHARES, layout.size()).and(MessageKind.COUNTER, 1));
+    }
+
+    @Override
     public State init(NDArray X0) {
         NDArray w0 = X0.getManager().ones(new Shape(X0.getShape().get(0), 1), X0.getDataType());
         return new State(X0, X0, w0);
@@ -91,8 +102,7 @@ public record PushSum(double learningRate) implements Algorithm<PushSum.State>, 
     public State step(State state, Round round) {
         double eta = round.scheduled(learningRate);
         NDArray half = state.sums().sub(round.gradients(state.models()).mul(eta));
-        NDList mixed = round.messages()
-                .mix(new NDList(half, state.weights()), new WeightedMean(), MessageKind.SHARES, MessageKind.COUNTER);
+        NDList mixed = round.messages().relativeTo(LAST_EXCHANGE).mix(new NDList(half, state.weights()), new WeightedMean(), MessageKind.SHARES, MessageKind.COUNTER);
         NDArray X = mixed.get(0), w = mixed.get(1); // (1), (2)
         return new State(round.messages().keepLocalLayers(X.div(w), X), X, w); // (3)
     }

@@ -1,11 +1,14 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
+import grapevine.core.internal.FixedMessages;
 import java.util.Set;
 
 /**
@@ -37,7 +40,7 @@ import java.util.Set;
  * @param mu mu in (3), the decay rate of the momentum, in [0, 1)
  */
 public record QuasiGlobalMomentum(double learningRate, double beta, double mu)
-        implements Algorithm<QuasiGlobalMomentum.State> {
+        implements Algorithm<QuasiGlobalMomentum.State>, FixedMessages {
 
     /**
      * @param models X, shape (n, d)
@@ -88,7 +91,7 @@ public record QuasiGlobalMomentum(double learningRate, double beta, double mu)
         double eta = round.scheduled(learningRate), share = eta == 0 ? 0 : (1 - mu) / eta;
         NDArray X = state.models(), M = state.momentum();
         NDArray half = X.sub(M.mul(beta).add(round.gradients(X)).mul(eta)); // (1)
-        NDArray next = round.mix(half); // (2)
+        NDArray next = round.messages().relativeTo(LAST_EXCHANGE).mix(half); // (2)
         return new State(next, M.mul(mu).add(X.sub(next).mul(share))); // (3)
     }
 }

@@ -1,16 +1,22 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.MessageShape;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -38,7 +44,7 @@ import java.util.Set;
  *
  * @param learningRate eta in (1), > 0
  */
-public record RelaySum(double learningRate) implements Algorithm<RelaySum.State> {
+public record RelaySum(double learningRate) implements Algorithm<RelaySum.State>, FixedMessages {
 
     /**
      * The models, and the last messages: one for each direction of each link, all in one row.
@@ -79,6 +85,11 @@ public record RelaySum(double learningRate) implements Algorithm<RelaySum.State>
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.COUNTER, 1).byRelay());
+    }
+
+    @Override
     public State init(NDArray X0) {
         NDArray links = X0.getManager().zeros(new Shape(1, 6 * X0.getShape().get(0)), X0.getDataType());
         return new State(X0, X0.concat(X0).reshape(1, -1).zerosLike(), links);
@@ -90,7 +101,7 @@ public record RelaySum(double learningRate) implements Algorithm<RelaySum.State>
         NDArray Y = local.descend(state.models(), round.scheduled(learningRate), local.steps()); // (1)
         Relays before = Relays.of(state.sums(), state.links());
         Relays after = Relays.of(
-                round.messages().relay((i, j) -> before.sum(Y, i, j), MessageKind.MODEL, MessageKind.COUNTER)); // (2)
+                round.messages().relativeTo(LAST_EXCHANGE).relay((i, j) -> before.sum(Y, i, j), MessageKind.MODEL, MessageKind.COUNTER)); // (2)
         NDList X = new NDList();
         for (int i = 0; i < round.messages().clients(); i++) {
             NDList all = after.sum(Y, i, Relays.NOBODY);

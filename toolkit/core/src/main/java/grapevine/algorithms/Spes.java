@@ -3,11 +3,16 @@ package grapevine.algorithms;
 import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.internal.ExpertLayout;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.Local;
+import grapevine.core.MessageKind;
 import grapevine.core.ParameterSubsets;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.MessageShape;
 import grapevine.internal.stored.Added;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -44,7 +49,7 @@ public record Spes(
         double learningRate,
         int experts,
         @Added("{\"alpha\":0,\"rounds\":2,\"donors\":4,\"every\":1}") ExpertMerging warmUp)
-        implements Algorithm<Spes.State> {
+        implements Algorithm<Spes.State>, FixedMessages {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -79,6 +84,11 @@ public record Spes(
     @Override
     public Set<Promise> promises() {
         return warmUp.alpha() == 0 ? Set.of(Promise.CONSENSUS_STAYS) : Set.of();
+    }
+
+    @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return List.of(MessageShape.of(MessageKind.MODEL, ExpertLayout.of("Spes", layout, experts, clients).width()));
     }
 
     @Override

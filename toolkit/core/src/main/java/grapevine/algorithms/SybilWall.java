@@ -1,5 +1,7 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
@@ -9,13 +11,16 @@ import grapevine.algorithms.internal.NormFilter;
 import grapevine.algorithms.internal.NormFilter.Model;
 import grapevine.algorithms.internal.SimilarityWeights;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.ClientJobs;
+import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.FloatCopy;
+import grapevine.core.internal.MessageShape;
 import grapevine.internal.stored.Added;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,7 +57,7 @@ import java.util.random.RandomGenerator;
  * @param decay how much less likely distant histories are to be passed on, >= 0; 0 treats all alike
  * @param gossip whether histories are passed on; false compares the neighbours alone
  */
-public record SybilWall(double learningRate, double decay, boolean gossip) implements Algorithm<SybilWall.State> {
+public record SybilWall(double learningRate, double decay, boolean gossip) implements Algorithm<SybilWall.State>, FixedMessages {
 
     /**
      * @param models X, shape (n, d)
@@ -103,6 +108,12 @@ public record SybilWall(double learningRate, double decay, boolean gossip) imple
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        MessageShape model = MessageShape.of(MessageKind.MODEL, layout.size());
+        return gossip ? List.of(model, KnownHistories.shape(layout.size())) : List.of(model);
+    }
+
+    @Override
     public State init(NDArray X0) {
         long n = X0.getShape().get(0), d = X0.getShape().get(1);
         NDArray none = X0.getManager().zeros(new Shape(n, n), X0.getDataType());
@@ -119,7 +130,7 @@ public record SybilWall(double learningRate, double decay, boolean gossip) imple
         double[][] source = Rows.of(state.source()), next = Rows.of(Y);
         KnownHistories[] histories = new KnownHistories[clients.length];
         Arrays.setAll(histories, i -> new KnownHistories(clients[i], known.row(i), distance[i], newest[i], source[i]));
-        List<List<Message>> received = round.messages().received(new NDList(Y), MessageKind.MODEL);
+        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(Y), MessageKind.MODEL);
         if (gossip) passOn(histories, round, X);
         ClientJobs.each(X, clients.length, i -> {
             List<Model> accepted = NormFilter.accepted(next[i], received.get(i));
@@ -139,7 +150,7 @@ public record SybilWall(double learningRate, double decay, boolean gossip) imple
         List<RandomGenerator> random = ClientRandom.of(round.local(), X);
         BiFunction<Integer, Integer, NDList> drawn =
                 (i, j) -> KnownHistories.parts(histories[i].draw(clients[j], decay, random.get(i)), X);
-        List<List<Message>> received = round.messages().relay(drawn);
+        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).relay(drawn);
         for (int i = 0; i < clients.length; i++)
             for (Message message : received.get(i))
                 histories[i].receive(clients[message.sender()], KnownHistories.joined(message.parts()));

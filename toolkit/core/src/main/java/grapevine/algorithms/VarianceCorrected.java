@@ -1,16 +1,21 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
+import grapevine.core.Layout;
 import grapevine.core.Layout.Kind;
 import grapevine.core.Layout.Slice;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.MessageShape;
 import java.util.List;
 import java.util.Set;
 
@@ -34,7 +39,7 @@ import java.util.Set;
  *
  * @param learningRate eta in (1), > 0
  */
-public record VarianceCorrected(double learningRate) implements Algorithm<VarianceCorrected.State> {
+public record VarianceCorrected(double learningRate) implements Algorithm<VarianceCorrected.State>, FixedMessages {
     private static final double LEAST = 1e-4; // e
 
     /** @param models X, shape (n, d) */
@@ -61,6 +66,11 @@ public record VarianceCorrected(double learningRate) implements Algorithm<Varian
     }
 
     @Override
+    public List<MessageShape> messageShapes(Layout layout, int clients) {
+        return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.POSITIVE, layout.slices().size()));
+    }
+
+    @Override
     public State init(NDArray X0) {
         return new State(X0);
     }
@@ -70,8 +80,7 @@ public record VarianceCorrected(double learningRate) implements Algorithm<Varian
         NDArray X = state.models();
         List<Slice> slices = round.local().layout().slices();
         X = X.sub(round.gradients(X).mul(round.scheduled(learningRate)));
-        NDList mixed = round.messages()
-                .mix(
+        NDList mixed = round.messages().relativeTo(LAST_EXCHANGE).mix(
                         new NDList(X, variances(X, slices)),
                         new WeightedMean(),
                         MessageKind.MODEL,

@@ -19,6 +19,26 @@ public interface Messages extends DeprecatedMix {
     }
 
     /**
+     * Says what the messages that the result sends are relative to, as in {@code relativeTo(MessageReference.ZERO).mix(G)}.
+     * Compressed uploads, attacks on updates and a server's defence need that, and otherwise judge it by the numbers.
+     *
+     * @param references one for each part, or one for all; counters, positive parts and integers have none
+     */
+    default Messages relativeTo(MessageReference... references) {
+        return this;
+    }
+
+    /** Says that the messages that the result sends are relative to an array, which has a row for each client or one for all. */
+    default Messages relativeTo(NDArray reference) {
+        return relativeTo(MessageReference.of(reference));
+    }
+
+    /** W A, as {@link Round#mix} computes it. */
+    default NDArray mix(NDArray A) {
+        return mix(A, MessageKind.MODEL);
+    }
+
+    /**
      * The rows to which a row's client can send in this step, in ascending order. There are none in local steps, with a
      * server, or if the client or all its neighbours are absent.
      *

@@ -21,6 +21,21 @@ import java.util.function.IntFunction;
  * message is delivered by a later call with its name, even if that call sends nothing.
  */
 public interface NamedMessage {
+    /**
+     * Says what this message is relative to, as in {@code relativeTo(MessageReference.ZERO).mix(G)}.
+     * Compressed uploads, attacks on updates and a server's defence need that, and otherwise judge it by the numbers.
+     *
+     * @param references one for each part, or one for all; counters, positive parts and integers have none
+     */
+    default NamedMessage relativeTo(MessageReference... references) {
+        return this;
+    }
+
+    /** Says that this message is relative to an array, which has a row for each client or one for all. */
+    default NamedMessage relativeTo(NDArray reference) {
+        return relativeTo(MessageReference.of(reference));
+    }
+
     /** {@link Round#mix} under this name. */
     NDArray mix(NDArray A);
 

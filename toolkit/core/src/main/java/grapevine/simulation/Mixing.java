@@ -2,22 +2,12 @@ package grapevine.simulation;
 
 import grapevine.channel.Availability;
 import grapevine.core.RandomStreams;
-import grapevine.core.internal.Contexts;
 import grapevine.graph.GraphSchedule;
-import grapevine.graph.LazyWeights;
 import grapevine.graph.MetropolisWeights;
 import grapevine.graph.MixingMatrix;
-import grapevine.graph.RoundContext;
-import grapevine.graph.ServerWeights;
-import grapevine.graph.Topology;
 import grapevine.graph.Weights;
-import grapevine.simulation.MessageRules.Route;
-import grapevine.simulation.internal.ShareWeights;
-import java.util.Arrays;
-import java.util.List;
-import java.util.function.IntPredicate;
+import grapevine.simulation.internal.plan.MixingSchedule;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * The mixing matrix of each exchange: the weights on the current graph, without the links of absent clients.
@@ -30,44 +20,20 @@ import java.util.stream.IntStream;
  */
 public record Mixing(
         MixingMatrix usual, Weights rule, Supplier<double[]> samples, GraphSchedule graphs, Availability availability) {
-    private static final String SERVED = "Topology.served(whole.clients(), participants)";
-    private static final String LINKED = "Topology.of(whole.clients(), edges)";
-    private static final Topology PAIR = Topology.complete(2);
 
     /** Always the same weights, and 1/2 in pairwise exchanges. */
     public Mixing(MixingMatrix usual) {
         this(usual, new MetropolisWeights(), () -> null, null, new Availability());
     }
 
-    boolean constant() {
-        return graphs == null && availability.full() && !byRound();
-    }
 
     /** Whether the rule takes a context, so that it is asked in every round. */
     public boolean byRound() {
-        Weights inner = rule;
-        while (inner instanceof LazyWeights lazy) inner = lazy.weights();
-        return Contexts.takenBy(inner, Weights.class);
+        return schedule().byRound();
     }
 
-    /** The rule's weights on a graph of all clients. */
-    MixingMatrix on(Topology graph, RandomStreams streams, int round, int exchange) {
-        if (!byRound()) return rule.on(graph, samples);
-        return checked(
-                graph, samples, Contexts.ofAll(round, graph.clients(), i -> streams.of("weights", round, exchange, i)));
-    }
 
-    private MixingMatrix checked(Topology graph, Supplier<double[]> sizes, RoundContext at) {
-        MixingMatrix W = rule.on(graph, sizes, at);
-        if (W == null || (byRound() && !W.topology().neighbors().equals(graph.neighbors())))
-            throw new IllegalArgumentException("round " + (at.round() + 1) + ": " + rule + " needs to give weights on "
-                    + graph + ", got " + W + "; graphs(schedule) changes the links");
-        return W;
-    }
 
-    private MixingMatrix whole(RandomStreams streams, int round, int exchange) {
-        return graphs == null && !byRound() ? usual : on(graph(streams, round, exchange), streams, round, exchange);
-    }
 
     /**
      * W in one exchange, before messages are dropped.
@@ -75,128 +41,23 @@ public record Mixing(
      * @param exchange its number within the round, 0 unless there are several
      */
     public MixingMatrix at(RandomStreams streams, int round, int exchange) {
-        if (usual.topology().participants() > 0 && !constant()) return around(streams, round, exchange);
-        MixingMatrix W = whole(streams, round, exchange);
-        return availability.at(W, streams, round);
+        return schedule().at(streams, round, exchange);
     }
 
-    /** The same for shares: the weight of a missing link stays with the sender, so that columns keep their sums. */
-    MixingMatrix at(RandomStreams streams, int round, int exchange, Route route) {
-        MixingMatrix rest = at(streams, round, exchange);
-        if (route == Route.MODELS || availability.full()) return rest;
-        MixingMatrix whole = whole(streams, round, exchange);
-        return ShareWeights.of(whole, rest);
-    }
 
-    /**
-     * W among some clients, numbered in their order, which include all that take part in the round.
-     *
-     * @param taking whether each of all clients takes part
-     */
-    MixingMatrix among(int[] clients, boolean[] taking, RandomStreams streams, int round, Route route) {
-        if (usual.topology().participants() > 0) {
-            int[] rows = IntStream.range(0, clients.length)
-                    .filter(row -> taking[clients[row]])
-                    .toArray();
-            return serverRule(clients, taking, streams, round).on(Topology.served(clients.length, rows), () -> {
-                double[] all = samples.get();
-                return Arrays.stream(clients).mapToDouble(i -> all[i]).toArray();
-            });
-        }
-        MixingMatrix W = at(streams, round, 0, route);
-        double[][] weights = W.nearWeights();
-        List<List<Integer>> neighbors = Arrays.stream(clients)
-                .mapToObj(i -> W.topology().neighbors(i).stream()
-                        .map(j -> Arrays.binarySearch(clients, j))
-                        .toList())
-                .toList();
-        return new MixingMatrix(
-                W.name(),
-                new Topology(W.topology().name(), neighbors),
-                Arrays.stream(clients).mapToObj(i -> weights[i]).toArray(double[][]::new));
-    }
 
-    /** The server's rule for some clients, numbered in their order. A user's rule knows them by their own numbers. */
-    private Weights serverRule(int[] clients, boolean[] taking, RandomStreams streams, int round) {
-        if (rule instanceof ServerWeights server)
-            return server.weights().isEmpty()
-                    ? server
-                    : new ServerWeights(Arrays.stream(clients)
-                            .mapToDouble(server.weights()::get)
-                            .toArray());
-        int[] participants = Arrays.stream(clients).filter(i -> taking[i]).toArray();
-        MixingMatrix W = on(Topology.served(taking.length, participants), streams, round, 0);
-        return new ServerWeights(Arrays.stream(clients)
-                .mapToDouble(i -> taking[i] ? W.weight(0, i) : 1)
-                .toArray());
-    }
 
-    /** With a server, absent participants are left out of the mean. */
-    private MixingMatrix around(RandomStreams streams, int round, int exchange) {
-        Topology graph = graph(streams, round, exchange);
-        int[] taking = IntStream.range(0, graph.clients())
-                .filter(i -> graph.participants() > 0 && graph.participates(i))
-                .filter(i -> availability.there(streams, i, round))
-                .toArray();
-        return on(Topology.served(graph.clients(), taking), streams, round, exchange);
-    }
 
-    /** The graph of an exchange, with the links of absent clients. */
-    Topology graph(RandomStreams streams, int round, int exchange) {
-        if (graphs == null) return usual.topology();
-        Topology all = usual.topology();
-        IntPredicate there = i -> availability.there(streams, i, round);
-        Topology graph = graphs.at(round + exchange, all, there, samples, streams.of("graph", round, exchange));
-        if (graph == null || graph.clients() != all.clients())
-            throw new IllegalArgumentException(
-                    "round " + (round + 1) + ": " + graphs + " needs to give a graph of " + all.clients()
-                            + " clients, got " + graph + "; return " + (all.participants() > 0 ? SERVED : LINKED));
-        if (all.participants() > 0 && graph.participants() == 0 && graph.links() > 0)
-            throw new IllegalArgumentException("round " + (round + 1) + ": " + graphs
-                    + " needs to give the server's participants, got " + graph + "; return " + SERVED);
-        if (all.participants() == 0
-                && graph.participants() > 0
-                && rule instanceof MetropolisWeights
-                && !graph.symmetric())
-            throw new IllegalArgumentException(
-                    "round " + (round + 1) + ": " + graphs + " needs a server for " + graph + ", got " + all
-                            + "; Experiment.federated(" + all.clients() + ", " + graph.participants() + ") has one");
-        return graph;
-    }
 
-    /** Whether all clients take part in all rounds. */
-    boolean complete() {
-        return availability.full() && (graphs == null || usual.topology().participants() == 0);
-    }
 
-    /** The clients that take part in a round: all available ones or, with a server, the participants among them. */
-    boolean[] participating(RandomStreams streams, int round) {
-        Topology all = usual.topology(), graph = all.participants() > 0 ? graph(streams, round, 0) : all;
-        boolean[] taking = new boolean[all.clients()];
-        if (all.participants() > 0 && graph.participants() == 0) return taking; // a round without clients
-        for (int i : graph.participating()) taking[i] = availability.there(streams, i, round);
-        return taking;
-    }
 
-    /** Those of a server's participants whose uploads are not dropped, as {@link Delivery} draws it. */
-    static boolean[] uploaded(boolean[] taking, FaultDraws faults) {
-        boolean[] arrived = new boolean[taking.length];
-        for (int i = 0; i < taking.length; i++) arrived[i] = taking[i] && !faults.nextIsDropped();
-        return arrived;
-    }
 
     /** The weights of two clients in a pairwise exchange, the first of them being client 0. */
     public MixingMatrix pair(int one, int other) {
-        return pair(one, other, new RandomStreams(0), 0);
+        return schedule().pair(one, other, new RandomStreams(0), 0);
     }
 
-    /** The same in a given round. */
-    MixingMatrix pair(int one, int other, RandomStreams streams, int round) {
-        Supplier<double[]> sizes = () -> {
-            double[] all = samples.get();
-            return new double[] {all[one], all[other]};
-        };
-        return checked(
-                PAIR, sizes, new RoundContext(round, new int[] {one, other}, i -> streams.of("weights", round, 0, i)));
+    MixingSchedule schedule() {
+        return new MixingSchedule(usual, rule, samples, graphs, availability);
     }
 }

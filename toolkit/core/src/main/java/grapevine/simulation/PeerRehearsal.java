@@ -6,6 +6,9 @@ import grapevine.core.Records;
 import grapevine.core.internal.ReceivedMessage;
 import grapevine.core.internal.RowBuffers;
 import grapevine.simulation.internal.RealPeer;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.network.PeerRules;
+import grapevine.simulation.internal.network.PeerTransport;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -45,16 +48,15 @@ final class PeerRehearsal implements RealPeer {
         if (plan.attackers() != null)
             quiet = Records.with(quiet, "attackers", plan.attackers().always());
         BitSet attackers =
-                plan.attackers() == null ? new BitSet() : plan.attackers().among(plan.clients(), plan.streams());
+                plan.attackers() == null ? new BitSet() : plan.attackers().among(plan.task().clients(), plan.streams());
         long largest = 0;
-        for (int client : IntStream.of(0, plan.clients() - 1, Math.max(0, attackers.nextSetBit(0)))
+        for (int client : IntStream.of(0, plan.task().clients() - 1, Math.max(0, attackers.nextSetBit(0)))
                 .distinct()
                 .toArray())
             try (Simulation<?> simulated = Simulation.forRounds(quiet, start)) {
-                if (client == 0 && simulated.execution().choosesReceivers())
-                    throw PeerRules.chosenMessages(plan, "addresses its messages");
+                
                 simulated.logMessages();
-                simulated.execution().mixesCopies = true; // some algorithms magnify any difference in rounding
+                simulated.execution().transport = PeerTransport.IMITATION; // some algorithms magnify any difference in rounding
                 PeerRehearsal rehearsal = new PeerRehearsal(simulated, client);
                 try (PeerSimulation peer = PeerSimulation.of(quiet, start, rehearsal)) {
                     for (int t = 0; t < rounds; t++) rehearsal.round(peer, plan, attackers.get(client));

@@ -7,6 +7,12 @@ import ai.djl.ndarray.types.Shape;
 import grapevine.core.Algorithm;
 import grapevine.core.Records;
 import grapevine.simulation.internal.RealPeer;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.States;
+import grapevine.simulation.internal.network.PeerRules;
+import grapevine.simulation.internal.network.PeerTransport;
+import grapevine.simulation.internal.rounds.Execution;
+import grapevine.simulation.internal.rounds.SynchronousRounds;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +32,7 @@ public final class PeerSimulation implements AutoCloseable {
         this.simulation = simulation;
         execution = simulation.execution();
         execution.peer = peer;
+        if (peer != null) execution.transport = new PeerTransport(peer);
         if (execution.ledger != null) execution.ledger.peer = peer;
         simulation.changed();
     }
@@ -37,7 +44,7 @@ public final class PeerSimulation implements AutoCloseable {
      * @return the bytes of the numbers in the largest message
      */
     public static long rehearse(Plan plan, float[] start, int rounds) {
-        PeerRules.check(plan);
+        PeerRules.check(plan.forRun());
         return PeerRehearsal.run(plan, start, rounds);
     }
 
@@ -45,7 +52,7 @@ public final class PeerSimulation implements AutoCloseable {
     public static PeerSimulation of(Plan plan, float[] start, RealPeer peer) {
         Simulation<?> simulation = Simulation.of(plan, start);
         try {
-            PeerRules.check(plan);
+            PeerRules.check(plan.forRun());
             simulation.execution().traffic.forgetClients();
             simulation.checkMetrics();
         } catch (IllegalArgumentException refused) {
@@ -124,7 +131,7 @@ public final class PeerSimulation implements AutoCloseable {
     private static <S extends Record & Algorithm.State> void replace(
             Execution<S> execution, int round, List<Map<String, double[]>> states) {
         NDManager fresh = execution.base.newSubManager();
-        S state = Execution.changed(execution.state, (name, value) -> {
+        S state = States.changed(execution.state, (name, value) -> {
             Object now = value instanceof NDArray array
                     ? Rows.copies(new NDList(array), fresh).head()
                     : value;

@@ -23,7 +23,24 @@ import grapevine.core.internal.ReceivedMessage;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.machine.Parallel;
 import grapevine.simulation.internal.AlgorithmUsage;
-import grapevine.simulation.internal.ForkHistory;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.States;
+import grapevine.simulation.internal.legacy.EarlierRunRules;
+import grapevine.simulation.internal.legacy.LocalLayersTrial;
+import grapevine.simulation.internal.links.FaultDraws;
+import grapevine.simulation.internal.local.PrivacyLedger;
+import grapevine.simulation.internal.local.PrivacyRules;
+import grapevine.simulation.internal.plan.RunPlan;
+import grapevine.simulation.internal.rounds.Draws;
+import grapevine.simulation.internal.rounds.Execution;
+import grapevine.simulation.internal.rounds.Handover;
+import grapevine.simulation.internal.rounds.MemoryCheck;
+import grapevine.simulation.internal.rounds.MissingOperations;
+import grapevine.simulation.internal.rounds.PairwiseRounds;
+import grapevine.simulation.internal.rounds.ProtocolRounds;
+import grapevine.simulation.internal.rounds.Survivors;
+import grapevine.simulation.internal.rounds.SynchronousRounds;
+import grapevine.simulation.internal.rounds.TraceLimits;
 import java.lang.ref.Cleaner;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,13 +68,17 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     private static final Cleaner CLEANER = Cleaner.create();
     private static final int MOST_SILENT = 1000, LONGEST_PAUSE = 10_000; // rounds
 
-    private final Plan plan;
+    private static final Execution.Legacy LEGACY = new Execution.Legacy(EarlierRunRules::new, LocalLayersTrial::requireApart);
+
+    private final Plan chosen;
+    private final RunPlan plan;
     private final NDManager base;
     private final Cleaner.Cleanable cleanable;
     private final Execution<S> execution;
     private final Draws draws;
     private final MemoryCheck memory;
     private final Set<String> checkedNames = new HashSet<>();
+    private final Set<String> notPerClient = new HashSet<>(); // values of the last measurement after a crash
     private final Map<String, Boolean> testing = new HashMap<>(); // whether a metric counts as testing
     private AppendOnlyList<Measurement> history = new AppendOnlyList<>();
     private Measurement latest;
@@ -68,13 +89,14 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     private int loggedSince; // the round
 
     static {
-        ForkHistory.declare(simulation -> ((Simulation<?>) simulation).execution.history());
+        Execution.declare(simulation -> ((Simulation<?>) simulation).execution);
     }
 
-    private Simulation(Plan plan, Algorithm<S> algorithm, float[] initialModel, boolean rounds) {
-        this.plan = plan;
+    private Simulation(Plan chosen, Algorithm<S> algorithm, float[] initialModel, boolean rounds) {
+        this.chosen = chosen;
+        plan = ProtocolRounds.started(chosen.forRun());
         base = Engines.manager(plan.engine());
-        cleanable = CLEANER.register(this, new Release(base, plan.ownsTask() ? plan.task() : null));
+        cleanable = CLEANER.register(this, new Release(base, chosen.ownsTask() ? plan.task() : null));
         try {
             if (rounds) PrivacyRules.checkRounds(plan);
             memory = new MemoryCheck(plan, base, rounds);
@@ -84,18 +106,16 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         }
         boolean together = plan.timing().clocks() == null;
         execution = together
-                ? new SynchronousRounds<>(plan, algorithm, base, initialModel)
-                : new PairwiseRounds<>(plan, algorithm, base, initialModel);
-        execution.requireAveraging();
-        execution.requireFittingOptions();
-        draws = new Draws(plan.observation().draws(), base);
+                ? new SynchronousRounds<>(plan, algorithm, base, initialModel, LEGACY)
+                : new PairwiseRounds<>(plan, algorithm, base, initialModel, LEGACY);
+        draws = new Draws(chosen.observation().draws(), base);
         checkMetrics();
         memory.allocated(execution.state, execution.state.models());
     }
 
     void checkMetrics() {
         Snapshot start = execution.snapshot(List.of());
-        plan.observation().metric().forEach(metric -> metric.check(start));
+        chosen.observation().metric().forEach(metric -> metric.check(start));
     }
 
     /** Frees the memory of a run when it is closed or garbage collected. */
@@ -114,12 +134,12 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
 
     /** The same with all clients at this model of d numbers; null: at the task's own start. */
     public static Simulation<?> of(Plan plan, float[] initialModel) {
-        return start(ProtocolRounds.started(plan), plan.algorithm(), initialModel, false);
+        return start(plan, plan.algorithm(), initialModel, false);
     }
 
     /** The same, but it is refused now, before anything is allocated, if a round of it cannot fit into memory. */
     public static Simulation<?> forRounds(Plan plan, float[] initialModel) {
-        return start(ProtocolRounds.started(plan), plan.algorithm(), initialModel, true);
+        return start(plan, plan.algorithm(), initialModel, true);
     }
 
     private static <S extends Record & Algorithm.State> Simulation<S> start(
@@ -293,7 +313,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     }
 
     private void measureWhenDue() {
-        if (plan.observation().due(execution.round) && !measured()) history.add(latest());
+        if (chosen.observation().due(execution.round) && !measured()) history.add(latest());
     }
 
     Execution<S> execution() {
@@ -360,7 +380,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
                 seconds,
                 execution.time(),
                 values,
-                crashed == null ? null : Survivors.locate(execution.honest(), crashed, values));
+                crashed == null ? null : Survivors.locate(execution.honest(), crashed, values, notPerClient));
     }
 
     /** Null if no honest client has crashed. A fork's availability holds only once it has done a round. */
@@ -371,7 +391,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     }
 
     private boolean atFork(int round) {
-        return plan.subject().changes().stream().anyMatch(change -> change.round() == round);
+        return chosen.subject().changes().stream().anyMatch(change -> change.round() == round);
     }
 
     /** Whether a measurement since the last fork counts crashed clients, as those that release 0.4.0 saved do. */
@@ -382,7 +402,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     }
 
     private Map<String, double[]> measureAll(boolean timed) {
-        Map<String, double[]> values = measure(plan.observation().metric(), timed);
+        Map<String, double[]> values = measure(chosen.observation().metric(), timed);
         if (execution.ledger != null) values.putAll(measure(List.of(execution.ledger), timed));
         if (plan.mixing().graphs() instanceof ProtocolRounds protocol)
             values.putAll(protocol.measure(execution.round, execution.traffic.bytes));
@@ -405,15 +425,20 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         return measured;
     }
 
-    /** Every client keeps its own number; all other numbers are those of the survivors. */
-    private static Map<String, double[]> measure(Metric metric, Snapshot honest) {
+    /**
+     * Every client keeps its own number; all other numbers are those of the survivors. Values are one per client if their
+     * number follows that of the rows in both snapshots. The shipped metrics have no other lists, and are measured once.
+     */
+    private Map<String, double[]> measure(Metric metric, Snapshot honest) {
         Map<String, double[]> values = numbers(metric.measure(honest));
-        Predicate<double[]> perClient =
-                numbers -> numbers.length == honest.models().size(0);
-        if (honest.survivors() == honest || values.values().stream().allMatch(perClient)) return values;
+        long all = honest.models().size(0), left = honest.survivors().models().size(0);
+        boolean shipped = metric.getClass().getProtectionDomain() == Metric.class.getProtectionDomain();
+        notPerClient.removeAll(values.keySet());
+        if (left == all || (shipped && values.values().stream().allMatch(numbers -> numbers.length == all))) return values;
         Map<String, double[]> merged = new LinkedHashMap<>(numbers(metric.measure(honest.survivors())));
         values.forEach((name, numbers) -> {
-            if (perClient.test(numbers)) merged.put(name, numbers);
+            if (numbers.length == all && merged.containsKey(name) && merged.get(name).length == left) merged.put(name, numbers);
+            else notPerClient.add(name);
         });
         return merged;
     }
@@ -428,7 +453,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     private Map<String, double[]> measure(List<Metric> metrics, boolean timed) {
         Map<String, double[]> values = new LinkedHashMap<>();
         try (NDManager scope = base.newSubManager()) {
-            Execution.attach(execution.state, scope);
+            States.attach(execution.state, scope);
             draws.lend(scope);
             try {
                 Snapshot snapshot = snapshot();
@@ -440,7 +465,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
                     if (timed) count((System.nanoTime() - start) * 1e-9, measured.keySet());
                 }));
             } finally {
-                Execution.attach(execution.state, execution.here);
+                States.attach(execution.state, execution.here);
                 draws.takeBack();
             }
         }
@@ -455,12 +480,12 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
 
     /** The measurements that were due, without a new one. */
     public History recorded() {
-        return new History(history.copy(), plan.subject());
+        return new History(history.copy(), chosen.subject());
     }
 
     /** All measurements that were due, and a current one. */
     public History history() {
-        return measured() ? recorded() : new History(history.copyWith(latest()), plan.subject());
+        return measured() ? recorded() : new History(history.copyWith(latest()), chosen.subject());
     }
 
     /** The models of each round that is kept as a draw, the oldest first, shape (draws, n, d). */
@@ -539,7 +564,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     public void logMessages() {
         requireOpen();
         if (execution.log != null) return;
-        execution.log = new MessageLog(plan, base);
+        execution.logMessages();
         loggedSince = execution.round;
     }
 
@@ -564,15 +589,13 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         if (execution.round == 0) return new boolean[plan.clients()];
         boolean[] taking = plan.mixing().participating(plan.streams(), execution.round - 1);
         if (!plan.served() || plan.channel().drop() == 0 || !usage().sends()) return taking;
-        return Mixing.uploaded(taking, new FaultDraws(plan.channel(), plan.streams(), execution.round - 1, 0));
+        return new FaultDraws(plan.channel(), plan.streams(), execution.round - 1, 0).uploaded(taking);
     }
 
-    /** What the algorithm uses of a round, which the toolkit needs for its warnings. */
+    /** What the algorithm has used of the rounds since this simulation was created, which the toolkit needs for its warnings. */
     public AlgorithmUsage usage() {
         requireOpen();
-        AlgorithmUsage[] usage = {null};
-        alone(() -> usage[0] = execution.usage());
-        return usage[0];
+        return execution.usage().usage();
     }
 
     public Task task() {
@@ -600,7 +623,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
                 execution.traffic.bytes,
                 seconds,
                 history.copy(),
-                execution.ledger == null ? state : Records.with(state, "privacy", execution.ledger.save()));
+                state);
     }
 
     /** Rejects now what could never be saved. */
@@ -609,9 +632,9 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     }
 
     private int mostDraws() {
-        return plan.observation().draws() == null
+        return chosen.observation().draws() == null
                 ? 0
-                : plan.observation().draws().most();
+                : chosen.observation().draws().most();
     }
 
     /** Continues from a saved run; rejects one that does not fit, without changing anything. */
@@ -626,11 +649,12 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
             execution.traffic.check(there.network().clients());
             execution.buffers.check(there.buffers());
             PrivacyLedger.check(execution.ledger, there.privacy());
-            Execution.attach(there.state(), fresh);
+            States.attach(there.state(), fresh);
             execution.replace(there.state(), fresh, saved.round());
             whole = true;
             execution.traffic.replace(
                     saved.messages(), saved.bytes(), there.network().clients());
+            execution.followRulesOf(there);
             execution.restore(there);
             execution.buffers.restore(there.buffers());
             if (execution.ledger != null) execution.ledger.restore(there.privacy());
@@ -653,7 +677,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      * @param algorithmStart the round at which a fork last started the algorithm anew, or 0
      */
     public void forked(IntFunction<NetworkSettings> networks, int algorithmStart) {
-        execution.earlier = networks;
+        execution.earlier = round -> Optional.ofNullable(networks.apply(round)).map(NetworkSettings::forRun).orElse(null);
         execution.algorithmStart = algorithmStart;
     }
 

@@ -11,20 +11,16 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.LocalParameters;
 import grapevine.core.LocalWork;
 import grapevine.core.LossFunction;
-import grapevine.core.Quoted;
 import grapevine.core.Schedule;
-import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.internal.stored.Added;
 import grapevine.schedules.ConstantRate;
-import java.util.Arrays;
+import grapevine.simulation.internal.plan.TrainingSettings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * How clients learn in each round.
@@ -98,122 +94,28 @@ public record Training(
                 .orElseThrow();
     }
 
-    /** The options of one kind. */
-    <T> List<T> options(Class<T> kind) {
-        if (trainWith.isEmpty()) return List.of();
-        return trainWith.stream().filter(kind::isInstance).map(kind::cast).toList();
-    }
 
-    /** What sets each client's number of steps; null: {@link #localSteps}. */
-    LocalWork work() {
-        return only(LocalWork.class);
-    }
 
-    /** The clients' optimizer; null: none. */
-    LocalOptimizer optimizer() {
-        return only(LocalOptimizer.class);
-    }
 
-    /** What makes the gradients private; null: nothing. */
-    GradientPrivacy privacy() {
-        return only(GradientPrivacy.class);
-    }
 
-    /** What replaces the task's loss; null: nothing. */
-    LossFunction loss() {
-        return only(LossFunction.class);
-    }
 
-    /** The weights of the classes; null: none. */
-    ClassWeighting weighting() {
-        return only(ClassWeighting.class);
-    }
 
-    /** The weight of each of the task's classes; empty if none are chosen. */
-    List<Double> classWeights(Task task) {
-        ClassWeighting weighting = weighting();
-        if (weighting == null) return List.of();
-        List<String> names = task.weightedClasses()
-                .orElseThrow(() -> new IllegalArgumentException(name(weighting)
-                        + " needs data with one class for each example, got the task "
-                        + task.getClass().getSimpleName() + "; leave it out"));
-        long[] counts = new long[names.size()];
-        for (int i = 0; i < task.clients(); i++) {
-            int[] own = task.classes(i);
-            for (int c = 0; c < own.length; c++) counts[c] += own[c];
-        }
-        double[] weights = weighting.of(names, counts.clone());
-        if (weights == null
-                || weights.length != counts.length
-                || !Arrays.stream(weights).allMatch(w -> w >= 0 && Double.isFinite(w))
-                || IntStream.range(0, counts.length).noneMatch(c -> counts[c] > 0 && weights[c] > 0))
-            throw new IllegalArgumentException(name(weighting) + " needs " + counts.length
-                    + " finite weights >= 0, and one > 0 for a class with training examples, got "
-                    + Arrays.toString(weights));
-        return Arrays.stream(weights).boxed().toList();
-    }
 
-    /** Whether the weights of the classes differ from those for classes of one example each. */
-    boolean countsClasses(Task task) {
-        if (weighting() == null) return false;
-        double[] used = classWeights(task).stream().mapToDouble(w -> w).toArray();
-        long[] ones = new long[used.length];
-        Arrays.fill(ones, 1);
-        return !Arrays.equals(used, weighting().of(task.weightedClasses().orElseThrow(), ones));
-    }
 
-    /** What clients keep to themselves; null: nothing. */
-    LocalParameters localParameters() {
-        return only(LocalParameters.class);
-    }
 
     /** Whether clients keep some layers to themselves. */
     public boolean keepsLayersLocal() {
-        return localParameters() != null;
+        return settings().keepsLayersLocal();
     }
 
     /** Whether the classes have weights in the loss. */
     public boolean weightsClasses() {
-        return !options(ClassWeighting.class).isEmpty();
+        return settings().weighting() != null;
     }
 
-    /** The columns of the task's models that are not sent. */
-    LocalColumns localColumns(Task task) {
-        LocalParameters choice = localParameters();
-        if (choice == null) return LocalColumns.NONE;
-        List<String> names = task.parameterNames(), chosen = choice.among(names);
-        if (chosen == null || chosen.isEmpty() || !Set.copyOf(names).containsAll(chosen))
-            throw new IllegalArgumentException(
-                    name(choice) + ".among needs to return some of the names that it is given, got "
-                            + Quoted.of(String.valueOf(chosen)));
-        Set<String> local = Set.copyOf(chosen);
-        if (local.containsAll(names))
-            throw new IllegalArgumentException(name(choice) + " needs to leave a layer that clients share, got all of "
-                    + Quoted.of(String.join(", ", names))
-                    + "; choose fewer or a deeper model, or train alone with algorithm(new LocalOnly(0.1))");
-        return LocalColumns.of(task.layout(), slice -> local.contains(names.get(slice)));
-    }
 
-    private <T> T only(Class<T> kind) {
-        List<T> chosen = options(kind);
-        return chosen.isEmpty() ? null : chosen.get(0);
-    }
 
-    /** The number of mini-batches in an epoch over this many samples. */
-    int batches(int samples) {
-        return (samples - 1) / batch + 1;
-    }
 
-    /** H_i, the steps per round of a client with this many samples. */
-    int steps(int client, int samples) {
-        LocalWork work = work();
-        if (work == null) return localSteps;
-        int steps = work.steps(client, batches(samples));
-        if (steps < 1)
-            throw new IllegalArgumentException(
-                    name(work) + ".steps needs to return at least 1, got " + steps + " for client " + client);
-        return steps;
-    }
 
     /**
      * Rejects options that do not fit the other settings, or that the algorithm declines.
@@ -221,37 +123,17 @@ public record Training(
      * @throws IllegalArgumentException with the reason
      */
     public void check(Algorithm<?> algorithm) {
-        if (work() != null && localSteps > 1)
-            throw new IllegalArgumentException(name(work()) + " needs to set the number of steps itself, got"
-                    + " localSteps(" + localSteps + "); leave out one of the two");
-        for (TrainingOption option : trainWith)
-            require(
-                    algorithm.accepts(option),
-                    name(option) + " needs an algorithm that "
-                            + (option instanceof LocalOptimizer ? "takes plain gradient steps" : "accepts it")
-                            + ", got " + name(algorithm) + "; leave out one of the two");
-        if (optimizer() != null && optimizer().reset() && work() == null && localSteps == 1)
-            throw new IllegalArgumentException(name(optimizer()) + " with a reset in each round needs several local"
-                    + " steps, got 1; call localSteps(steps) or trainWith(new LocalEpochs(1))");
+        settings().check(algorithm);
     }
 
-    /** Rejects options that do not fit the task. */
-    void check(Task task) {
-        classWeights(task);
-        localColumns(task);
-        if (loss() != null) Passes.task(task, name(loss()));
-        for (Augmentation augmentation : options(Augmentation.class))
-            augmentation.check(task.imageShape()
-                    .orElseThrow(() -> new IllegalArgumentException(name(augmentation)
-                            + " needs images of shape (channels, height, width), got other examples; leave it out")));
-    }
 
-    private static String name(Object value) {
-        return value.getClass().getSimpleName();
-    }
 
     /** Whether a round averages more than once. */
     public boolean gossipsOn() {
-        return gossipUntil < Double.POSITIVE_INFINITY;
+        return settings().gossipsOn();
+    }
+
+    TrainingSettings settings() {
+        return new TrainingSettings(batch, localSteps, schedule, gossipUntil, differentStarts, trainWith);
     }
 }

@@ -95,10 +95,15 @@ public enum Law {
         return excused ? Optional.of("This cannot be tried, since the clients draw random numbers.") : Optional.empty();
     }
 
+    /** Whether the algorithm asks for the scheduled rate in its first rounds. */
     private static boolean schedules(Algorithm<?> algorithm) {
         Trial trial = Trial.of(algorithm);
-        try (Simulation<?> simulation =
-                Simulation.of(trial.plan(new Bowls(trial.start(1), random(2), 1), new CosineDecay(10)))) {
+        try (Simulation<?> simulation = Simulation.of(trial.plan(new Bowls(trial.start(1), random(2), 1), new CosineDecay(10)))) {
+            try {
+                for (int t = 0; t < Trial.PROBED_ROUNDS && !simulation.usage().scheduled(); t++) simulation.run(1, done -> {});
+            } catch (RuntimeException failed) {
+                return true; // the law's own test then reports the failure
+            }
             return simulation.usage().scheduled();
         }
     }

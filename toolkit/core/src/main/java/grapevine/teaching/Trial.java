@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 record Trial(Algorithm<?> algorithm, Network network, boolean data) {
     static final int N = 8;
     static final int D = 5;
-    private static final int PROBED_ROUNDS = 20;
+    static final int PROBED_ROUNDS = 20;
 
     /** The networks in the order in which they are offered. */
     enum Network {

@@ -18,7 +18,6 @@ import grapevine.checkpoint.Checkpoint;
 import grapevine.core.Algorithm;
 import grapevine.core.Batch;
 import grapevine.core.Consensus;
-import grapevine.core.Engines;
 import grapevine.core.Layout;
 import grapevine.core.Measurement;
 import grapevine.core.Metric;
@@ -36,6 +35,7 @@ import grapevine.schedules.CosineDecay;
 import grapevine.schedules.InverseDecay;
 import grapevine.schedules.StepDecay;
 import grapevine.schedules.Warmup;
+import grapevine.simulation.internal.local.Batches;
 import grapevine.tasks.Agreement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -414,11 +413,11 @@ class SimulationTest {
 
     private static Batches batches(Task task, Schedule schedule) {
         return new Batches(
-                task, new Training(3, 1, schedule, Double.POSITIVE_INFINITY, false), new RandomStreams(1), null);
+                task, new Training(3, 1, schedule, Double.POSITIVE_INFINITY, false).settings(), new RandomStreams(1), null);
     }
 
     private static Batch at(Batches batches, long step) {
-        return batches.at(new int[] {0, 1}, new long[] {step, step});
+        return batches.at(new int[] {0, 1}, new long[] {step, step}, 0);
     }
 
     @Test
@@ -458,26 +457,28 @@ class SimulationTest {
         }
     }
 
+    record Summing() implements Algorithm<GossipSgd.State> {
+        @Override
+        public GossipSgd.State init(NDArray X0) {
+            return new GossipSgd.State(X0);
+        }
+
+        @Override
+        public GossipSgd.State step(GossipSgd.State state, Round round) {
+            return new GossipSgd.State(round.messages().mix(state.models(), new Sum()));
+        }
+    }
+
     @Test
     void aConsensusHearsItselfAndItsNeighboursOnAnyGraph() {
-        try (NDManager manager = Engines.manager(TestEngines.ANY_NATIVE)) {
-            MixingMatrix tree = MixingMatrix.metropolis(Topology.tree(5, 2));
-            Plan plan = new Plan(new GossipSgd(), tree, new Agreement(5), TestEngines.ANY_NATIVE);
-            Traffic traffic =
-                    new Traffic(plan, IntStream.range(0, plan.clients()).toArray());
-            RoundLinks links = new RoundLinks(plan, manager, DataType.FLOAT64, round -> null);
-            NetworkMemory<RoundMemory> memory =
-                    new NetworkMemory<>(plan, manager, name -> new RoundMemory(plan, name, manager, links));
-            Broadcast exchange = new Exchange(plan, links.post(0, 0), traffic, memory, memory.of("")::begin).toAll("");
-            NDArray A = manager.create(new double[] {1, 10, 100, 1000, 10000}).reshape(5, 1);
-            // 0: itself, 1, 2;  1: itself, 0, 3, 4;  2: itself, 0;  3 and 4: itself, 1
-            NDList heard = exchange.mix(new NDList(A), MessageRules.of(plan, new Sum()));
-            assertArrayEquals(
-                    new double[] {111, 11011, 101, 1010, 10010}, heard.head().toDoubleArray());
-            assertArrayEquals(
-                    A.toDoubleArray(),
-                    Broadcast.alone(new NDList(A), new Sum()).head().toDoubleArray());
-            assertEquals(8, traffic.messages);
+        MixingMatrix tree = MixingMatrix.metropolis(Topology.tree(5, 2));
+        Plan plan = new Plan(new Summing(), tree, Agreement.from(1, 10, 100, 1000, 10000), TestEngines.ANY_NATIVE);
+        Training twoSteps = new Training(1, 2, new ConstantRate(), Double.POSITIVE_INFINITY, false);
+        // The local step sums each client alone. 0: itself, 1, 2;  1: itself, 0, 3, 4;  2: itself, 0;  3 and 4: itself, 1
+        try (Simulation<?> simulation = Simulation.of(Records.with(plan, "training", twoSteps))) {
+            simulation.run(1, round -> {});
+            assertArrayEquals(new double[][] {{111}, {11011}, {101}, {1010}, {10010}}, simulation.models());
+            assertEquals(8, simulation.latest().messages());
         }
     }
 }

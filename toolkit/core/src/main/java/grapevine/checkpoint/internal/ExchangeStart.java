@@ -7,7 +7,7 @@ import grapevine.internal.stored.Persistent;
  *
  * @param initiator the client whose clock rang
  * @param number how many exchanges began before it
- * @param tried whether its step was tried then, with this number and time, to find its duration
+ * @param tried whether its step has this number and time, instead of those of its end
  */
 @Persistent("saved runs")
 public record ExchangeStart(int initiator, int number, double time, boolean tried) {}

@@ -7,6 +7,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonDeserializer;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonSerializer;
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,8 @@ import java.util.Objects;
  * @param entries what is kept for single links and clients
  * @param pattern the unnamed messages of the last round that had any, if the network remembers them
  * @param clients a row for each of the counts per client; null if these are not known
- * @param irregular whether pairwise exchanges are tried to find their durations
+ * @param irregular whether pairwise exchanges are numbered in the order in which they begin
+ * @param withoutTrials false if the run follows the rules of release 0.6.0, which called steps on trial
  */
 @Persistent("saved runs")
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -28,9 +30,10 @@ public record SavedNetwork(
         List<Entry> entries,
         List<String> pattern,
         double[][] clients,
-        boolean irregular) {
+        boolean irregular,
+        @Added("false") boolean withoutTrials) {
     /** That of a file which has none. */
-    public static final SavedNetwork UNKNOWN = new SavedNetwork(Map.of(), List.of(), List.of(), null, false);
+    public static final SavedNetwork UNKNOWN = new SavedNetwork(Map.of(), List.of(), List.of(), null, false, false);
 
     private static final String ARRAY = "network.";
 

@@ -7,7 +7,7 @@ import grapevine.core.Quoted;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.ForkHistory;
+import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,11 +24,12 @@ import java.util.stream.Stream;
  * @param rounds the number of rounds that the run has done
  * @param data the checksum of the run's data
  * @param models a summary of its models, by which a repetition is recognised
+ * @param earlierRelease whether it follows the rules of release 0.6.0 or before
  */
-public record Replay(Setup setup, Lineage lineage, int rounds, String data, List<Double> models) {
+public record Replay(Setup setup, Lineage lineage, int rounds, String data, List<Double> models, boolean earlierRelease) {
 
     Replay(Setup setup, Lineage lineage, Simulation<?> loop, String data) {
-        this(setup, lineage, loop.round(), data, summary(loop));
+        this(setup, lineage, loop.round(), data, summary(loop), Execution.of(loop).earlierRelease);
     }
 
     /** The settings of a round, counted from 1. */
@@ -64,7 +65,7 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
         if (!data.equals(setup.learning().checksum()))
             throw new IllegalStateException(needs + "other data" + changed + remedy);
         try {
-            return repeat("repeating the run for its messages", setup, lineage, done, last, (copy, progress) -> {
+            return repeat("repeating the run for its messages", setup, lineage, done, last, earlierRelease, (copy, progress) -> {
                 copy.logMessages();
                 use.accept(copy, () -> {
                     advance(copy, copy.round() + 1, progress);
@@ -82,8 +83,8 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
      *
      * @throws CancellationException if the thread is interrupted
      */
-    static Simulation<?> upTo(String title, Setup setup, Lineage lineage, int rounds) {
-        return repeat(title, setup, lineage, rounds, rounds, (copy, progress) -> {});
+    static Simulation<?> upTo(String title, Setup setup, Lineage lineage, int rounds, boolean earlierRelease) {
+        return repeat(title, setup, lineage, rounds, rounds, earlierRelease, (copy, progress) -> {});
     }
 
     private static Simulation<?> repeat(
@@ -91,8 +92,7 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
             Setup setup,
             Lineage lineage,
             int done,
-            int last,
-            BiConsumer<Simulation<?>, IntConsumer> then) {
+            int last, boolean earlierRelease, BiConsumer<Simulation<?>, IntConsumer> then) {
         Live live = Live.start(title, last);
         int[] reached = {0};
         IntConsumer progress = round -> {
@@ -104,14 +104,16 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
         Simulation<?> copy = Lineage.NONE.start(first, first.initialModel(), done > 0);
         boolean references = Stream.concat(Stream.of(setup), lineage.readable()).anyMatch(Replay::measuresUpdates);
         try {
-            if (references && !forks.isEmpty()) ForkHistory.of(copy).keepReferences();
+            Execution.of(copy).earlierRelease = earlierRelease;
+            if (references && !forks.isEmpty()) Execution.of(copy).history().keepReferences();
             for (int k = 0; k < forks.size() && forks.get(k).round() <= done; k++) {
                 advance(copy, forks.get(k).round(), progress);
                 Setup after = k + 1 < forks.size() ? forks.get(k + 1).before().get() : setup;
                 try (Simulation<?> parent = copy) {
                     copy = new Lineage(forks.subList(0, k + 1)).start(after, null, false);
-                    if (references) ForkHistory.of(copy).keepReferences();
+                    if (references) Execution.of(copy).history().keepReferences();
                     copy.continueFrom(parent);
+                    Execution.of(copy).earlierRelease = earlierRelease;
                     copy.markFork(parent);
                 }
             }
@@ -133,9 +135,9 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
 
     /** Gives a new fork the earlier messages from which it measures updates; false if its run cannot be repeated. */
     boolean restoreReferences(Simulation<?> fork) {
-        try (Simulation<?> past = upTo("repeating the run for its fork", setup, lineage, rounds)) {
+        try (Simulation<?> past = upTo("repeating the run for its fork", setup, lineage, rounds, earlierRelease)) {
             if (!models.equals(summary(past))) return false;
-            ForkHistory.of(fork).copyReferences(ForkHistory.of(past));
+            Execution.of(fork).history().copyReferences(Execution.of(past).history());
             return true;
         } catch (IllegalArgumentException | NotFinite changed) {
             return false;

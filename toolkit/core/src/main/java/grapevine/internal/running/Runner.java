@@ -23,20 +23,25 @@ import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Saving;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.Corrections;
+import grapevine.internal.warnings.ObservedRun;
 import grapevine.internal.warnings.OptionWarnings;
+import grapevine.internal.warnings.WarningLog;
 import grapevine.machine.Windows;
 import grapevine.machine.internal.gpu.Devices;
 import grapevine.metrics.OwnTestScores;
 import grapevine.metrics.PersonalAccuracy;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.ForkHistory;
+import grapevine.simulation.internal.AlgorithmUsage;
+import grapevine.simulation.internal.rounds.Execution;
 import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.WholeModel;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -59,6 +64,8 @@ public final class Runner implements AutoCloseable {
     private final Supplier<ModelDescription> describe; // null for a task
     private final FailedTraining failedTraining;
     private boolean warned; // of the failed training that still lasts
+    private WarningLog optionWarnings; // null: nobody is told
+    private final Set<AlgorithmUsage> examined = new HashSet<>(); // for those
     private Map<String, String> code;
     private Simulation<?> repeated; // a copy that has logged the last round; null: none
 
@@ -103,7 +110,7 @@ public final class Runner implements AutoCloseable {
 
     /** A run that is repeated up to its last fork. */
     public static Runner atLastFork(Setup setup, Lineage lineage) {
-        try (Simulation<?> past = Replay.upTo("before the last fork", setup, lineage, lineage.lastRound())) {
+        try (Simulation<?> past = Replay.upTo("before the last fork", setup, lineage, lineage.lastRound(), false)) {
             return continuing(past, setup, lineage, false, UserNotes::print);
         }
     }
@@ -129,7 +136,10 @@ public final class Runner implements AutoCloseable {
         Runner fork = continuing(loop, next, changed ? lineage.then(recorded.apply(after)) : lineage, changed, notes);
         fork.begunInFormat3 = begunInFormat3;
         fork.revision = revision;
-        if (changed) OptionWarnings.print(OptionWarnings.ofFork(before, loop, after, fork.loop).stream(), warnings);
+        WarningLog log = new WarningLog(warnings, notes).after(optionWarnings());
+        if (optionWarnings == null) log.skip(OptionWarnings.of(before, new ObservedRun(() -> loop, loop.usage())));
+        fork.warnTo(log);
+        if (changed) log.print(OptionWarnings.ofFork(before, loop, after));
         Schedule schedule = after.training().schedule();
         if (!schedule.equals(before.training().schedule()) && schedule.factor(loop.round()) == 0)
             warnings.accept(Text.of(schedule) + " gives the learning rate 0 in round " + loop.round()
@@ -144,7 +154,7 @@ public final class Runner implements AutoCloseable {
         try {
             List<String> lost = run.loop.continueFrom(from);
             if (changed) run.loop.markFork(from);
-            if (ForkHistory.of(run.loop).lacksReferences() && !run.replay().restoreReferences(run.loop))
+            if (Execution.of(run.loop).history().lacksReferences && !run.replay().restoreReferences(run.loop))
                 notes.accept("The first updates are measured from the current models instead of the last messages,"
                         + " since the run gave other models when it was repeated for these.");
             run.checkpointer.branch();
@@ -167,12 +177,27 @@ public final class Runner implements AutoCloseable {
         return code;
     }
 
-    public OptionWarnings.Findings findings() {
-        return OptionWarnings.find(setup, () -> loop);
+
+    /** Prints the warnings about the options that are known now, and from now on those that rounds bring to light. */
+    public void warnTo(WarningLog log) {
+        optionWarnings = log;
+        warnOfOptions(false);
     }
 
-    public Stream<String> optionWarnings() {
-        return OptionWarnings.of(setup, () -> loop).stream();
+    /** The log of its warnings; an empty one if it has printed none. */
+    public WarningLog optionWarnings() {
+        return optionWarnings == null ? new WarningLog() : optionWarnings;
+    }
+
+    /**
+     * Prints what the last rounds have shown of the options.
+     *
+     * @param ended whether a call has ended, so that what the algorithm has not done counts too
+     */
+    public void warnOfOptions(boolean ended) {
+        if (optionWarnings == null || Thread.currentThread().isInterrupted()) return;
+        AlgorithmUsage usage = ended ? loop.usage() : loop.usage().soFar();
+        if (examined.add(usage)) optionWarnings.print(OptionWarnings.find(setup, new ObservedRun(() -> loop, usage)));
     }
 
     /** A sentence if the loss has exploded or the models are at chance level; only once while that lasts. */

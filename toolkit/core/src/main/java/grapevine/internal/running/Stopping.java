@@ -11,6 +11,7 @@ import grapevine.internal.notes.UserNotes;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.Simulation;
+import grapevine.simulation.internal.rounds.Execution;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntConsumer;
@@ -106,7 +107,7 @@ public final class Stopping implements AutoCloseable {
         if (best.round() == loop.round()) return loop;
         if (copy != null && copy.round() == best.round()) return copy;
         close();
-        copy = Replay.upTo("repeating the run up to its best round", setup, lineage, best.round());
+        copy = Replay.upTo("repeating the run up to its best round", setup, lineage, best.round(), Execution.of(loop).earlierRelease);
         if (copy.latest().mean(rule.metric()) == best.mean(rule.metric())) return copy;
         close();
         throw new IllegalStateException("best() needs to repeat the run up to round " + best.round()

@@ -12,6 +12,7 @@ import grapevine.internal.notes.UserNotes;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
+import grapevine.simulation.internal.AlgorithmUsage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -53,6 +54,7 @@ public final class SavedRuns {
      * @param revision see {@link Corrections}
      * @param warning of failed training, for a claim's run, which keeps no history; empty: none; null: not known
      * @param first null if it has no code of a user, or if a release up to 0.6.0 computed it
+     * @param usage for the warnings about its options; null if it is not known
      */
     public record Whole(
             String experiment,
@@ -62,10 +64,11 @@ public final class SavedRuns {
             Failure failed,
             int revision,
             @Added("null") String warning,
-            @Added("null") FirstRounds first) {
+            @Added("null") FirstRounds first,
+            @Added("null") AlgorithmUsage usage) {
         public Whole(
                 String experiment, double seconds, History history, String diverged, Failure failed, int revision) {
-            this(experiment, seconds, history, diverged, failed, revision, null, null);
+            this(experiment, seconds, history, diverged, failed, revision, null, null, null);
         }
 
         public Whole(String experiment, double seconds, History history, String diverged, Failure failed) {
@@ -73,7 +76,11 @@ public final class SavedRuns {
         }
 
         public Whole withFirst(FirstRounds rounds) {
-            return new Whole(experiment, seconds, history, diverged, failed, revision, warning, rounds);
+            return new Whole(experiment, seconds, history, diverged, failed, revision, warning, rounds, usage);
+        }
+
+        public Whole withUsage(AlgorithmUsage used) {
+            return new Whole(experiment, seconds, history, diverged, failed, revision, warning, first, used);
         }
 
         /** The run in a {@linkplain FirstRounds#batch batch}, unless it has one or needs none. */

@@ -9,10 +9,11 @@ import grapevine.core.ScheduledAttack;
 import grapevine.core.Subject;
 import grapevine.internal.names.FileLabels;
 import grapevine.internal.stored.Persistent;
+import grapevine.simulation.Mixing;
 import grapevine.simulation.NetworkSettings;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.ForkHistory;
+import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,13 +63,9 @@ public record Lineage(List<Fork> forks) {
         if (!isEmpty()) plan = Records.with(plan, "subject", Records.with(plan.subject(), "changes", changes()));
         Simulation<?> loop = rounds ? Simulation.forRounds(plan, initialModel) : Simulation.of(plan, initialModel);
         loop.forked(this::network, 0);
-        ForkHistory.of(loop).honestIn(this::honestIn);
-        try {
-            setup.checkMessages(plan.mixing(), loop::usage);
-        } catch (IllegalArgumentException refused) {
-            loop.close();
-            throw refused;
-        }
+        Execution.of(loop).history().honestIn(this::honestIn);
+        Mixing mixing = plan.mixing();
+        Execution.of(loop).usageCheck = usage -> setup.checkMessages(mixing, usage);
         return loop;
     }
 

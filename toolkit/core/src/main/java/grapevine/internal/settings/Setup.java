@@ -420,11 +420,11 @@ public record Setup(
     }
 
     /** Rejects weights that suit only shares, if the algorithm mixes something else. */
-    void checkMessages(Mixing all, Supplier<AlgorithmUsage> usage) {
+    void checkMessages(Mixing all, AlgorithmUsage usage) {
         boolean concerned =
                 !centralized && !served() && (channel.staleness() > 0 || availability.churn() > 0 || traceHasChurn());
         if (!concerned || (graphs == null && !all.byRound() && all.usual().symmetric())) return;
-        if (!usage.get().any(message -> message.mixed() && !message.shares())) return;
+        if (!usage.any(message -> message.mixed() && !message.shares())) return;
         require(
                 channel.staleness() == 0 || all.usual().rowsSumToOne(),
                 "staleness(rounds) needs shares on weights whose rows do not sum to 1, got the models of "

@@ -10,11 +10,9 @@ import grapevine.core.OnUpdates;
 import grapevine.core.internal.Contexts;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Setup;
-import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -28,15 +26,14 @@ public record AttackTarget(String attack, String algorithm, boolean models) {
     private static final int ROWS = 5, MOST_COLUMNS = 100_000;
 
     /** Empty without an attack, and if {@code onUpdates()} is chosen or would change nothing. */
-    static Optional<AttackTarget> of(Setup setup, Supplier<Simulation<?>> loop) {
+    static Optional<AttackTarget> of(Setup setup, ObservedRun run) {
         if (setup.attack() == null || setup.centralized() || setup.attack().attack() instanceof OnUpdates)
             return Optional.empty();
         // An attack that sees the models at the start can work out the updates itself.
         if (Contexts.takenBy(setup.attack().underlying(), Attack.class)) return Optional.empty();
-        AlgorithmUsage usage = loop.get().usage();
+        AlgorithmUsage usage = run.usage();
         boolean models = usage.sendsModels() || (!setup.served() && usage.any(CompressionWarnings::sumsModels));
-        if (!usage.sends()
-                || (models && sameOnUpdates(setup, loop.get().task().layout().size()))) return Optional.empty();
+        if (usage.messages().isEmpty() || (models && sameOnUpdates(setup, run.weights()))) return Optional.empty();
         return Optional.of(new AttackTarget(
                 Text.of(setup.attack().attack()), Text.name(setup.algorithm().getClass()), models));
     }

@@ -6,21 +6,19 @@ import grapevine.core.Compression;
 import grapevine.core.MessageKind;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Setup;
-import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Checks what a compression declares against the messages to which it applies. */
-record CompressionWarnings(Setup setup, Supplier<Simulation<?>> loop) {
+record CompressionWarnings(Setup setup, ObservedRun run) {
 
     List<String> warnings() {
         Compression compression = setup.channel().compress();
         if (compression == null) return List.of();
-        if (loop.get().usage().none(Sent::compressed))
-            return List.of(call() + " has no effect, since " + algorithm() + " sends only integers or counters.");
+        if (run.usage().none(Sent::compressed))
+            return List.of(call() + " has had no effect, since " + algorithm() + " has sent only integers or counters.");
         return Stream.of(unusedStep(compression), innerStep(compression), growingError(compression))
                 .flatMap(Optional::stream)
                 .toList();
@@ -37,7 +35,7 @@ record CompressionWarnings(Setup setup, Supplier<Simulation<?>> loop) {
     private Optional<String> unusedStep(Compression compression) {
         if (compression.step() == 1
                 || setup.channel().legacy()
-                || !loop.get().usage().none(Sent::stepped)) return Optional.empty();
+                || !run.usage().none(Sent::stepped)) return Optional.empty();
         return chosenStep(
                 compression,
                 setup.served()
@@ -64,12 +62,12 @@ record CompressionWarnings(Setup setup, Supplier<Simulation<?>> loop) {
 
     /** An error in an update is made once. In a model or a memory, it is compressed again and grows. */
     private Optional<String> growingError(Compression compression) {
-        if (!(compression.squaredError(loop.get().task().layout().size()) >= 1)) return Optional.empty();
+        if (!(compression.squaredError(run.weights()) >= 1)) return Optional.empty();
         String large = call() + " can make an error as large as what it compresses, so ";
         if (compression.remembers())
             return Optional.of(
                     large + "its error feedback may diverge at any learning rate; choose a finer compressor.");
-        boolean models = !setup.served() && loop.get().usage().any(message -> !message.shares() || sumsModels(message));
+        boolean models = !setup.served() && run.usage().any(message -> !message.shares() || sumsModels(message));
         if (!models) return Optional.empty();
         String remedy = compression.unbiased()
                 ? "new Choco(" + Text.of(compression) + ", 0.1) shrinks the error."

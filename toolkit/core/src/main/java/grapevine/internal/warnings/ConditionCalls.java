@@ -15,17 +15,15 @@ import grapevine.internal.settings.OwnTask;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
 import grapevine.simulation.Mixing;
-import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
 import grapevine.simulation.internal.OnlineTimes;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the calls of an experiment that bring about a {@link Condition}. */
-record ConditionCalls(Setup setup, Supplier<Simulation<?>> loop) {
+record ConditionCalls(Setup setup, ObservedRun run) {
     private static final double FINE = 0.01; // a compression's squared error, which 4 bits stay below
     private static final int ODD_WIDTH = 1009; // a prime, so that no sparse message is as long as a full one
 
@@ -46,7 +44,7 @@ record ConditionCalls(Setup setup, Supplier<Simulation<?>> loop) {
                                 .findFirst()
                                 .orElse(null);
             case DUPLICATES ->
-                channel.duplicate() > 0 && loop.get().usage().any(Sent::countsDuplicates)
+                channel.duplicate() > 0 && run.usage().any(Sent::countsDuplicates)
                         ? "duplicate(" + channel.duplicate() + ")"
                         : null;
             case REORDERING -> above0("reorder", channel.reorder());
@@ -234,7 +232,7 @@ record ConditionCalls(Setup setup, Supplier<Simulation<?>> loop) {
         Compression compression = setup.channel().compress();
         return compression == null
                 ? 0
-                : compression.squaredError(loop.get().task().layout().size());
+                : compression.squaredError(run.weights());
     }
 
     private boolean compressesFirstCopy() {

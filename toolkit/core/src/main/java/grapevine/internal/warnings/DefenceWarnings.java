@@ -7,21 +7,18 @@ import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.Mixing;
-import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.AlgorithmUsage.Sent;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Checks an experiment against the preconditions that its defence declares. */
-record DefenceWarnings(Setup setup, Supplier<Simulation<?>> loop) {
+record DefenceWarnings(Setup setup, ObservedRun run) {
     private static final int ROUNDS = 100; // whose neighbours or participants are drawn in advance
 
     List<String> warnings() {
-        return Stream.of(miscentred(), asymmetric(), tooFewRows(), tooManyAttackers())
+        return Stream.of( asymmetric(), tooFewRows(), tooManyAttackers())
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -114,17 +111,10 @@ record DefenceWarnings(Setup setup, Supplier<Simulation<?>> loop) {
     private Optional<String> asymmetric() {
         if (!setup.served()
                 || setup.consensus() == null
-                || !OperatorSymmetry.isBroken(setup, loop.get().task().layout().size())) return Optional.empty();
+                || !OperatorSymmetry.isBroken(setup, run.weights())) return Optional.empty();
         return Optional.of(Text.name(setup.consensus().getClass())
                 + " treats its first row differently, which at a server is the first participant's; to centre on the"
                 + " server's model, let promises() return Set.of(Promise.MERGES_MODELS).");
     }
 
-    private Optional<String> miscentred() {
-        if (!setup.served() || setup.consensus() == null || !loop.get().usage().any(Sent::miscentred))
-            return Optional.empty();
-        return Optional.of(Text.name(setup.consensus().getClass()) + " centres on the server's model, but "
-                + Text.name(setup.algorithm().getClass())
-                + " seems to send updates; messages().mix(A, MessageKind.SHARES) centres those on 0.");
-    }
 }

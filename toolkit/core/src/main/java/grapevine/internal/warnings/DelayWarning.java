@@ -7,7 +7,6 @@ import grapevine.graph.LinearGossip;
 import grapevine.graph.MixingMatrix;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.Mixing;
-import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
 import java.util.ArrayDeque;
@@ -15,7 +14,6 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -26,10 +24,11 @@ final class DelayWarning {
 
     private DelayWarning() {}
 
-    static Optional<String> of(Setup setup, Supplier<Simulation<?>> loop) {
+    static Optional<String> of(Setup setup, ObservedRun run) {
         int k = setup.channel().delay();
         if (k == 0) return Optional.empty();
-        AlgorithmUsage usage = loop.get().usage();
+        AlgorithmUsage usage = run.usage();
+        if (usage.perRound() == 0) return Optional.empty(); // the rule depends on what is sent
         String delay = "delay(" + k + ")",
                 rule = "X(t) + (W - I) X(t - " + k + ")",
                 staleness = "; staleness(" + k + ") ";

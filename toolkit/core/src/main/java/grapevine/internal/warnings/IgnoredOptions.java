@@ -19,7 +19,6 @@ import grapevine.internal.settings.OwnTask;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
 import grapevine.simulation.Mixing;
-import grapevine.simulation.Simulation;
 import grapevine.simulation.Training;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
@@ -30,7 +29,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -39,23 +37,23 @@ final class IgnoredOptions {
     private static final int SCHEDULE_ROUNDS = 100_000; // in which a schedule has to change the learning rate
 
     private final Setup setup;
-    private final Supplier<Simulation<?>> loop;
+    private final ObservedRun run;
     private final String algorithm;
     private final List<String> warnings = new ArrayList<>();
     private final boolean network;
 
-    IgnoredOptions(Setup setup, Supplier<Simulation<?>> loop) {
+    IgnoredOptions(Setup setup, ObservedRun run) {
         this.setup = setup;
-        this.loop = loop;
+        this.run = run;
         algorithm = Text.name(setup.algorithm().getClass());
         List<String> calls = networkCalls();
         network = !calls.isEmpty() && (setup.centralized() || !usage().sends());
         // a baseline that neither sends nor promises agreement is chosen to ignore the network
         if (network && (setup.centralized() || setup.algorithm().promises().contains(Promise.AGREEMENT)))
-            warnings.add(OptionWarnings.listed(calls) + (calls.size() == 1 ? " has" : " have") + " no effect, since "
+            warnings.add(OptionWarnings.listed(calls) + (calls.size() == 1 ? " has" : " have")
                     + (setup.centralized()
-                            ? "centralized() trains one model without a network."
-                            : algorithm + " sends no messages."));
+                            ? " no effect, since centralized() trains one model without a network."
+                            : " had no effect, since " + algorithm + " has sent no messages."));
         else if (!network && !setup.centralized()) {
             checkChannel(setup.channel());
             checkGraph(setup.availability());
@@ -77,7 +75,7 @@ final class IgnoredOptions {
     }
 
     private AlgorithmUsage usage() {
-        return loop.get().usage();
+        return run.usage();
     }
 
     private void ignored(String call, String reason) {
@@ -174,9 +172,9 @@ final class IgnoredOptions {
         if (!schedule.equals(new Training().schedule())
                 && (idle || (usage().complete() && !usage().scheduled()))
                 && IntStream.range(0, SCHEDULE_ROUNDS).anyMatch(t -> schedule.factor(t) != 1))
-            ignored(
-                    "schedule(" + Text.of(schedule) + ")",
-                    idle ? "the clients only average" : algorithm + " does not call round.scheduled(learningRate)");
+            warnings.add("schedule(" + Text.of(schedule) + ")" + (idle
+                    ? " has no effect, since the clients only average."
+                    : " has had no effect, since " + algorithm + " has not called round.scheduled(learningRate)."));
         if (idle && training.localSteps() > 1 && setup.timing().compute() == null)
             ignored("localSteps(" + training.localSteps() + ")", "the clients only average");
         if (task == null) return;

@@ -4,6 +4,7 @@ import grapevine.channel.Availability;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.internal.Intervals;
 import grapevine.core.Records;
+import grapevine.core.internal.SendsNothing;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
@@ -13,41 +14,38 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
-/** Finds, before the first round, the options that will not do what their user expects. */
+/** Finds the options that do not do what their user expects. Some show only in what the algorithm does in its rounds. */
 public final class OptionWarnings {
     private static final int LONG_WAIT = 1000; // rounds or units of time
 
     private OptionWarnings() {}
 
-    /**
-     * The warnings about a setup.
-     *
-     * @param loop a simulation of the setup, which is asked for only if an option needs it
-     */
-    public static List<String> of(Setup setup, Supplier<Simulation<?>> loop) {
-        IgnoredOptions ignored = new IgnoredOptions(setup, loop);
+    /** The warnings about a setup, as far as its run is known. */
+    public static List<String> of(Setup setup, ObservedRun run) {
+        IgnoredOptions ignored = new IgnoredOptions(setup, run);
         List<String> all = new ArrayList<>(ignored.warnings());
         if (!setup.centralized() && !ignored.network()) {
-            all.addAll(new CompressionWarnings(setup, loop).warnings());
-            DelayWarning.of(setup, loop).ifPresent(all::add);
-            all.addAll(new VoidedGuarantees(setup, loop).warnings());
-            all.addAll(new DefenceWarnings(setup, loop).warnings());
+            all.addAll(new CompressionWarnings(setup, run).warnings());
+            DelayWarning.of(setup, run).ifPresent(all::add);
+            all.addAll(new VoidedGuarantees(setup, run).warnings());
+            all.addAll(new DefenceWarnings(setup, run).warnings());
+            all.addAll(new ReferenceNotes(setup, run.usage()).warnings());
         }
         lateStart(setup).ifPresent(all::add);
         all.addAll(PrivacyWarning.of(setup));
         return all;
     }
 
-    /** The warnings of one experiment, and what is needed to check it against those that it is compared with. */
-    public record Findings(List<String> warnings, Optional<AttackTarget> target) {}
+    /** The warnings and notes of one experiment, and what is needed to check it against those that it is compared with. */
+    public record Findings(List<String> warnings, List<String> notes, Optional<AttackTarget> target) {}
 
-    public static Findings find(Setup setup, Supplier<Simulation<?>> loop) {
-        return new Findings(of(setup, loop), AttackTarget.of(setup, loop));
+    /** Notes and the attack's target wait for the end of a call, since the first rounds may mislead. */
+    public static Findings find(Setup setup, ObservedRun run) {
+        if (!run.usage().complete()) return new Findings(of(setup, run), List.of(), Optional.empty());
+        return new Findings(of(setup, run), new ReferenceNotes(setup, run.usage()).notes(), AttackTarget.of(setup, run));
     }
+
 
     /** Recorded times often count from 1970. */
     private static Optional<String> lateStart(Setup setup) {
@@ -61,25 +59,29 @@ public final class OptionWarnings {
                         : " before " + (long) online.start() + "; startAt(time) skips the wait."));
     }
 
-    /** For runs that are done later, elsewhere, or not at all since they are saved. */
+    /** For a run that is done later or elsewhere. */
     public static Findings find(Setup setup) {
+        return find(setup, AlgorithmUsage.unknown(setup.algorithm() instanceof SendsNothing));
+    }
+
+    /** For a run that was done elsewhere or saved, and has used this. */
+    public static Findings find(Setup setup, AlgorithmUsage usage) {
         Simulation<?>[] loop = {null};
         try {
-            return find(setup, () -> {
+            return find(setup, new ObservedRun(() -> {
                 if (loop[0] == null) loop[0] = Lineage.NONE.start(setup, null, false);
                 return loop[0];
-            });
+            }, usage));
         } catch (RuntimeException refused) {
-            return new Findings(List.of(), Optional.empty()); // the run itself reports why it cannot start
+            return new Findings(List.of(), List.of(), Optional.empty()); // the run itself reports why it cannot start
         } finally {
             if (loop[0] != null) loop[0].close();
         }
     }
 
-    /** What a fork after this many rounds adds to the warnings of its parent. */
-    public static List<String> ofFork(Setup before, Simulation<?> parent, Setup after, Simulation<?> fork) {
-        List<String> all = of(after, () -> fork);
-        if (!all.isEmpty()) all.removeAll(of(before, () -> parent));
+    /** The warnings that a change gets only because it is made in the middle of a run. */
+    public static List<String> ofFork(Setup before, Simulation<?> parent, Setup after) {
+        List<String> all = new ArrayList<>();
         boolean pairs = after.timing().clocks() != null;
         int now = pairs ? (int) parent.latest().time() : parent.round();
         String past = " lies before the fork at " + (pairs ? "the time " : "round ") + now + ", since "
@@ -107,7 +109,7 @@ public final class OptionWarnings {
         boolean earlierRule = before.channel().delay() > 0
                 || (after.channel().delay() > 0
                         && before.channel().staleness() + before.channel().patience() > 0);
-        if (!sameNetwork && earlierRule && fork.usage().any(AlgorithmUsage.Sent::shares))
+        if (!sameNetwork && earlierRule && parent.usage().any(AlgorithmUsage.Sent::shares))
             all.add(
                     "This fork changes the network under delay(rounds), which can lose the shares in transit; staleness(rounds) keeps them.");
         return all;
@@ -125,21 +127,6 @@ public final class OptionWarnings {
         return (last == 0 ? "" : String.join(", ", calls.subList(0, last)) + " and ") + calls.get(last);
     }
 
-    /** Prints the warnings of a comparison or sweep. */
-    public static void printCompared(Stream<Findings> experiments) {
-        List<Findings> all = experiments.toList();
-        print(all.stream().flatMap(one -> one.warnings().stream()));
-        print(AttackTarget.warning(
-                all.stream().flatMap(one -> one.target().stream()).toList()));
-    }
 
-    /** Prints each warning once. */
-    public static void print(Stream<String> warnings) {
-        print(warnings, System.err::println);
-    }
 
-    /** The same to another place. */
-    public static void print(Stream<String> warnings, Consumer<String> lines) {
-        warnings.distinct().forEach(warning -> lines.accept("warning: " + warning));
-    }
 }

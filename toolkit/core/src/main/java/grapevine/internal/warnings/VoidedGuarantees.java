@@ -9,7 +9,6 @@ import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.OwnTask;
 import grapevine.internal.settings.Setup;
-import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
 import grapevine.simulation.internal.OnlineTimes;
 import grapevine.tasks.Agreement;
@@ -18,13 +17,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The settings of an experiment under which its algorithm does not do what it is chosen for. */
-record VoidedGuarantees(Setup setup, Supplier<Simulation<?>> loop) {
+record VoidedGuarantees(Setup setup, ObservedRun run) {
     /** What voids {@link Promise#AGREEMENT}. */
     private static final Condition[] MOVE_THE_MEAN = {
         Condition.DROPS,
@@ -58,7 +56,7 @@ record VoidedGuarantees(Setup setup, Supplier<Simulation<?>> loop) {
                 && promises.contains(Promise.AGREEMENT)
                 && (guarantee == null || promises.contains(Promise.MEAN_STAYS)))
             return voided("find the mean of the first values", MOVE_THE_MEAN)
-                    .filter(warning -> loop.get().usage().any(message -> !message.shares()))
+                    .filter(warning -> run.usage().any(message -> !message.shares()))
                     .or(this::sums);
         if (guarantee == null || (guarantee.to().equals(Guarantee.MEAN) && !onlyAverages())) return sums();
         return voided(guarantee.to(), guarantee.unless());
@@ -82,13 +80,13 @@ record VoidedGuarantees(Setup setup, Supplier<Simulation<?>> loop) {
         if (setup.served())
             return voided(Guarantee.EQUAL_MODELS, Condition.LOCAL_STEPS)
                     .filter(warning -> !setup.algorithm().stepsItself()
-                            && loop.get().usage().sends()
-                            && loop.get().usage().none(message -> !message.shares()));
+                            && run.usage().sends()
+                            && run.usage().none(message -> !message.shares()));
         String goal = "keep the sum of its shares";
         return voided(goal, Condition.DROPS, Condition.CRASHES, Condition.DEFENCE, Condition.DUPLICATES)
-                .filter(warning -> loop.get().usage().any(this::needsSum))
+                .filter(warning -> run.usage().any(this::needsSum))
                 .or(() -> voided(goal, Condition.DEFENCE, Condition.DUPLICATES)
-                        .filter(warning -> loop.get().usage().any(Sent::shares)));
+                        .filter(warning -> run.usage().any(Sent::shares)));
     }
 
     /** In a mix, a counter makes up for missing shares. That moves the mean a little, which training forgets. */
@@ -102,7 +100,7 @@ record VoidedGuarantees(Setup setup, Supplier<Simulation<?>> loop) {
 
     private Optional<String> voided(String goal, Condition... conditions) {
         List<String> calls = Stream.of(conditions)
-                .map(new ConditionCalls(setup, loop)::call)
+                .map(new ConditionCalls(setup, run)::call)
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
@@ -131,7 +129,7 @@ record VoidedGuarantees(Setup setup, Supplier<Simulation<?>> loop) {
                 .toList();
         if (left.size() < 2
                 || new Topology("survivors", neighbors).connected()
-                || !loop.get().usage().sends()) return Optional.empty();
+                || !run.usage().sends()) return Optional.empty();
         return Optional.of(OptionWarnings.call("crash", crashes) + " disconnects "
                 + setup.topology().name() + ", so the remaining clients cannot all learn from each other.");
     }
@@ -151,7 +149,7 @@ record VoidedGuarantees(Setup setup, Supplier<Simulation<?>> loop) {
         long taking =
                 IntStream.range(0, n).filter(i -> !online.client(i).isEmpty()).count();
         if (new Topology("online", neighbors).largestComponent().clients() >= taking
-                || !loop.get().usage().sends()) return Optional.empty();
+                || !run.usage().sends()) return Optional.empty();
         return Optional.of(OptionWarnings.call("trace", setup.availability().trace()) + " disconnects "
                 + setup.topology().name() + ", since some neighbours are never online together.");
     }

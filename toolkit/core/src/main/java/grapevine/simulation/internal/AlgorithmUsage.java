@@ -1,28 +1,29 @@
 package grapevine.simulation.internal;
 
 import grapevine.core.MessageKind;
+import grapevine.core.Records;
+import grapevine.internal.stored.Persistent;
 import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What an algorithm used of its rounds in a rehearsal.
+ * What an algorithm has used of its rounds so far.
  *
- * @param messages those that it sent
- * @param complete false if the rehearsal failed, so that nothing follows from what is missing
- * @param scheduled whether it asked for the schedule's learning rate
- * @param weighted whether anything depends on the mixing weights
- * @param everyRound whether it sent in all rehearsed rounds
- * @param perRound the most messages of one round
- * @param sendsModels false if attackers get only updates to forge; it is not examined without attackers
+ * @param messages each different one that it has sent
+ * @param complete whether something follows from what is missing: it has done rounds, and is not in the middle of a call
+ * @param silent whether it declares that it sends nothing
+ * @param scheduled whether it has asked for the schedule's learning rate
+ * @param weighted whether anything has depended on the mixing weights
+ * @param everyRound whether it has sent in all rounds
+ * @param perRound the most messages of one exchange
+ * @param sendsModels false if attackers have got only updates to forge
+ * @param guesses what undeclared messages were taken for
  */
+@Persistent("saved sweeps and claims, and the answers of jobs")
 public record AlgorithmUsage(
-        List<Sent> messages,
-        boolean complete,
-        boolean scheduled,
-        boolean weighted,
-        boolean everyRound,
-        int perRound,
-        boolean sendsModels) {
+        List<Sent> messages, boolean complete, boolean silent, boolean scheduled, boolean weighted, boolean everyRound,
+        int perRound, boolean sendsModels, List<Guessed> guesses) {
+
     /**
      * One message.
      *
@@ -31,32 +32,46 @@ public record AlgorithmUsage(
      * @param coupled whether the algorithm scales the result by a step size of its own
      * @param compressed whether compression applies to any part
      * @param stepped whether the compression's consensus step size applies
-     * @param miscentred whether a server centres it on its model, although it is none
      * @param countsDuplicates whether it is added twice if it arrives twice
      */
     public record Sent(
-            List<MessageKind> kinds,
-            boolean mixed,
-            boolean sameAge,
-            boolean coupled,
-            boolean compressed,
-            boolean stepped,
-            boolean miscentred,
+            List<MessageKind> kinds, boolean mixed, boolean sameAge, boolean coupled, boolean compressed, boolean stepped,
             boolean countsDuplicates) {
+
         public boolean shares() {
             return kinds.contains(MessageKind.SHARES);
         }
     }
 
+    /**
+     * A part of a message whose sender has not said what it is relative to.
+     *
+     * @param part in words
+     * @param model whether it was last taken for a model
+     * @param varies whether it was taken for a model at one time, and for none at another
+     */
+    public record Guessed(String part, boolean model, boolean varies) {}
+
+    /** What is known of an algorithm before its first round. */
+    public static AlgorithmUsage unknown(boolean silent) {
+        return new AlgorithmUsage(List.of(), false, silent, false, false, true, 0, true, List.of());
+    }
+
+    /** What is known in the middle of a call, whose later rounds may use more. */
+    public AlgorithmUsage soFar() {
+        return Records.with(this, "complete", false);
+    }
+
+    /** False if it is known to send nothing. */
     public boolean sends() {
-        return !none(message -> true);
+        return !silent && !none(message -> true);
     }
 
     public boolean any(Predicate<Sent> property) {
         return messages.stream().anyMatch(property);
     }
 
-    /** Whether no message is known to have this property. */
+    /** Whether it is known that no message has this property. */
     public boolean none(Predicate<Sent> property) {
         return complete && !any(property);
     }

@@ -1,2 +1,2 @@
-/** What the simulation needs from a client that runs as a process of its own. */
+/** What the parts of the simulation share with each other and with the rest of the toolkit. */
 package grapevine.simulation.internal;

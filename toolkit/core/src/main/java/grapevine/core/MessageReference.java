@@ -1,0 +1,49 @@
+package grapevine.core;
+
+import ai.djl.ndarray.NDArray;
+import java.util.Optional;
+
+/**
+ * What an array in a message is relative to: x in the update y - x. Compressed uploads and attacks on updates act on
+ * that difference, and a defence at a server centres on x.
+ *
+ * <pre>{@code round.messages().relativeTo(MessageReference.ZERO).mix(G)}</pre>
+ */
+public final class MessageReference {
+    /**
+     * For a model or a piece of one: what the sender had from the last exchange. That is the model with which its round
+     * began or, if it steps after it has merged, the last result of the same message.
+     */
+    public static final MessageReference LAST_EXCHANGE = new MessageReference("LAST_EXCHANGE", Optional.empty());
+
+    /** For gradients, updates, momenta and all else that is compressed and forged as it is. */
+    public static final MessageReference ZERO = new MessageReference("ZERO", Optional.empty());
+
+    private final String name;
+    private final Optional<NDArray> array;
+
+    private MessageReference(String name, Optional<NDArray> array) {
+        this.name = name;
+        this.array = array;
+    }
+
+    /**
+     * An array that the receivers know already, and that stays as it is until the message is sent.
+     *
+     * @param array a row for each client, or one for all
+     */
+    public static MessageReference of(NDArray array) {
+        Records.require(array != null, "relativeTo(array) needs an array, got null; MessageReference.ZERO stands for none");
+        return new MessageReference("of(array)", Optional.of(array));
+    }
+
+    /** The array that was given to {@link #of}; empty for the two constants. */
+    public Optional<NDArray> array() {
+        return array;
+    }
+
+    @Override
+    public String toString() {
+        return "MessageReference." + name;
+    }
+}

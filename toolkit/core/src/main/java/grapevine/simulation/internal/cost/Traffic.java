@@ -1,0 +1,104 @@
+package grapevine.simulation.internal.cost;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import grapevine.simulation.internal.links.Delivery;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** What was sent in one round. The first messages in each direction also carry the statistics of batch normalisation. */
+public final class Traffic {
+    public final int[] clients; // of the rows
+    public final List<List<Transfer>> exchanges = new ArrayList<>(); // the calls of each
+    public long messages;
+    public long bytes;
+    public long perLink; // bytes, if all links carried the largest message of each call
+    public boolean chosen; // whether clients chose their receivers
+    private final long statistics; // bytes
+    private final Set<Transfer.Leg> used = EnumSet.noneOf(Transfer.Leg.class);
+
+    public Traffic(RunPlan plan, int[] clients) {
+        this.clients = clients;
+        statistics = (long) Float.BYTES * plan.task().statistics().sent();
+    }
+
+    /** The bytes of one row of each part, without compression. */
+    public static long bytes(NDList parts) {
+        long bytes = 0;
+        for (NDArray A : parts) bytes += A.size(1) * A.getDataType().getNumOfBytes();
+        return bytes;
+    }
+
+    public void beginExchange() {
+        exchanges.add(new ArrayList<>());
+    }
+
+    /** The calls of the first exchange. */
+    public List<Transfer> calls() {
+        return exchanges.isEmpty() ? List.of() : exchanges.get(0);
+    }
+
+    /** Counts a message over each link; with a server, an upload and an answer for each participant. */
+    public void toAll(Delivery links, long each, long answer) {
+        perLink += (each + answer) / 2 + (perLink == 0 ? statistics : 0);
+        if (links.graph().participants() == 0) {
+            add(new Transfer.Uniform(links, each + besides(Transfer.Leg.BETWEEN_CLIENTS)));
+            return;
+        }
+        add(links, Transfer.Leg.TO_SERVER, ofParticipants(links, each));
+        add(links, Transfer.Leg.FROM_SERVER, ofParticipants(links, answer));
+    }
+
+    private static List<Transfer.Size> ofParticipants(Delivery links, long bytes) {
+        return Arrays.stream(links.graph().participating())
+                .mapToObj(i -> new Transfer.Size(i, i, bytes))
+                .toList();
+    }
+
+    /** Counts messages between clients. A server passes each on, which makes it two. */
+    public void between(Delivery links, List<Transfer.Size> sizes) {
+        perLink += sizes.stream().mapToLong(Transfer.Size::bytes).max().orElse(0) + (perLink == 0 ? statistics : 0);
+        if (links.graph().participants() == 0) {
+            add(links, Transfer.Leg.BETWEEN_CLIENTS, sizes);
+            return;
+        }
+        add(
+                links,
+                Transfer.Leg.TO_SERVER,
+                sizes.stream()
+                        .map(one -> new Transfer.Size(one.sender(), one.sender(), one.bytes()))
+                        .toList());
+        add(
+                links,
+                Transfer.Leg.FROM_SERVER,
+                sizes.stream()
+                        .map(one -> new Transfer.Size(one.receiver(), one.receiver(), one.bytes()))
+                        .toList());
+    }
+
+    public void add(Delivery links, Transfer.Leg leg, List<Transfer.Size> sizes) {
+        long more = sizes.isEmpty() ? 0 : besides(leg);
+        add(new Transfer.Listed(
+                links,
+                leg,
+                more == 0
+                        ? sizes
+                        : sizes.stream()
+                                .map(one -> new Transfer.Size(one.sender(), one.receiver(), one.bytes() + more))
+                                .toList()));
+    }
+
+    private long besides(Transfer.Leg leg) {
+        return used.add(leg) ? statistics : 0;
+    }
+
+    private void add(Transfer transfer) {
+        exchanges.get(exchanges.size() - 1).add(transfer);
+        messages += transfer.messages();
+        bytes += transfer.bytes();
+    }
+}

@@ -1,0 +1,88 @@
+package grapevine.simulation.internal.links;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.index.NDIndex;
+import grapevine.core.Compression;
+import grapevine.simulation.internal.Rows;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/**
+ * Creates the messages that do not arrive as they were sent, but late, with a flipped bit, or with a NaN.
+ *
+ * @param faultDraws decides which messages are damaged
+ * @param call the number of the message
+ * @param before what was sent in the same call of the previous exchange; null: nothing
+ * @param compression how messages are compressed; null: not at all
+ */
+public record DamagedMessages(FaultDraws faultDraws, long call, NDList before, Compression compression) {
+
+    public static final DamagedMessages NONE = new DamagedMessages(null, 0, null, null);
+
+    /** The same with other arrays for what was sent in the previous exchange. */
+    public DamagedMessages withBefore(NDList copies) {
+        return new DamagedMessages(faultDraws, call, copies, compression);
+    }
+
+    /** Adds the effect of changed messages to averages and shares, in place. */
+    public NDList add(List<Delivery.Odd> odd, NDList mixed, NDList said, double gamma) {
+        for (Delivery.Odd message : odd) {
+            NDList heard = heard(message, said);
+            if (heard == null) continue;
+            NDIndex receiver = Rows.at(message.receiver());
+            for (int part = 0; part < mixed.size(); part++) {
+                NDArray row = heard.get(part), news = row;
+                if (message.kind() != Delivery.Kind.EXTRA)
+                    news = row.sub(said.get(part).get(Rows.at(message.sender())));
+                NDArray whole = mixed.get(part);
+                whole.set(receiver, whole.get(receiver).add(news.mul(gamma * message.weight())));
+            }
+        }
+        return mixed;
+    }
+
+    /** The changed messages that a client receives, by sender; each part has shape (1, p). */
+    Map<Integer, NDList> heardBy(int client, List<Delivery.Odd> odd, NDList said) {
+        Map<Integer, NDList> instead = new LinkedHashMap<>();
+        for (Delivery.Odd message : odd)
+            if (message.receiver() == client && message.kind() != Delivery.Kind.EXTRA) {
+                NDList heard = heard(message, said);
+                if (heard != null) instead.put(message.sender(), heard);
+            }
+        return instead;
+    }
+
+    /** Null if nothing was sent in the previous exchange. */
+    public NDList heard(Delivery.Odd message, NDList said) {
+        boolean old = message.kind() == Delivery.Kind.OLD || message.kind() == Delivery.Kind.EXTRA;
+        if (old && before == null) return null;
+        NDList rows = new NDList();
+        for (int part = 0; part < said.size(); part++)
+            rows.add((old ? before : said).get(part).get(Rows.at(message.sender())));
+        if (!old) damage(rows, message);
+        return rows;
+    }
+
+    /** Replaces one of the rows by a damaged one. */
+    public void damage(NDList rows, Delivery.Odd message) {
+        RandomGenerator random = faultDraws.random("damage", message.receiver(), message.sender(), call);
+        long width = rows.stream().mapToLong(NDArray::size).sum();
+        if (width == 0) return;
+        long place = random.nextLong(width);
+        int part = 0;
+        while (place >= rows.get(part).size()) place -= rows.get(part++).size();
+        NDArray row = rows.get(part);
+        if (message.kind() == Delivery.Kind.CORRUPTED) rows.set(part, garbled(row, (int) place));
+        else if (compression == null) rows.set(part, Compression.withFlippedBit(row, (int) place, random));
+        else rows.set(part, compression.flipped(row, (int) place, random));
+    }
+
+    private static NDArray garbled(NDArray row, int place) {
+        double[] numbers = Rows.doubles(row);
+        numbers[place] = Double.NaN;
+        return row.getManager().create(numbers, row.getShape()).toType(row.getDataType(), false);
+    }
+}

@@ -1,0 +1,77 @@
+package grapevine.simulation.internal.local;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.DataType;
+import ai.djl.ndarray.types.Shape;
+import grapevine.core.LocalOptimizer;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.SavedRunChecks;
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/** The buffers of the clients' {@link LocalOptimizer} between rounds. */
+public final class OptimizerBuffers {
+    private final NDManager base;
+    private final Shape shape;
+    private final DataType type;
+    private NDArray kept; // shape (n, d); null without an optimizer, or if it starts each round at zero
+
+    /** @param optimizer null: none */
+    public OptimizerBuffers(LocalOptimizer optimizer, NDManager base, Shape shape, DataType type) {
+        this.base = base;
+        this.shape = shape;
+        this.type = type;
+        kept = optimizer == null || optimizer.reset() ? null : base.zeros(shape, type);
+    }
+
+    /** The buffers with which these clients begin a round. */
+    NDArray copy(int[] clients, NDManager owner) {
+        if (kept == null) return owner.zeros(new Shape(clients.length, shape.get(1)), type);
+        if (!holdsJust(clients)) return Rows.some(kept, clients, owner);
+        NDArray copy = kept.duplicate();
+        copy.attach(owner);
+        return copy;
+    }
+
+    /** Whether it keeps buffers, and these are all clients in order. */
+    boolean holdsJust(int[] clients) {
+        return kept != null
+                && clients.length == shape.get(0)
+                && IntStream.range(0, clients.length).allMatch(r -> clients[r] == r);
+    }
+
+    /** Replaces the buffers of those of these clients that took part. It may take over the array. */
+    void write(NDArray rows, int[] clients, IntPredicate taking) {
+        if (kept == null) return;
+        if (holdsJust(clients) && Arrays.stream(clients).allMatch(taking)) {
+            replace(rows);
+            return;
+        }
+        for (int r = 0; r < clients.length; r++)
+            if (taking.test(clients[r])) kept.set(Rows.at(clients[r]), rows.get(Rows.at(r)));
+    }
+
+    /** What has to be saved; null: nothing. */
+    public NDArray save() {
+        return kept;
+    }
+
+    /** Rejects saved buffers that do not fit. */
+    public void check(NDArray saved) {
+        SavedRunChecks.requireFit(
+                (saved == null) == (kept == null),
+                saved == null ? "a state without the optimizer's buffers" : "buffers of an optimizer that is not used");
+    }
+
+    public void restore(NDArray saved) {
+        if (kept != null) replace(saved.duplicate());
+    }
+
+    private void replace(NDArray all) {
+        kept.close();
+        kept = all;
+        kept.attach(base);
+    }
+}

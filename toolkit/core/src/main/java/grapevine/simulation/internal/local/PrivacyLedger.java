@@ -1,0 +1,142 @@
+package grapevine.simulation.internal.local;
+
+import grapevine.checkpoint.RunState.PrivacyUse;
+import grapevine.core.GradientPrivacy;
+import grapevine.core.Metric;
+import grapevine.core.Snapshot;
+import grapevine.graph.Participants;
+import grapevine.privacy.internal.accounting.NoisyAggregation;
+import grapevine.privacy.internal.accounting.RenyiAccountant;
+import grapevine.privacy.internal.accounting.SampledGaussian;
+import grapevine.simulation.internal.RealPeer;
+import grapevine.simulation.internal.SavedRunChecks;
+import grapevine.simulation.internal.plan.MixingSchedule;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.function.IntPredicate;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/** Counts how often each client's data went through a noisy mechanism, also before forks, and measures its epsilon. */
+public final class PrivacyLedger implements Metric {
+    private final RunPlan plan;
+    private final boolean wholeClients;
+    private final double noiseMultiplier;
+    private final int sampled;
+    private final RenyiAccountant accountant;
+    private List<PrivacyUse> uses; // the last is that of this plan
+    public RealPeer peer; // null in a simulation
+
+    private PrivacyLedger(RunPlan plan, boolean wholeClients, double noiseMultiplier, int sampled, double delta) {
+        this.plan = plan;
+        this.wholeClients = wholeClients;
+        this.noiseMultiplier = noiseMultiplier;
+        this.sampled = sampled;
+        accountant = new RenyiAccountant(delta);
+        restore(List.of());
+    }
+
+    /** Null if the plan promises no privacy. */
+    public static PrivacyLedger of(RunPlan plan) {
+        GradientPrivacy option = plan.training().privacy();
+        if (plan.algorithm() instanceof NoisyAggregation server) {
+            int sampled =
+                    creditsSampling(plan) ? plan.mixing().usual().topology().participants() : plan.clients();
+            return new PrivacyLedger(plan, true, server.noiseMultiplier(), sampled, server.delta());
+        }
+        return option == null
+                ? null
+                : new PrivacyLedger(
+                        plan, false, option.noiseMultiplier(), plan.training().batch(), option.delta());
+    }
+
+    /** Whether a noisy server draws some clients, each set as likely. Dropped messages only make the sample smaller. */
+    static boolean creditsSampling(RunPlan plan) {
+        MixingSchedule mixing = plan.mixing();
+        return plan.algorithm() instanceof NoisyAggregation
+                && mixing.usual().topology().participants() < plan.clients()
+                && new Participants().equals(mixing.graphs())
+                && mixing.availability().full();
+    }
+
+    /** Called once a round has succeeded. If it credits the sampling, a round counts for those who were not drawn, too. */
+    public void charge(LocalRound round, IntPredicate taking) {
+        long[] times = uses.get(uses.size() - 1).times();
+        if (!wholeClients) round.privacy().taken().forEach((client, gradients) -> times[client] += gradients);
+        else for (int i = 0; i < times.length; i++) if (sampled < times.length || taking.test(i)) times[i]++;
+    }
+
+    /** For real peers, whose messages of a round that was not kept have been sent all the same. */
+    public void chargeAtLeast(int client, long times) {
+        long[] charged = uses.get(uses.size() - 1).times();
+        charged[client] = Math.max(charged[client], times);
+    }
+
+    @Override
+    public Map<String, double[]> measure(Snapshot now) {
+        OptionalDouble ofPeer = peer == null ? OptionalDouble.empty() : peer.epsilon();
+        double[] epsilon = IntStream.range(0, (int) now.models().size(0))
+                .mapToDouble(row -> ofPeer.orElseGet(() -> epsilon(now.client(row))))
+                .toArray();
+        Map<String, double[]> values = new LinkedHashMap<>();
+        values.put("epsilon", epsilon);
+        DoubleStream all = epsilon.length == plan.clients() // attackers have no rows, but data too
+                ? Arrays.stream(epsilon)
+                : IntStream.range(0, plan.clients()).mapToDouble(this::epsilon);
+        values.put("maxEpsilon", new double[] {all.max().orElse(0)});
+        return values;
+    }
+
+    private double epsilon(int client) {
+        Map<SampledGaussian, Long> own = new LinkedHashMap<>();
+        for (PrivacyUse use : uses) {
+            double among = wholeClients ? plan.clients() : plan.task().samples(client);
+            double rate = Math.min(1, use.sampled() / among);
+            SampledGaussian mechanism = wholeClients
+                    ? SampledGaussian.ofClients(use.noiseMultiplier(), rate)
+                    : new SampledGaussian(use.noiseMultiplier(), rate, false);
+            own.merge(mechanism, use.times()[client], Long::sum);
+        }
+        return accountant.epsilon(own);
+    }
+
+    /** What has to be saved; it changes with the next round. */
+    public List<PrivacyUse> save() {
+        return uses;
+    }
+
+    /** Rejects saved counts that do not fit; null stands for a run without privacy. */
+    public static void check(PrivacyLedger ledger, List<PrivacyUse> saved) {
+        SavedRunChecks.requireFit(
+                saved.isEmpty() == (ledger == null),
+                saved.isEmpty() ? "a state without the privacy that was spent" : "spent privacy that is not promised");
+        for (PrivacyUse use : saved)
+            SavedRunChecks.requireFit(
+                    use != null
+                            && use.noiseMultiplier() >= 0
+                            && use.sampled() >= 1
+                            && use.times() != null
+                            && use.times().length == ledger.plan.clients()
+                            && Arrays.stream(use.times()).allMatch(times -> times >= 0),
+                    "spent privacy that is damaged");
+    }
+
+    /** Goes on from copies of these counts. */
+    public void restore(List<PrivacyUse> saved) {
+        uses = new ArrayList<>();
+        for (PrivacyUse use : saved)
+            uses.add(new PrivacyUse(
+                    use.noiseMultiplier(), use.sampled(), use.times().clone()));
+        PrivacyUse last = uses.isEmpty() ? null : uses.get(uses.size() - 1);
+        if (last == null || last.noiseMultiplier() != noiseMultiplier || last.sampled() != sampled)
+            uses.add(new PrivacyUse(noiseMultiplier, sampled, new long[plan.clients()]));
+        if (peer != null)
+            peer.restoredGradients(
+                    saved.stream().mapToLong(use -> use.times()[peer.client()]).sum());
+    }
+}

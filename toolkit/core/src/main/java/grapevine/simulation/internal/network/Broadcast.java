@@ -1,0 +1,57 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.links.Post;
+import java.util.List;
+import java.util.Optional;
+
+/** What the network remembers of the messages to all neighbours that have one name, or none, as one exchange sees it. */
+public final class Broadcast {
+    final String name;
+    final Post now;
+    final Optional<Post> arriving;
+    public final Optional<Post> before;
+    final List<List<NDList>> known;
+    final Optional<SharesInTransit> shares;
+    private int calls;
+
+    /**
+     * @param now records what is sent in this exchange
+     * @param arriving the exchange whose messages arrive now
+     * @param before the one before that, whose messages may have been overtaken
+     * @param known the neighbours' copies of what clients sent, call by call: one list for all clients, or one for each
+     * @param shares empty in pairs and cohorts
+     */
+    Broadcast(String name, Post now, Optional<Post> arriving, Optional<Post> before, List<List<NDList>> known, Optional<SharesInTransit> shares) {
+        this.name = name;
+        this.now = now;
+        this.arriving = arriving;
+        this.before = before;
+        this.known = known;
+        this.shares = shares;
+    }
+
+    /** The identity of the next message, which takes so many positions among those of the exchange. */
+    MessageId next(int positions) {
+        calls += positions;
+        return new MessageId(name, calls - positions);
+    }
+
+    /** The copies of one call in the k-th list; none before its first message. */
+    NDList known(int k, int call) {
+        return call < known.get(k).size() ? known.get(k).get(call) : new NDList();
+    }
+
+    /** The neighbours' copy of one client's row of each part of a call. */
+    NDList known(int call, int row, NDManager owner) {
+        boolean each = known.size() > 1;
+        return Rows.windows(known(each ? row : 0, call), each ? 0 : row, owner);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // equals would compare the arrays
+    boolean isCurrent(Post post) {
+        return post == now;
+    }
+}

@@ -1,0 +1,171 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import grapevine.core.Quoted;
+import grapevine.machine.internal.fusion.Fusion;
+import grapevine.simulation.internal.ClientByClient;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.cost.Traffic;
+import grapevine.simulation.internal.cost.Transfer;
+import grapevine.simulation.internal.links.DamagedMessages;
+import grapevine.simulation.internal.links.Delivery;
+import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/**
+ * The payload of a message to all neighbours: arrays with a row for each sender. A late message arrives over the links
+ * of the round in which it was sent. It is kept as its honest sender encoded it, and forged when it arrives.
+ */
+record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules rules)
+        implements Pipeline.Payload<DenseRows.Encoded, Optional<DenseRows.Due>, Optional<Arrival>> {
+
+    /**
+     * The message of this round.
+     *
+     * @param message its parts are the receivers' copies
+     * @param bytes of each sender's row: one number for all, or one for each
+     */
+    record Encoded(MessageId id, KeptMessage message, List<PartReference> references, long[] bytes) {}
+
+    /** The message that arrives now, as it was sent and as attackers have changed it. */
+    record Due(MessageId id, Post post, NDList sent, NDList forged) {}
+
+    private RunPlan plan() {
+        return exchange.plan;
+    }
+
+    @Override
+    public Encoded encode() {
+        int[] clients = exchange.clients;
+        for (NDArray A : parts)
+            if (A.getShape().dimension() != 2 || A.size(0) != clients.length)
+                throw new IllegalArgumentException(
+                        "mix(A) needs one row per client, shape (" + clients.length + ", ...), got " + A.getShape());
+        MessageId id = way.next(1);
+        exchange.sending(id, this::look);
+        List<PartReference> references = exchange.references.ofRows(id, parts, rules);
+        MessageEncoder encoder = new MessageEncoder(exchange, rules);
+        MessageEncoder.Encoded[] blocks = new MessageEncoder.Encoded[plan().served() ? 1 : way.known.size()];
+        for (int k = 0; k < blocks.length; k++)
+            blocks[k] = plan().served() ? encoder.upload(id, parts, references, clients) : encode(encoder, id, k);
+        NDList sent = blocks[0].rows();
+        if (blocks.length > 1) sent = ClientByClient.concat(Arrays.stream(blocks).map(MessageEncoder.Encoded::rows).toList());
+        if (plan().channel().compress() != null) sent.attach(parts.head().getManager());
+        NDList from = new NDList();
+        for (int part = 0; part < parts.size() && plan().forgesUpdates(); part++)
+            from.add(references.get(part).rows().orElseGet(Fusion.read(parts.get(part))::zerosLike));
+        KeptMessage message = new KeptMessage(sent, from, exchange.startForAttack());
+        if (plan().keepsMessages() && !plan().served())
+            way.now.sent().add(Rows.copies(message.joined(), way.now.manager()));
+        long[] bytes = new long[blocks.length];
+        Arrays.setAll(bytes, k -> blocks[k].bytes());
+        return new Encoded(id, message, references, bytes);
+    }
+
+    /** The rows whose copies are in the k-th list: all, or one of a pair. */
+    private MessageEncoder.Encoded encode(MessageEncoder encoder, MessageId id, int k) {
+        boolean all = way.known.size() == 1;
+        NDList known = way.known(k, id.call()), copies = new NDList();
+        for (int part = 0; part < Math.min(known.size(), parts.size()); part++) {
+            NDArray A = parts.get(part); // a copy of the copy costs nothing unless the compressor changes it
+            boolean fits = MessageEncoder.copy(known, part, A.size(1), A.getDataType()).isPresent();
+            copies.add(Fusion.duplicate(fits ? Rows.lazyLike(A, known.get(part)) : known.get(part)));
+            copies.get(part).attach(A.getManager());
+        }
+        NDList own = all ? parts : new NDList(parts.stream().map(A -> A.get(Rows.at(k))).toList());
+        return encoder.toNeighbours(id, own, copies, all ? exchange.clients : new int[] {exchange.clients[k]}, MessageId.ALL);
+    }
+
+    private String look() {
+        StringJoiner look = new StringJoiner(", ");
+        for (int part = 0; part < parts.size(); part++) look.add(rules.kind(part) + " " + parts.get(part).size(1));
+        return look.toString();
+    }
+
+    /** Empty if nothing has arrived yet. */
+    @Override
+    public Optional<Due> forge(Encoded encoded) {
+        if (way.arriving.isEmpty()) return Optional.empty();
+        Post post = way.arriving.get();
+        MessageId id = encoded.id;
+        NDList sent = encoded.message.parts();
+        if (way.isCurrent(post)) return Optional.of(new Due(id, post, sent, forgedNow(encoded, sent)));
+        if (rules.merge() == MessageRules.Merge.INBOX ? post.lacks(id.call()) : !fits(post, id)) return Optional.empty();
+        NDManager scope = sent.head().getManager();
+        boolean onlyRead = rules.merge() != MessageRules.Merge.INBOX && rules.how().isEmpty();
+        NDList late = onlyRead ? Rows.shared(kept(post, id).parts(), scope) : Rows.copies(kept(post, id).parts(), scope);
+        return Optional.of(new Due(id, post, late, forgedLate(id, post, late)));
+    }
+
+    /** These copies of this round's message, with the rows of attackers forged. */
+    NDList forgedNow(Encoded encoded, NDList sent) {
+        if (plan().attackers() == null) return sent;
+        KeptMessage message = new KeptMessage(sent, encoded.message.references(), encoded.message.start());
+        return new Forgery(exchange, rules, way.now).ofRows(encoded.id, message);
+    }
+
+    private NDList forgedLate(MessageId id, Post post, NDList sent) {
+        if (plan().attackers() == null || !plan().attackers().activeIn(post.round())) return sent;
+        KeptMessage kept = kept(post, id);
+        if (kept.predatesAttack() || exchange.memory.history.honest.test(post.round())) return sent;
+        NDList references = Rows.copies(kept.references(), sent.head().getManager());
+        return new Forgery(exchange, rules, post).ofRows(id, new KeptMessage(sent, references, kept.start()));
+    }
+
+    private KeptMessage kept(Post post, MessageId id) {
+        return KeptMessage.of(post.sent().get(id.call()), plan());
+    }
+
+    /** Whether an earlier exchange has this message in a form that can be merged with today's. */
+    private boolean fits(Post post, MessageId id) {
+        if (post.lacks(id.call())) return false;
+        NDList then = kept(post, id).parts();
+        boolean same = then.size() == parts.size();
+        for (int part = 0; same && part < parts.size(); part++) same = then.get(part).size(1) == parts.get(part).size(1);
+        if (same || !id.named()) return same;
+        throw new IllegalArgumentException(
+                "named(\"" + Quoted.of(id.name()) + "\") needs the same shapes while earlier messages are in transit, got "
+                        + Arrays.toString(parts.getShapes()) + " after " + Arrays.toString(then.getShapes())
+                        + "; use two names, or send(message)");
+    }
+
+    /** A server's answers are not compressed. */
+    @Override
+    public void count(Encoded encoded) {
+        Delivery links = exchange.now.links().delivery();
+        long[] bytes = encoded.bytes;
+        boolean inFull = plan().served() && !plan().rules().countsAllAsCompressed();
+        if (bytes.length == 1) exchange.traffic.toAll(links, bytes[0], inFull ? Traffic.bytes(parts) : bytes[0]);
+        else exchange.traffic.between(links, List.of(new Transfer.Size(0, 1, bytes[0]), new Transfer.Size(1, 0, bytes[1])));
+    }
+
+    @Override
+    public Optional<Arrival> deliver(Optional<Due> arriving) {
+        return arriving.map(due -> exchange.run.transport().rows(exchange, due.sent, due.forged, rows -> simulated(due, rows)));
+    }
+
+    private Arrival simulated(Due due, NDList rows) {
+        Post post = due.post;
+        Arrival arrival = new Arrival(due.sent, rows, damaged(due.id, post, way.before), post.links(rules.route()));
+        if (exchange.log.isPresent()) {
+            int earlier = way.before.orElse(post).round();
+            exchange.log.get().add(new MessageLog.Call(
+                    arrival.links().delivery(), exchange.clients, post.round(), earlier, rows, arrival.damaged(), way.name));
+        }
+        return arrival;
+    }
+
+    /** The messages of an exchange that its faults change, or replace by those of the previous one. */
+    DamagedMessages damaged(MessageId id, Post post, Optional<Post> previous) {
+        if (post.faults() == null) return DamagedMessages.NONE;
+        Optional<NDList> old = previous.filter(before -> fits(before, id))
+                .map(before -> forgedLate(id, before, Rows.copies(kept(before, id).parts(), parts.head().getManager())));
+        return new DamagedMessages(post.faults(), id.number(), old.orElse(null), plan().channel().compress());
+    }
+}

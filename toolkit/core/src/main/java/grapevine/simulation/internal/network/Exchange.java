@@ -1,0 +1,231 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.DataType;
+import grapevine.core.MessageKind;
+import grapevine.core.Messages.Message;
+import grapevine.core.internal.MessageShape;
+import grapevine.simulation.internal.cost.Traffic;
+import grapevine.simulation.internal.cost.Transfer;
+import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+
+/** One exchange, of all clients or of two. It sends each call's messages through the {@link Pipeline}. */
+public final class Exchange implements Network {
+    final ExchangeContext run;
+    final RunPlan plan;
+    final int[] clients;
+    final Post now;
+    final Traffic traffic;
+    final MessageStore.Changes store;
+    final NetworkMemory<?> memory;
+    final ModelReferences references;
+    final Optional<MessageLog.Page> log;
+    private final Supplier<NDArray> roundStart;
+    private final Map<String, Broadcast> byName = new LinkedHashMap<>();
+    private final List<String> unnamed = new ArrayList<>();
+    private final List<String> names = new ArrayList<>();
+    private int peerCalls;
+
+    /**
+     * The clients' models without their local layers, in a manager that lives as long as the step; asked only if needed.
+     *
+     * @param ofExchange before the steps that lead to this exchange
+     * @param ofRound before its round, which may have had other exchanges
+     */
+    public record Start(Supplier<NDArray> ofExchange, Supplier<NDArray> ofRound) {}
+
+    /**
+     * @param now its links and faults; its manager lives until the exchange has ended
+     * @param traffic counts what is sent, and knows the clients that exchange
+     */
+    public Exchange(ExchangeContext run, NetworkMemory<?> memory, Post now, Traffic traffic, Start start, Optional<MessageLog.Page> log) {
+        this.run = run;
+        this.memory = memory;
+        this.now = now;
+        this.traffic = traffic;
+        this.log = log;
+        plan = run.plan();
+        clients = traffic.clients;
+        store = memory.store.new Changes(now.manager());
+        roundStart = start.ofRound();
+        byName.put(MessageId.UNNAMED, memory.of(MessageId.UNNAMED).begin(now, clients)); // its memory frees the post
+        traffic.beginExchange();
+        references = new ModelReferences(this, start.ofExchange());
+    }
+
+    @Override
+    public Mixed mix(NDList parts, MessageRules rules) {
+        DenseRows rows = rows(parts, rules);
+        return Pipeline.pass(rows, (sent, arrival) -> new Mixer(this, rows, sent, arrival).merge());
+    }
+
+    @Override
+    public NDArray mixInPlace(NDArray A, MessageRules rules) {
+        boolean plain = run.transport().simulated() && now.faults() == null && plan.lateness() == 0
+                && plan.channel().compress() == null && plan.attackers() == null;
+        if (!plain) return Network.super.mixInPlace(A, rules);
+        return Pipeline.pass(rows(new NDList(A), rules), (sent, arrival) -> now.links().averageInPlace(A));
+    }
+
+    @Override
+    public List<List<Message>> received(NDList parts, MessageRules rules) {
+        DenseRows rows = rows(parts, rules);
+        return Pipeline.pass(rows, (sent, arrival) -> new Mixer(this, rows, sent, arrival).inboxes());
+    }
+
+    private DenseRows rows(NDList parts, MessageRules rules) {
+        return new DenseRows(this, toAll(id(rules).name()), parts, rules);
+    }
+
+    @Override
+    public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message, MessageRules rules, NDManager scope) {
+        return inboxes(RelayedEnvelopes.of(this, rules, message, scope));
+    }
+
+    @Override
+    public List<List<Message>> send(ChosenLinks links, MessageRules rules, NDManager scope) {
+        if (!run.transport().simulated()) throw PeerRules.chosenMessages(plan, "calls " + links.call());
+        MessageId id = id(rules);
+        traffic.chosen = true;
+        return inboxes(new Envelopes(this, rules, id, Transfer.Leg.BETWEEN_CLIENTS, links.envelopes(this, id, scope), scope));
+    }
+
+    @Override
+    public List<Message> toServer(IntFunction<NDList> upload, MessageRules rules, NDManager scope) {
+        Envelopes uploads = ofParticipants(Transfer.Leg.TO_SERVER, upload, rules, scope);
+        return Pipeline.pass(uploads, (sent, arrived) -> arrived.stream().map(uploads::message).toList());
+    }
+
+    @Override
+    public List<List<Message>> fromServer(IntFunction<NDList> answer, MessageRules rules, NDManager scope) {
+        return inboxes(ofParticipants(Transfer.Leg.FROM_SERVER, answer, rules, scope));
+    }
+
+    private Envelopes ofParticipants(Transfer.Leg leg, IntFunction<NDList> message, MessageRules rules, NDManager scope) {
+        MessageId id = id(rules);
+        boolean[] taking = run.participating();
+        List<Envelope> all = new ArrayList<>();
+        for (int row = 0; row < clients.length; row++)
+            if (taking[clients[row]]) Envelope.of(id, row, row, message.apply(row), scope).ifPresent(all::add);
+        return new Envelopes(this, rules, id, leg, all, scope);
+    }
+
+    private static List<List<Message>> inboxes(Envelopes envelopes) {
+        return Pipeline.pass(envelopes, (sent, arrived) -> envelopes.inboxes(arrived));
+    }
+
+    /** The identity of a named message, whose name is noted. */
+    private MessageId id(MessageRules rules) {
+        MessageId id = new MessageId(rules.spec().name(), 0);
+        if (id.named()) names.add(id.name());
+        return id;
+    }
+
+    /** Counts the messages of a pair that are declared in advance, without sending any. */
+    public void count(List<MessageShape> declared, DataType type) {
+        for (int call = 0; call < declared.size(); call++) {
+            MessageShape shape = declared.get(call);
+            MessageKind[] kinds = shape.parts().stream().map(MessageShape.Part::kind).toArray(MessageKind[]::new);
+            MessageEncoder encoder = new MessageEncoder(this, MessageRules.ofInbox(plan, MessageSpec.UNDECLARED.of(kinds)));
+            List<Transfer.Size> sizes = new ArrayList<>();
+            for (int row = 0; row < 2; row++) {
+                MessageId id = new MessageId(MessageId.UNNAMED, call);
+                NDList known = shape.relayed()
+                        ? RelayedEnvelopes.known(this, id, row, now.manager())
+                        : toAll(id.name()).known(call, row, now.manager());
+                sizes.add(new Transfer.Size(row, 1 - row, encoder.bytes(shape, type, known)));
+            }
+            traffic.between(now.links().delivery(), sizes);
+        }
+    }
+
+    @Override
+    public List<Integer> neighbors(int row, boolean outgoing) {
+        if (plan.served()) return List.of();
+        return outgoing
+                ? Collections.unmodifiableList(now.links().receivers().get(row))
+                : now.links().delivery().graph().neighbors(row);
+    }
+
+    @Override
+    public boolean connected() {
+        return true;
+    }
+
+    @Override
+    public boolean reachesServer() {
+        return now.links().served();
+    }
+
+    @Override
+    public boolean sharesMean(NDArray mean) {
+        return plan.lateness() == 0 && now.links().sharesMean(mean);
+    }
+
+    @Override
+    public UsageRecorder usage() {
+        return run.usage();
+    }
+
+    Broadcast toAll(String name) {
+        return byName.computeIfAbsent(name, first -> memory.of(name).begin(now, clients));
+    }
+
+    /** The exchange under each name under which something went to all neighbours. */
+    public void forEachName(BiConsumer<String, Post> action) {
+        byName.forEach((name, one) -> action.accept(name, one.now));
+    }
+
+    /** The models before the round, if the attack takes a context. */
+    Optional<NDArray> startForAttack() {
+        return plan.attackSeesModels() ? Optional.of(roundStart.get()) : Optional.empty();
+    }
+
+    /** Whether each of all clients took part in a round. */
+    IntPredicate senders(int round) {
+        if (plan.pairwise()) return client -> true;
+        boolean[] there = plan.mixing().participating(plan.streams(), round);
+        return client -> there[client];
+    }
+
+    /** Whether each of all clients takes part in this round, and its upload arrives if there is a server. */
+    boolean[] present() {
+        boolean[] taking = plan.pairwise() ? new boolean[plan.clients()] : plan.mixing().participating(plan.streams(), now.round());
+        if (plan.pairwise()) Arrays.fill(taking, true);
+        return plan.served() && now.faults() != null ? now.faults().uploaded(taking) : taking;
+    }
+
+    /** Notes what a message looks like, in case it could be taken for another. */
+    void sending(MessageId id, Supplier<String> look) {
+        if (id.named() || !memory.pattern.matters()) return;
+        unnamed.add(id.call() + ": " + look.get());
+        memory.pattern.sending(unnamed, now.round());
+    }
+
+    /** Real peers number all calls of a round. */
+    int nextPeerCall() {
+        return peerCalls++;
+    }
+
+    /** The exchange took place. */
+    public void commit() {
+        store.commit();
+        memory.pattern.named(names);
+        memory.pattern.ended(unnamed, now.round());
+    }
+}

@@ -1,0 +1,29 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
+import grapevine.simulation.internal.plan.LocalColumns;
+import grapevine.simulation.internal.plan.RoundNetwork;
+import grapevine.simulation.internal.plan.RunPlan;
+
+/** What an {@link Exchange} needs to know of its run. */
+public interface ExchangeContext {
+    RunPlan plan();
+
+    RunRules rules();
+
+    Transport transport();
+
+    UsageRecorder usage();
+
+    LocalColumns localColumns();
+
+    /** Whether each of all clients takes part in the next round. */
+    boolean[] participating();
+
+    /** The model that a server sent last, shape (1, d); before that, the mean of the clients' models. */
+    NDArray serverModel(NDManager owner);
+
+    /** The network of a round, which may lie before a fork. */
+    RoundNetwork network(int round);
+}

@@ -1,0 +1,136 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDArrays;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.types.DataType;
+import grapevine.checkpoint.internal.SavedNetwork.Use;
+import grapevine.core.internal.MessageShape;
+import grapevine.machine.internal.fusion.Fusion;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.cost.Traffic;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Compresses the rows of some senders, for both payloads. Between clients, a compressor may build on the receivers' copy
+ * of the last message. An upload is compressed as
+ *
+ * <pre>
+ *   u = y - x + e,     the server gets x + Q(u),     e &lt;- u - Q(u)
+ * </pre>
+ *
+ * <p>where x is its reference. The residual e of error feedback is kept only for a compression that remembers. A client
+ * whose upload is dropped is absent, so its e stays.
+ */
+final class MessageEncoder {
+    private final Exchange exchange;
+    private final RunPlan plan;
+    private final MessageRules rules;
+    private final Optional<boolean[]> arrives; // by client; only for error feedback
+
+    /** What receivers make of a message, and the bytes of one sender's. */
+    record Encoded(NDList rows, long bytes) {}
+
+    MessageEncoder(Exchange exchange, MessageRules rules) {
+        this.exchange = exchange;
+        this.rules = rules;
+        plan = exchange.plan;
+        arrives = plan.served() && plan.channel().remembers() ? Optional.of(exchange.present()) : Optional.empty();
+    }
+
+    /**
+     * Encodes a message between clients.
+     *
+     * @param known the receivers' copies before it, which may be changed
+     * @param senders the clients of the rows
+     */
+    Encoded toNeighbours(MessageId id, NDList parts, NDList known, int[] senders, int receiver) {
+        if (plan.channel().compress() == null) return new Encoded(parts, Traffic.bytes(parts));
+        NDList sent = new NDList();
+        long bytes = 0;
+        for (int part = 0; part < parts.size(); part++) {
+            NDArray A = parts.get(part);
+            Optional<NDArray> copy = copy(known, part, A.size(1), A.getDataType());
+            if (rules.scalesCopies() && rules.compresses(part, A, false) && known.size() == parts.size())
+                copy = copy.map(before -> scaled(before, rules.counter(known), rules.counter(parts)));
+            bytes += rules.bytes(part, A.size(1), A.getDataType(), copy.isEmpty());
+            NDArray made = rules.compressed(part, A, copy, random(id, part, senders, receiver));
+            sent.add(copy.isEmpty() || made == A ? made : Fusion.take(made));
+        }
+        return new Encoded(sent, bytes);
+    }
+
+    /** The bytes of a message between clients that is declared in advance. */
+    long bytes(MessageShape shape, DataType models, NDList known) {
+        long bytes = 0;
+        for (int k = 0; k < shape.parts().size(); k++) {
+            long width = exchange.run.localColumns().sharedWidth(shape.parts().get(k).width());
+            DataType type = shape.parts().get(k).type().orElse(models);
+            bytes += rules.bytes(k, width, type, copy(known, k, width, type).isEmpty());
+        }
+        return bytes;
+    }
+
+    /** Empty before the first message, and after one of another size or type. */
+    static Optional<NDArray> copy(NDList copies, int part, long width, DataType type) {
+        if (copies.size() <= part) return Optional.empty();
+        return Optional.of(copies.get(part)).filter(copy -> copy.size(1) == width && copy.getDataType() == type);
+    }
+
+    /** A copy of shares after their counter has changed. Several numbers or integers, such as positions, count nothing. */
+    private static NDArray scaled(NDArray copy, NDArray counted, NDArray counter) {
+        if (counter.size(1) != 1 || counted.size(1) != 1 || !counter.getDataType().isFloating()) return copy;
+        NDArray before = Fusion.read(counted), now = Fusion.read(counter);
+        return copy.mul(NDArrays.where(before.gt(0), now.div(before), now.onesLike()).toType(copy.getDataType(), false));
+    }
+
+    /** Encodes the uploads of these clients. A piece of a model is sent in full until the server has one to compare it with. */
+    Encoded upload(MessageId id, NDList parts, List<PartReference> references, int[] senders) {
+        if (plan.channel().compress() == null) return new Encoded(parts, Traffic.bytes(parts));
+        NDList sent = new NDList();
+        long bytes = 0;
+        for (int part = 0; part < parts.size(); part++) {
+            NDArray A = parts.get(part);
+            PartReference reference = references.get(part);
+            if (plan.compressesUpdates() && reference.unknown()) {
+                sent.add(A);
+                bytes += Traffic.bytes(new NDList(A));
+                continue;
+            }
+            boolean feedsBack = arrives.isPresent() && rules.compresses(part, A, true);
+            Optional<NDArray> x = plan.compressesUpdates() ? reference.rows() : Optional.empty();
+            NDArray U = x.map(A::sub).orElse(A);
+            IntFunction<RandomGenerator> random = random(id, part, senders, MessageId.ALL);
+            NDArray Q = feedsBack && !reference.copied() // the difference from a compressed copy holds what was left out
+                    ? withFeedback(id, part, U, senders, random)
+                    : rules.compressed(part, U, feedsBack ? Optional.of(U.zerosLike()) : Optional.empty(), random);
+            sent.add(x.map(Q::add).orElse(Q));
+            bytes += rules.bytes(part, A.size(1), A.getDataType(), !feedsBack);
+        }
+        return new Encoded(sent, bytes);
+    }
+
+    private NDArray withFeedback(MessageId id, int part, NDArray update, int[] senders, IntFunction<RandomGenerator> random) {
+        NDArray U = Fusion.read(update).duplicate();
+        int[] rows = IntStream.range(0, senders.length).filter(row -> arrives.orElseThrow()[senders[row]]).toArray();
+        for (int row : rows)
+            exchange.store.row(id.key(Use.RESIDUAL, senders[row], part), U)
+                    .ifPresent(e -> U.set(Rows.at(row), e.add(U.get(Rows.at(row)))));
+        NDArray Q = rules.compressed(part, U, Optional.of(U.zerosLike()), random), E = U.sub(Q);
+        for (int row : rows) exchange.store.put(id.key(Use.RESIDUAL, senders[row], part), new NDList(E.get(Rows.at(row))));
+        return Q;
+    }
+
+    /** The generators with which the rows of a part are compressed. */
+    private IntFunction<RandomGenerator> random(MessageId id, int part, int[] senders, int receiver) {
+        return row -> plan.streams().of("compression",
+                LongStream.concat(Arrays.stream(exchange.now.path(id.number())), LongStream.of(part, senders[row], receiver)).toArray());
+    }
+}

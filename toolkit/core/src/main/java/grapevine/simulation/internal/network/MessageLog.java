@@ -1,0 +1,245 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import grapevine.checkpoint.internal.SavedNetwork.Kept;
+import grapevine.core.Batch;
+import grapevine.core.Messages.Message;
+import grapevine.core.internal.ReceivedMessage;
+import grapevine.machine.internal.fusion.Fusion;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.links.DamagedMessages;
+import grapevine.simulation.internal.links.Delivery;
+import grapevine.simulation.internal.links.FaultDraws;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Copies of the messages that arrived in the last complete round. It only watches: it sends and counts nothing. */
+public final class MessageLog {
+    private final RunPlan plan;
+    private final NDManager base;
+    private Page last;
+
+    /**
+     * What arrived in one call of an exchange.
+     *
+     * @param clients of the rows
+     * @param round in which it was sent, from 0
+     * @param before the same for messages that were overtaken
+     * @param name empty if it has none
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
+    record Call(
+            Delivery delivery,
+            int[] clients,
+            int round,
+            int before,
+            NDList rows,
+            DamagedMessages damaged,
+            String name) {}
+
+    public MessageLog(RunPlan plan, NDManager base) {
+        this.plan = plan;
+        this.base = base;
+        last = new Page();
+    }
+
+    /** What one round adds. It has to be {@linkplain #end ended} or closed. */
+    public final class Page implements AutoCloseable {
+        private final NDManager copying = base.newSubManager();
+        private final List<IntFunction<List<ReceivedMessage>>> arriving = new ArrayList<>();
+        private final List<Batch> learning = new ArrayList<>();
+
+    /** Clients take gradients on these mini-batches. */
+    public void learned(Batch batch) {
+        learning.add(batch);
+    }
+
+    void add(Call call) {
+        DamagedMessages damaged = call.damaged();
+        Call copy = new Call(
+                call.delivery(),
+                call.clients(),
+                call.round(),
+                call.before(),
+                copies(call.rows(), copying),
+                damaged.withBefore(copies(damaged.before(), copying)),
+                call.name());
+        arriving.add(client -> to(client, copy));
+    }
+
+    /** Messages for single receivers have arrived. */
+    void add(String name, Collection<Kept> arrived) {
+        List<Kept> copies = arrived.stream()
+                .map(one -> one.with(copies(one.parts(), copying)))
+                .toList();
+        arriving.add(client -> copies.stream()
+                .filter(one -> one.receiver() == client || one.receiver() == Message.SERVER)
+                .map(one -> new ReceivedMessage(
+                        one.sender(),
+                        one.round() + 1,
+                        0,
+                        one.weight(),
+                        one.fault(),
+                        one.parts().stream()
+                                .map(part -> part.isEmpty() ? new double[0] : Rows.doubles(part))
+                                .toList(),
+                        name))
+                .toList());
+    }
+
+        /** The round took place. */
+        public void end() {
+            last.copying.close();
+            last = this;
+        }
+
+        /** Forgets the round, unless it took place. */
+        @Override
+        public void close() {
+            if (last != this) copying.close();
+        }
+    }
+
+
+
+    /** The positions of the examples behind each gradient that a client took in the last round. */
+    public List<int[]> batchesOf(int client) {
+        return last.learning.stream()
+                .flatMap(batch -> IntStream.range(0, batch.clients().length)
+                        .filter(row -> batch.clients()[row] == client)
+                        .mapToObj(row -> batch.samples()[row].clone()))
+                .toList();
+    }
+
+
+
+    private static NDList copies(NDList parts, NDManager owner) {
+        return parts == null
+                ? null
+                : Rows.copies(new NDList(parts.stream().map(Fusion::read).toList()), owner);
+    }
+
+
+    /** What a client received, by sender. With a server, that is what the server received. */
+    public List<ReceivedMessage> to(int client) {
+        BitSet attackers =
+                plan.attackers() == null ? new BitSet() : plan.attackers().among(plan.clients(), plan.streams());
+        List<ReceivedMessage> all = new ArrayList<>();
+        Map<Integer, Integer> counts = new HashMap<>();
+        for (IntFunction<List<ReceivedMessage>> call : last.arriving)
+            for (ReceivedMessage one : call.apply(client)) {
+                boolean attacker = one.sender() >= 0
+                        && attackers.get(one.sender())
+                        && plan.attackers().activeIn(one.round() - 1);
+                all.add(new ReceivedMessage(
+                        one.sender(),
+                        one.round(),
+                        counts.merge(one.sender(), 1, Integer::sum) - 1,
+                        one.weight(),
+                        joined(attacker ? "from an attacker" : "", one.fault()),
+                        one.parts(),
+                        one.name()));
+            }
+        all.sort(Comparator.comparingInt(ReceivedMessage::sender));
+        return all;
+    }
+
+    private List<ReceivedMessage> to(int client, Call call) {
+        List<ReceivedMessage> all = new ArrayList<>();
+        try (NDManager scope = base.newSubManager()) {
+            NDList rows = views(call.rows(), scope);
+            DamagedMessages damaged =
+                    call.damaged().withBefore(views(call.damaged().before(), scope));
+            for (Arrival one : arrivals(call, client)) {
+                NDList changed = one.odd() == null ? null : damaged.heard(one.odd(), rows);
+                if (changed == null && one.is(Delivery.Kind.EXTRA)) continue;
+                NDList parts = changed != null ? changed : Rows.windows(rows, one.row(), scope);
+                boolean late = changed != null && one.late();
+                boolean twice = !late
+                        && duplicated(damaged.faultDraws(), Arrays.binarySearch(call.clients(), client), one.row());
+                all.add(new ReceivedMessage(
+                        call.clients()[one.row()],
+                        1 + (late ? call.before() : call.round()),
+                        0,
+                        one.weight(),
+                        fault(changed == null ? null : one.odd(), twice),
+                        parts.stream().map(Rows::doubles).toList(),
+                        call.name()));
+            }
+        }
+        return all;
+    }
+
+    /** @param odd how the message differs from what the row's client has just sent; null: not at all */
+    private record Arrival(int row, double weight, Delivery.Odd odd) {
+        boolean is(Delivery.Kind kind) {
+            return odd != null && odd.kind() == kind;
+        }
+
+        boolean late() {
+            return is(Delivery.Kind.OLD) || is(Delivery.Kind.EXTRA);
+        }
+    }
+
+    private List<Arrival> arrivals(Call call, int client) {
+        Delivery delivery = call.delivery();
+        if (plan.served())
+            return IntStream.range(0, delivery.clients)
+                    .filter(j -> delivery.served && delivery.weight(0, j) > 0)
+                    .mapToObj(j -> new Arrival(j, delivery.weight(0, j), null))
+                    .toList();
+        int i = Arrays.binarySearch(call.clients(), client);
+        if (i < 0) return List.of();
+        List<Delivery.Odd> odd =
+                delivery.odd.stream().filter(message -> message.receiver() == i).toList();
+        Stream<Arrival> extra = odd.stream()
+                .filter(message -> message.kind() == Delivery.Kind.EXTRA)
+                .map(message -> new Arrival(message.sender(), message.weight(), message));
+        Stream<Arrival> usual = delivery.heard.get(i).stream()
+                .map(j -> new Arrival(
+                        j,
+                        delivery.weight(i, j),
+                        odd.stream()
+                                .filter(message -> message.sender() == j && message.kind() != Delivery.Kind.EXTRA)
+                                .reduce((first, second) -> second)
+                                .orElse(null)));
+        return Stream.concat(extra, usual).toList();
+    }
+
+    static boolean duplicated(FaultDraws draws, int receiver, int sender) {
+        return draws != null && draws.happens("duplicates", draws.channel.duplicate(), receiver, sender);
+    }
+
+    static String fault(Delivery.Odd odd, boolean duplicated) {
+        String onLink = odd == null
+                ? ""
+                : switch (odd.kind()) {
+                    case OLD, EXTRA -> "overtaken";
+                    case FLIPPED -> "bit flipped";
+                    case CORRUPTED -> "corrupted";
+                };
+        return joined(onLink, duplicated ? "duplicated" : "");
+    }
+
+    private static String joined(String... faults) {
+        return Stream.of(faults).filter(words -> !words.isEmpty()).collect(Collectors.joining(", "));
+    }
+
+    private static NDList views(NDList parts, NDManager scope) {
+        return parts == null
+                ? null
+                : new NDList(parts.stream().map(part -> Rows.view(part, scope)).toList());
+    }
+}

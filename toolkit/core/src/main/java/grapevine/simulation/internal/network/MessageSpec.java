@@ -1,0 +1,94 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import grapevine.core.MessageKind;
+import grapevine.core.MessageReference;
+import grapevine.core.Records;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All that a sender declares about a message.
+ *
+ * @param name empty if it has none
+ * @param kinds one for each part; none makes them models
+ * @param references one for each part, or one for all; none leaves them to a {@link RunRules#guess}
+ */
+public record MessageSpec(String name, List<MessageKind> kinds, List<MessageReference> references) {
+    public static final MessageSpec UNDECLARED = new MessageSpec(MessageId.UNNAMED, List.of(), List.of());
+
+    public MessageSpec named(String other) {
+        Records.require(other != null && !other.isBlank(), "named(name) needs a name, got none; \"model\" is one");
+        return new MessageSpec(other, kinds, references);
+    }
+
+    /** Rejects kinds that cannot be sent together. */
+    public MessageSpec of(MessageKind... declared) {
+        Records.require(
+                complete(declared), "a message needs the kinds of its parts, got null; MessageKind.MODEL is one");
+        List<MessageKind> all = List.of(declared);
+        if (all.contains(MessageKind.SHARES) && (all.contains(MessageKind.MODEL) || all.contains(MessageKind.POSITIVE)))
+            throw new IllegalArgumentException(
+                    "a message of shares needs only shares and counters, got " + all + "; send two messages");
+        return new MessageSpec(name, all, references);
+    }
+
+    public MessageSpec relativeTo(MessageReference... declared) {
+        Records.require(
+                complete(declared) && declared.length > 0,
+                "relativeTo(references) needs a reference, got none; MessageReference.LAST_EXCHANGE is that of a model");
+        return new MessageSpec(name, kinds, List.of(declared));
+    }
+
+    private static boolean complete(Object[] values) {
+        if (values == null) return false;
+        for (Object value : values) if (value == null) return false;
+        return true;
+    }
+
+    public MessageKind kind(int part) {
+        return kinds.isEmpty() ? MessageKind.MODEL : kinds.get(part);
+    }
+
+    /** Whether these may be sums of models with their number, as in push-sum. */
+    boolean countsShares() {
+        return kinds.contains(MessageKind.SHARES) && kinds.contains(MessageKind.COUNTER);
+    }
+
+    /** What a part is relative to, by the declaration or by its kind and type; empty if neither tells. */
+    public Optional<MessageReference> reference(int part, NDArray A) {
+        MessageKind kind = kind(part);
+        if (kind == MessageKind.COUNTER || kind == MessageKind.POSITIVE || !A.getDataType().isFloating() || A.isEmpty())
+            return Optional.of(MessageReference.ZERO);
+        if (!references.isEmpty()) return Optional.of(references.get(references.size() == 1 ? 0 : part));
+        return kind == MessageKind.SHARES && !countsShares() ? Optional.of(MessageReference.ZERO) : Optional.empty();
+    }
+
+    /**
+     * Rejects parts that do not fit the declaration.
+     *
+     * @param rows of the step
+     * @param dense whether the parts have a row for each, or are one client's message
+     */
+    public void check(NDList parts, int rows, boolean dense) {
+        if (!kinds.isEmpty() && kinds.size() != parts.size())
+            throw new IllegalArgumentException(
+                    "a message needs one kind for each of its " + parts.size() + " parts, got " + kinds);
+        if (references.size() > 1 && references.size() != parts.size())
+            throw new IllegalArgumentException("relativeTo(references) needs one reference, or one for each of the "
+                    + parts.size() + " parts of its message, got " + references.size());
+        for (int part = 0; part < parts.size() && !references.isEmpty(); part++) {
+            NDArray A = parts.get(part);
+            if (A != null) reference(part, A).flatMap(MessageReference::array).ifPresent(R -> requireFit(R, A, rows, dense));
+        }
+    }
+
+    private static void requireFit(NDArray R, NDArray A, int rows, boolean dense) {
+        long width = dense ? A.size() / rows : A.size();
+        boolean one = R.size() == width && (!dense || R.isScalar() || R.getShape().tail() == width);
+        if (!one && (R.size() != rows * width || R.size(0) != rows))
+            throw new IllegalArgumentException("relativeTo(array) needs " + width + " numbers for all clients, or "
+                    + rows + " rows of these, got the shape " + R.getShape() + " for a message of the shape " + A.getShape());
+    }
+}

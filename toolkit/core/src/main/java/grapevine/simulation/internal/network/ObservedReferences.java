@@ -1,0 +1,80 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.index.NDIndex;
+import grapevine.core.Layout;
+import grapevine.simulation.internal.Rows;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Judges an undeclared part of a message by the numbers of the real round: it is a model if it is nearer to its sender's
+ * model than to 0. That is right wherever models are larger than their steps, which those that start at 0 are not at first.
+ */
+public record ObservedReferences(Layout layout) implements RunRules {
+    private static final double NEGLIGIBLE = 1e-6; // the squared length of the models, relative to that of the message
+    private static final double PIECE = 0.8; // the ratio of the two squared distances must be below this, since a few numbers are near by chance
+    private static final double PARALLEL = 0.1; // of both squared distances, what a multiple of the model may leave
+    private static final int FEW = 8; // numbers, which are parallel by chance
+
+    /** Squared distances of a message from 0, from the models, and from the nearest multiple of each. */
+    private record Distances(double zero, double model, double multiple, double factor, double size) {
+        static Distances of(NDArray A, NDArray X) {
+            double[] aa = products(A, A), ax = products(A, X), xx = products(X, X);
+            double zero = Arrays.stream(aa).sum(), along = Arrays.stream(ax).sum(), size = Arrays.stream(xx).sum();
+            double explained = IntStream.range(0, aa.length)
+                    .mapToDouble(row -> xx[row] == 0 ? 0 : ax[row] * ax[row] / xx[row])
+                    .sum();
+            return new Distances(zero, zero - 2 * along + size, zero - explained, size == 0 ? 1 : along / size, size);
+        }
+
+        private static double[] products(NDArray A, NDArray B) {
+            return Rows.doubles(A.mul(B).sum(new int[] {1}));
+        }
+    }
+
+    @Override
+    public Guess guess(MessageId id, int part, NDArray A, NDArray X) {
+        try (NDManager scope = A.getManager().newSubManager()) {
+            NDArray rows = Rows.view(A, scope), models = Rows.view(X, scope).toType(A.getDataType(), false);
+            return A.size(1) == X.size(1) ? ofWhole(Distances.of(rows, models), A.size(1)) : ofPiece(rows, models);
+        }
+    }
+
+    private static Guess ofWhole(Distances to, long width) {
+        boolean parallel = to.multiple < PARALLEL * Math.min(to.zero, to.model);
+        if (parallel && width >= FEW && to.factor > 0 && Math.abs(to.factor - 1) > 0.1)
+            return new Guess(Assumption.SCALED_MODEL, true);
+        return guess(to, to.model <= to.zero);
+    }
+
+    /** A narrower array may be some layers of the model, and a wider one may begin or end with it. */
+    private Guess ofPiece(NDArray A, NDArray X) {
+        long width = Math.min(A.size(1), X.size(1));
+        Distances to = offsets(Math.max(A.size(1), X.size(1)), width, A.size(1) < X.size(1))
+                .mapToObj(offset -> Distances.of(columns(A, offset, width), columns(X, offset, width)))
+                .min(Comparator.comparingDouble(one -> one.model / one.zero))
+                .orElseThrow();
+        return guess(to, to.model == to.zero || to.model < PIECE * to.zero);
+    }
+
+    private LongStream offsets(long all, long width, boolean layers) {
+        Set<Long> starts = new HashSet<>();
+        if (layers) layout.slices().forEach(slice -> starts.add((long) slice.offset()));
+        LongStream within = starts.stream().filter(start -> start + width <= all && starts.contains(start + width)).mapToLong(start -> start);
+        return LongStream.concat(LongStream.of(0, all - width), within).distinct();
+    }
+
+    private static NDArray columns(NDArray A, long offset, long width) {
+        return A.size(1) == width ? A : A.get(new NDIndex().addAllDim().addSliceDim(offset, offset + width));
+    }
+
+    private static Guess guess(Distances to, boolean model) {
+        return new Guess(model ? Assumption.MODEL : Assumption.NO_MODEL, to.size > NEGLIGIBLE * to.zero);
+    }
+}

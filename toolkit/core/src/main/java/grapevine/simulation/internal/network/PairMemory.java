@@ -1,0 +1,237 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.DataType;
+import grapevine.channel.Channel;
+import grapevine.checkpoint.internal.SavedNetwork;
+import grapevine.checkpoint.internal.SavedNetwork.Met;
+import grapevine.graph.MixingMatrix;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.SavedRunChecks;
+import grapevine.simulation.internal.links.Delivery;
+import grapevine.simulation.internal.links.FaultDraws;
+import grapevine.simulation.internal.links.Links;
+import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.plan.LocalColumns;
+import grapevine.simulation.internal.plan.Route;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What clients remember from earlier pairwise exchanges: each client's model when it last sent one, the neighbours'
+ * copy of it, and overtaken messages, which arrive when the same two clients next exchange.
+ *
+ * <p>As in synchronous rounds, all neighbours share one copy, even those that did not receive it.
+ */
+public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
+    private final RunPlan plan;
+    private final String name;
+    private final Channel channel;
+    private final NDManager base;
+    private final DataType type;
+    private final int clients;
+    private final Map<String, Links> links = new HashMap<>(); // by their weights, if messages have no faults
+    private final List<List<NDList>> known = new ArrayList<>(); // client by client, call by call, its row of each part
+    private final Map<Long, Post> late = new TreeMap<>(); // of each pair that did not receive everything
+    private NDArray stood; // the models as they were last sent; null if every pair exchanges
+
+    /**
+     * @param name of the messages; the models as they were last sent are kept with the unnamed ones
+     * @param models those of all clients, shape (n, d)
+     */
+    public PairMemory(RunPlan plan, String name, NDManager base, NDArray models) {
+        this.plan = plan;
+        this.name = name;
+        this.channel = plan.channel();
+        this.base = base;
+        type = models.getDataType();
+        clients = plan.clients();
+        if (channel.remembers()) for (int i = 0; i < clients; i++) known.add(List.of());
+        if (plan.timing().trigger() == 0 || !name.isEmpty()) return;
+        stood = base.full(models.getShape(), Float.POSITIVE_INFINITY, type); // nobody has sent anything yet
+    }
+
+    /** Whether one of two clients has moved far enough in what it shares since it last sent that. */
+    public boolean moved(NDArray models, LocalColumns local, int... pair) {
+        if (stood == null) return true;
+        try (NDManager scope = base.newSubManager()) {
+            NDArray change = local.shared(Rows.some(models, pair, scope).sub(Rows.some(stood, pair, scope)));
+            return Arrays.stream(Rows.doubles(change.square().sum(new int[] {1})))
+                    .anyMatch(square ->
+                            !(Math.sqrt(square) <= plan.timing().trigger())); // MXNet's sums of infinity are NaN
+        }
+    }
+
+    /** The exchange of two clients, in ascending order; it is remembered only by {@link #met}. */
+    public Post post(int[] pair, int round, NDManager scope) {
+        if (channel.reliable() && plan.mixing().byRound())
+            return new Post(new Links(new Delivery(weights(pair, round), null, null), scope, type), null, scope, round);
+        return channel.reliable()
+                ? new Post(reliable(pair), null, scope, round)
+                : Post.of(route -> delivery(pair, round, route), type, faults(round), scope, round);
+    }
+
+    @Override
+    public Broadcast begin(Post post, int[] pair) {
+        Post now = name.isEmpty() ? post : post(pair, post.round(), post.manager());
+        List<List<NDList>> theirs =
+                channel.remembers() ? List.of(known.get(pair[0]), known.get(pair[1])) : List.of(List.of());
+        return new Broadcast(name, now, Optional.of(now), Optional.ofNullable(late.get(key(pair))), theirs, Optional.empty());
+    }
+
+    private Links reliable(int... pair) {
+        MixingMatrix W = weights(pair, 0);
+        return links.computeIfAbsent(
+                Arrays.deepToString(W.weights()), same -> new Links(new Delivery(W, null, null), base, type));
+    }
+
+    private MixingMatrix weights(int[] pair, int round) {
+        return plan.mixing().pair(pair[0], pair[1], plan.streams(), round);
+    }
+
+    private FaultDraws faults(long round) {
+        return new FaultDraws(channel, plan.streams(), round);
+    }
+
+    private Delivery delivery(int[] pair, int round, Route route) {
+        Post last = late.get(key(pair));
+        Delivery before = last == null ? null : new Delivery(weights(pair, round), faults(last.path()[0]), null);
+        return new Delivery(weights(pair, round), faults(round), before, route);
+    }
+
+    private long key(int... pair) {
+        return (long) pair[0] * clients + pair[1];
+    }
+
+    /**
+     * Remembers an exchange that took place.
+     *
+     * @param models the two rows before it
+     */
+    public void met(int[] pair, Post post, NDArray models) {
+        int round = post.round();
+        if (stood != null) Rows.write(stood, models, pair);
+        List<NDList> sent = post.sent();
+        if (channel.remembers() && (!sent.isEmpty() || !plan.rules().keepsUnsentCopies()))
+            for (int k = 0; k < pair.length; k++) {
+                int sender = k;
+                know(pair[k], sent.stream().map(parts -> row(parts, sender)).toList());
+            }
+        if (channel.patience() == 0) return;
+        boolean overtaken = delivery(pair, round, Route.MODELS).overtaking();
+        Post arrived = late.remove(key(pair));
+        if (arrived != null) arrived.manager().close();
+        if (overtaken) keep(pair, round, sent);
+    }
+
+    private static NDList row(NDList parts, int sender) {
+        return new NDList(parts.stream().map(part -> part.get(Rows.at(sender))).toList());
+    }
+
+    private void know(int client, List<NDList> sent) {
+        List<NDList> copies =
+                sent.stream().map(parts -> Rows.copies(parts, base)).toList();
+        known.set(client, copies).forEach(NDList::close);
+    }
+
+    private void keep(int[] pair, int round, List<NDList> sent) {
+        Post post = new Post(null, null, base.newSubManager(), round);
+        sent.forEach(parts -> post.sent().add(Rows.copies(parts, post.manager())));
+        late.put(key(pair), post);
+    }
+
+    /** The last sent models, the neighbours' copies, and overtaken messages, ordered as in {@link #overtaken}. */
+    @Override
+    public SavedNetwork.Broadcasts save() {
+        Stream<List<NDList>> first = stood == null ? Stream.of() : Stream.of(List.of(new NDList(stood)));
+        List<List<NDList>> sent = Stream.of(
+                        first, known.stream(), late.values().stream().map(Post::sent))
+                .flatMap(all -> all)
+                .toList();
+        return new SavedNetwork.Broadcasts(sent, overtaken(), List.of());
+    }
+
+    /** The pairs that did not receive everything in their last exchange. */
+    private List<Met> overtaken() {
+        return late.entrySet().stream()
+                .map(entry -> new Met((int) (entry.getKey() / clients), (int) (entry.getKey() % clients), (int)
+                        entry.getValue().path()[0]))
+                .toList();
+    }
+
+    /** Rejects memories that these clients cannot have. */
+    @Override
+    public void check(SavedNetwork.Broadcasts all) {
+        List<List<NDList>> saved = all.underWay();
+        List<Met> overtaken = all.overtaken();
+        int models = stood == null ? 0 : 1, before = models + known.size();
+        boolean possible = channel.patience() > 0 || overtaken.isEmpty();
+        SavedRunChecks.requireFit(possible && saved.size() == before + overtaken.size(), "other messages that were sent");
+        for (int k = 0; k < saved.size(); k++)
+            SavedRunChecks.requireRows(saved.get(k), k < models ? clients : k < before ? 1 : 2);
+        if (stood != null)
+            SavedRunChecks.requireFit(
+                    saved.get(0).size() == 1
+                            && saved.get(0).get(0).head().getShape().equals(stood.getShape()),
+                    "other models that were sent");
+        for (Met met : overtaken) SavedRunChecks.requireFit(linked(met), "" + met);
+    }
+
+    private boolean linked(Met met) {
+        if (met == null || met.one() < 0 || met.one() >= met.other() || met.round() < 0) return false;
+        return met.other() < clients
+                && plan.mixing().usual().topology().neighbors(met.one()).contains(met.other());
+    }
+
+    @Override
+    public int continueFrom(PairMemory other, int round, boolean usable) {
+        boolean sameLinks = usable
+                && channel.equals(other.channel)
+                && plan.mixing().rule().equals(other.plan.mixing().rule())
+                && plan.mixing()
+                        .usual()
+                        .topology()
+                        .equals(other.plan.mixing().usual().topology());
+        if (stood != null && other.stood != null) {
+            stood.close();
+            stood = Rows.copies(new NDList(other.stood), base).head();
+        }
+        for (int i = 0; i < known.size(); i++)
+            know(i, usable && !other.known.isEmpty() ? other.known.get(i) : List.of());
+        late.values().forEach(post -> post.manager().close());
+        late.clear();
+        if (!sameLinks) return other.late.size();
+        for (Met met : other.overtaken()) {
+            int[] pair = {met.one(), met.other()};
+            keep(
+                    pair,
+                    met.round(),
+                    KeptMessage.carried(other.late.get(key(pair)).sent(), other.plan, plan));
+        }
+        return 0;
+    }
+
+    /** Replaces all memories by saved ones. */
+    @Override
+    public void restore(int round, SavedNetwork.Broadcasts all) {
+        List<List<NDList>> saved = all.underWay();
+        int next = 0;
+        if (stood != null) {
+            stood.close();
+            stood = Rows.copies(saved.get(next++).get(0), base).head();
+        }
+        for (int i = 0; i < known.size(); i++) know(i, saved.get(next++));
+        late.values().forEach(post -> post.manager().close());
+        late.clear();
+        for (Met met : all.overtaken()) keep(new int[] {met.one(), met.other()}, met.round(), saved.get(next++));
+    }
+}

@@ -1,0 +1,157 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import grapevine.core.Consensus;
+import grapevine.core.MessageKind;
+import grapevine.core.MessageReference;
+import grapevine.core.Promise;
+import grapevine.core.Quoted;
+import grapevine.core.internal.SendsNothing;
+import grapevine.simulation.internal.AlgorithmUsage;
+import grapevine.simulation.internal.AlgorithmUsage.Sent;
+import grapevine.simulation.internal.plan.Route;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Notes what an algorithm uses in its real rounds, from which a run tells which options had no effect. */
+public final class UsageRecorder {
+    private static final int MOST_GUESSES = 10; // names may be new in every round
+
+    private final RunPlan plan;
+    private final boolean shipped, silent;
+    private final long modelWidth;
+    private final Map<Call, Sent> messages = new LinkedHashMap<>();
+    private final Map<Part, Verdict> guesses = new LinkedHashMap<>();
+    private boolean ended, scheduled, weighted, everyRound = true;
+    private int perRound, calls; // the latter in this step
+    private boolean declaredModels, undeclared, otherModels; // other than one whole model in a step
+    private int models; // parts of this step that may hold some
+    private int changes;
+
+    /** All on which the description of a message depends. */
+    private record Call(List<MessageKind> kinds, boolean dense, Optional<Class<?>> operator, boolean inbox, boolean compressed) {}
+
+    private record Part(MessageId id, int part) {}
+
+    private record Verdict(boolean model, boolean matters, boolean varies) {}
+
+    /** @param modelWidth the number of weights that clients share */
+    public UsageRecorder(RunPlan plan, long modelWidth) {
+        this.plan = plan;
+        this.modelWidth = modelWidth;
+        shipped = plan.shipped();
+        silent = plan.algorithm() instanceof SendsNothing;
+    }
+
+    public void beginStep() {
+        calls = 0;
+        models = 0;
+    }
+
+    /** The last step was that of a round or exchange that has succeeded. */
+    public void endRound() {
+        if (!ended || calls > perRound || (everyRound && calls == 0)) changes++;
+        ended = true;
+        everyRound &= calls > 0;
+        perRound = Math.max(perRound, calls);
+    }
+
+    public void scheduled() {
+        if (!scheduled) changes++;
+        scheduled = true;
+    }
+
+    /** The participants' share is 1 under all weights if nobody is ever missing. */
+    public void readShare() {
+        weighted |= !plan.mixing().complete() || plan.channel().drop() > 0;
+    }
+
+    /** The step sends arrays with a row for each client. */
+    public void sentRows(NDList parts, MessageRules rules) {
+        boolean compressed = false;
+        for (int part = 0; part < parts.size(); part++) compressed |= rules.compresses(part, parts.get(part), false);
+        sent(rules, true, compressed);
+        carries(parts, rules, true);
+    }
+
+    /** The step asks for messages to single receivers. */
+    public void sentEnvelopes(MessageRules rules) {
+        sent(rules, false, true);
+    }
+
+    private void sent(MessageRules rules, boolean dense, boolean compressed) {
+        calls++;
+        boolean inbox = rules.merge() == MessageRules.Merge.INBOX;
+        Call call = new Call(rules.kinds(), dense, rules.how().map(Object::getClass), inbox, compressed);
+        if (messages.containsKey(call)) return;
+        changes++;
+        // Messages show their weights, which none of the shipped algorithms looks at.
+        weighted |= inbox ? !shipped : rules.how().map(Consensus::usesWeights).orElse(true);
+        boolean stepped = dense && IntStream.range(0, rules.kinds().size()).anyMatch(rules::correctsReceived);
+        messages.put(call, inbox
+                ? new Sent(rules.kinds(), false, false, false, compressed, stepped, false)
+                : new Sent(
+                        rules.kinds(),
+                        true,
+                        rules.comparesSameAge() && !rules.keepsPositiveParts(),
+                        rules.relative(),
+                        compressed,
+                        !plan.served() && (rules.linear() || rules.correctsCompression()),
+                        rules.route() == Route.COUNTED_SHARES
+                                || (rules.route() == Route.MODELS && Route.onlyShares(plan.mixing().usual()))));
+    }
+
+    /** Notes which parts of a message may hold models. */
+    public void carries(NDList parts, MessageRules rules, boolean dense) {
+        for (int part = 0; part < parts.size(); part++) {
+            NDArray A = parts.get(part);
+            Optional<MessageReference> declared = A == null ? Optional.of(MessageReference.ZERO) : rules.spec().reference(part, A);
+            if (declared.isPresent() && declared.get() == MessageReference.ZERO) continue;
+            declaredModels |= declared.isPresent();
+            undeclared |= declared.isEmpty();
+            if (declared.flatMap(MessageReference::array).isPresent()) continue;
+            long width = dense ? A.getShape().tail() : A.size();
+            otherModels |= (dense && ++models > 1) || (width != modelWidth && width != plan.task().layout().size());
+        }
+    }
+
+    void guessed(MessageId id, int part, RunRules.Guess guess) {
+        Part key = new Part(id, part);
+        boolean model = guess.assumption() != RunRules.Assumption.NO_MODEL;
+        Verdict before = guesses.get(key);
+        if (before == null ? guesses.size() == MOST_GUESSES : before.matters && !guess.matters()) return;
+        boolean varies = before != null && (before.varies || (before.matters && before.model != model));
+        Verdict now = new Verdict(model, guess.matters(), varies);
+        if (!now.equals(guesses.put(key, now))) changes++;
+    }
+
+    /** Whether the references of its models may be earlier messages, which the state does not hold. */
+    public boolean mayNeedEarlierMessages() {
+        if (!ended) return true;
+        boolean ends = plan.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE);
+        return (declaredModels || undeclared) && (otherModels || !ends);
+    }
+
+    /** A number that grows when something new is noted. */
+    public int changes() {
+        return changes;
+    }
+
+    public AlgorithmUsage usage() {
+        List<AlgorithmUsage.Guessed> guessed = guesses.entrySet().stream()
+                .map(one -> new AlgorithmUsage.Guessed(words(one.getKey()), one.getValue().model, one.getValue().varies))
+                .toList();
+        boolean sendsModels = declaredModels || (undeclared && guessed.isEmpty()) || guessed.stream().anyMatch(AlgorithmUsage.Guessed::model);
+        return new AlgorithmUsage(List.copyOf(messages.values()), ended, silent, scheduled, weighted, everyRound, perRound, sendsModels, guessed);
+    }
+
+    private static String words(Part key) {
+        String message = key.id.named() ? "the message \"" + Quoted.of(key.id.name()) + "\"" : "message " + (key.id.call() + 1);
+        return key.part == 0 ? message : "part " + (key.part + 1) + " of " + message;
+    }
+}

@@ -1,0 +1,107 @@
+package grapevine.simulation.internal.plan;
+
+import ai.djl.ndarray.NDArray;
+import grapevine.channel.Channel;
+import grapevine.channel.Timing;
+import grapevine.core.Algorithm;
+import grapevine.core.Attack;
+import grapevine.core.Consensus;
+import grapevine.core.OnUpdates;
+import grapevine.core.RandomStreams;
+import grapevine.core.Task;
+import grapevine.core.internal.Contexts;
+import grapevine.core.internal.TimedPoisoning;
+
+/**
+ * The settings of a run, and what follows from them. The components are those of the public record {@code Plan}.
+ *
+ * @param rules those of the release whose messages the channel imitates
+ */
+public record RunPlan(
+        Algorithm<?> algorithm, MixingSchedule mixing, Task task, Channel channel, Timing timing, Consensus consensus,
+        ByzantineClients attackers, TrainingSettings training, boolean keepsDraws, RandomStreams streams, String engine,
+        ChannelRules rules) {
+
+    /** Whether clients exchange in pairs, instead of in synchronous rounds. */
+    public boolean pairwise() {
+        return timing.clocks() != null;
+    }
+
+    /** Whether the algorithm is one of the toolkit's, whose tests cover what a run would otherwise have to check. */
+    public boolean shipped() {
+        return algorithm.getClass().getProtectionDomain() == Algorithm.class.getProtectionDomain();
+    }
+
+    /** Whether clients exchange through a server. */
+    public boolean served() {
+        return mixing.usual().topology().participants() > 0;
+    }
+
+    /** How many rounds late messages arrive, under either rule. */
+    public int lateness() {
+        return channel.delay() + channel.staleness();
+    }
+
+    /** How often the algorithm's step is called in a round of this many local steps. */
+    public int calls(int steps) {
+        return algorithm.stepsItself() ? 1 : steps;
+    }
+
+    /** H_i, the local steps of a client in each round. */
+    public int steps(int client) {
+        return training.steps(client, task.samples(client));
+    }
+
+    public int clients() {
+        return task.clients();
+    }
+
+    /** Whether messages are needed after their round. */
+    public boolean keepsMessages() {
+        return channel.remembers() || lateness() > 0 || channel.patience() > 0;
+    }
+
+    /** Whether uploaded models are compressed as their difference from the server's. */
+    public boolean compressesUpdates() {
+        return served() && channel.compress() != null && rules.compressesUpdates();
+    }
+
+    public boolean forgesUpdates() {
+        return attackers != null && attackers.attack() instanceof OnUpdates;
+    }
+
+    /** Whether the network has to know the updates in the models that are sent. */
+    public boolean measuresUpdates() {
+        return compressesUpdates() || forgesUpdates();
+    }
+
+    public boolean centresOnLastAggregate() {
+        return consensus != null && consensus.centresOnLastAggregate();
+    }
+
+    /** Whether the attack takes a context, which has the models at the start of the round. */
+    public boolean attackSeesModels() {
+        return attackers != null && Contexts.takenBy(attackers.underlying(), Attack.class);
+    }
+
+    /** Lets the task use the examples that the attackers have in a round. */
+    public void poisonIn(int round) {
+        if (attackers != null && task instanceof TimedPoisoning timed) timed.usePoisoned(attackers.activeIn(round));
+    }
+
+    /** The first state of an algorithm that starts in this round. */
+    public <S extends Record & Algorithm.State> S init(Algorithm<S> of, NDArray X0, int round) {
+        return of.init(X0, task.layout(), Contexts.ofAll(round, (int) X0.size(0), i -> streams.of("init", round, i)));
+    }
+
+    /**
+     * The error for an algorithm that does not fit local layers.
+     *
+     * @param repairable whether its author can make it fit
+     */
+    public IllegalArgumentException localLayersRefusal(String needed, String does, boolean repairable) {
+        return new IllegalArgumentException(training.localParameters().getClass().getSimpleName() + " needs an algorithm that " + needed
+                + ", got " + algorithm.getClass().getSimpleName() + ", which " + does + "; leave out one of the two"
+                + (repairable && !shipped() ? ", or let step put the local layers back with round.messages().keepLocalLayers(merged, own)" : ""));
+    }
+}

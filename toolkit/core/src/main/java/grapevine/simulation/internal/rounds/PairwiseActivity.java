@@ -1,0 +1,170 @@
+package grapevine.simulation.internal.rounds;
+
+import grapevine.channel.Availability;
+import grapevine.channel.Clocks;
+import grapevine.channel.Times;
+import grapevine.channel.Timing;
+import grapevine.core.internal.Activity;
+import grapevine.graph.Topology;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.ToDoubleBiFunction;
+import java.util.stream.IntStream;
+
+/**
+ * How often each client takes part in pairwise exchanges. If these take no time, that follows from the graph. Otherwise
+ * busy clients miss exchanges, and the events are counted in a simulation without models. It stays ahead of the run, so
+ * its error falls as the run goes on.
+ *
+ * <p>The result depends only on the plan and the round, so nothing is saved, and a fork has that of its own settings.
+ * Crashes, traces, splits and triggers are left out.
+ */
+final class PairwiseActivity implements IntFunction<Activity> {
+    private static final int AHEAD_PER_CLIENT = 1000, MOST_AHEAD = 200_000; // events
+    private static final int COMPARED_DRAWS = 256;
+
+    private final Events events;
+    private final long[] counts;
+    private long simulated, total;
+
+    private PairwiseActivity(Events events, int clients) {
+        this.events = events;
+        counts = new long[clients];
+    }
+
+    /** The activity by round, to be asked in ascending order. */
+    static IntFunction<Activity> of(RunPlan plan, Events.Clients clients) {
+        Topology graph = plan.mixing().usual().topology();
+        Timing timing = plan.timing();
+        if (graph.links() == 0) return round -> Activity.EQUAL;
+        ToDoubleBiFunction<Integer, Integer> carrying = carrying(plan, clients);
+        boolean oneBandwidth = plan.channel().bandwidths() == null;
+        if (timing.compute() == null && timing.link() == null && oneBandwidth && carrying.applyAsDouble(0, 1) == 0) {
+            Activity exact = regular(graph) ? Activity.EQUAL : instant(graph, timing.clocks());
+            return round -> exact;
+        }
+        if (oneBandwidth && regular(graph) && equalSurroundings(graph) && equalDurations(plan, clients))
+            return round -> Activity.EQUAL;
+        Availability all = plan.mixing().availability();
+        Availability churn = new Availability().churn(all.churn()).away(all.away());
+        Events.Clients steady = new SteadyClients(plan, clients, churn, carrying);
+        return new PairwiseActivity(new Events(graph, timing, plan.streams(), steady), graph.clients());
+    }
+
+    /** All messages have the same size, so one time serves all links, or one for each if bandwidths differ. */
+    private static ToDoubleBiFunction<Integer, Integer> carrying(RunPlan plan, Events.Clients clients) {
+        List<int[]> edges = Events.edges(plan.mixing().usual().topology());
+        if (plan.channel().bandwidths() == null) {
+            double all = clients.carrying(edges.get(0)[0], edges.get(0)[1]);
+            return (one, other) -> all;
+        }
+        Map<List<Integer>, Double> times = new HashMap<>();
+        for (int[] edge : edges) times.put(List.of(edge[0], edge[1]), clients.carrying(edge[0], edge[1]));
+        return (one, other) -> times.get(List.of(one, other));
+    }
+
+    /** Clients that always send, and always return. */
+    private record SteadyClients(
+            RunPlan plan, Events.Clients real, Availability churn, ToDoubleBiFunction<Integer, Integer> transfer)
+            implements Events.Clients {
+        @Override
+        public int gradients(int client) {
+            return real.gradients(client);
+        }
+
+        @Override
+        public boolean there(int client, double time) {
+            return churn.there(plan.streams(), client, (int) time);
+        }
+
+        @Override
+        public boolean talk(int one, int other, double time) {
+            return true;
+        }
+
+        @Override
+        public int messages() {
+            return real.messages();
+        }
+
+        @Override
+        public double carrying(int one, int other) {
+            return transfer.applyAsDouble(one, other);
+        }
+    }
+
+    @Override
+    public Activity apply(int round) {
+        long horizon = round + Math.min(MOST_AHEAD, (long) AHEAD_PER_CLIENT * counts.length);
+        for (; simulated < horizon; simulated++) {
+            int[] pair = events.next().clients();
+            events.happened();
+            for (int client : pair) counts[client]++;
+            total += pair.length;
+        }
+        return new Activity(client -> (double) Math.max(1, counts[client]) * counts.length / total);
+    }
+
+    /** Each ring of a clock is an exchange. Churn prevents the same share of them on every edge. */
+    private static Activity instant(Topology graph, Clocks clocks) {
+        double[] rates = new double[graph.clients()];
+        for (int i = 0; i < rates.length; i++) {
+            if (clocks.on() == Clocks.On.EDGES) rates[i] = graph.degree(i);
+            else {
+                rates[i] = 1;
+                for (int j : graph.neighbors(i)) rates[i] += 1.0 / graph.degree(j);
+            }
+        }
+        double mean = Arrays.stream(rates).average().orElseThrow();
+        return new Activity(client -> rates[client] / mean);
+    }
+
+    private static boolean regular(Topology graph) {
+        return sameForAll(graph.clients(), graph::degree);
+    }
+
+    /** Whether all clients have equally many within two links. Short cycles change how often neighbours are busy. */
+    private static boolean equalSurroundings(Topology graph) {
+        return 2 * graph.degree(0) >= graph.clients()
+                || sameForAll(graph.clients(), i -> {
+                    BitSet near = new BitSet();
+                    for (int j : graph.neighbors(i)) {
+                        near.set(j);
+                        graph.neighbors(j).forEach(near::set);
+                    }
+                    return near.cardinality();
+                });
+    }
+
+    /** Whether the same random numbers give all clients, and all links, the same durations. */
+    private static boolean equalDurations(RunPlan plan, Events.Clients clients) {
+        Times compute = plan.timing().compute(), link = plan.timing().link();
+        if (compute != null
+                && !sameForAll(plan.clients(), i -> List.of(clients.gradients(i), totalTime(plan, compute, i))))
+            return false;
+        if (link == null) return true;
+        List<int[]> edges = Events.edges(plan.mixing().usual().topology());
+        return sameForAll(
+                edges.size(),
+                edge -> Math.max(
+                        totalTime(plan, link, edges.get(edge)),
+                        totalTime(plan, link, edges.get(edge)[1], edges.get(edge)[0])));
+    }
+
+    private static double totalTime(RunPlan plan, Times times, int... who) {
+        var random = plan.streams().of("activity");
+        double sum = 0;
+        for (int k = 0; k < COMPARED_DRAWS; k++) sum += times.draw(random, who);
+        return sum;
+    }
+
+    private static boolean sameForAll(int count, IntFunction<?> property) {
+        Object first = property.apply(0);
+        return IntStream.range(1, count).allMatch(i -> first.equals(property.apply(i)));
+    }
+}

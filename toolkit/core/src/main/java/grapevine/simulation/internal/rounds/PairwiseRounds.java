@@ -1,0 +1,420 @@
+package grapevine.simulation.internal.rounds;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
+import grapevine.checkpoint.RunState;
+import grapevine.core.Algorithm;
+import grapevine.core.MessageKind;
+import grapevine.core.Records;
+import grapevine.core.internal.Activity;
+import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.MessageShape;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.States;
+import grapevine.simulation.internal.cost.Durations;
+import grapevine.simulation.internal.cost.LinkSpeeds;
+import grapevine.simulation.internal.cost.Traffic;
+import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.local.DivergenceSearch;
+import grapevine.simulation.internal.local.LocalRound;
+import grapevine.simulation.internal.local.StepCounts;
+import grapevine.simulation.internal.network.Exchange;
+import grapevine.simulation.internal.network.ForkHistory;
+import grapevine.simulation.internal.network.MessageId;
+import grapevine.simulation.internal.network.MessageLog;
+import grapevine.simulation.internal.network.Network;
+import grapevine.simulation.internal.network.NetworkMemory;
+import grapevine.simulation.internal.network.PairMemory;
+import grapevine.simulation.internal.network.SilentNetwork;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/**
+ * Two clients at a time: a round is the next exchange to end. The algorithm gets the rows of these two clients, their
+ * weights and their gradients, and the rows that it returns are written back to the state.
+ *
+ * <p>The duration of an exchange must be known when it begins. So its step runs then, and takes effect when it ends;
+ * both clients are busy meanwhile. If the duration follows from {@link FixedMessages}, the step waits for the end.
+ */
+public final class PairwiseRounds<S extends Record & Algorithm.State> extends Execution<S> {
+    private final Events events;
+    private final NetworkMemory<PairMemory> memory;
+    private final Map<Integer, Meeting> begun = new HashMap<>(); // by their first client
+    private boolean irregular; // whether exchanges are numbered in the order in which they begin
+    private boolean forgotten; // whether the steps of exchanges that have begun are missing
+    private Optional<List<MessageShape>> shapes; // null: not looked up yet
+
+    /** With separate clocks for computing, exchanges involve no computation, and clients compute alone. */
+    public PairwiseRounds(RunPlan plan, Algorithm<S> algorithm, NDManager base, float[] initialModel, Legacy legacy) {
+        super(plan, algorithm, base, initialModel, legacy);
+        Records.components(state).forEach((name, value) -> requireRows(algorithm, name, value));
+        requireApart(algorithm);
+        own();
+        memory = new NetworkMemory<>(plan, base, name -> new PairMemory(plan, name, base, state.models()));
+        events = new Events(plan.mixing().usual().topology(), plan.timing(), plan.streams(), new Pairs());
+    }
+
+    /** The clients at the beginning of an exchange. */
+    private final class Pairs implements Events.Clients {
+        @Override
+        public int gradients(int client) {
+            return plan.steps(client) * plan.algorithm().gradients(client);
+        }
+
+        @Override
+        public boolean there(int client, double time) {
+            return plan.mixing().availability().there(plan.streams(), client, time);
+        }
+
+        @Override
+        public double pausedUntil(double time) {
+            return trace.nextEvent(time);
+        }
+
+        @Override
+        public boolean talk(int one, int other, double time) {
+            return plan.mixing().availability().joined(one, other, round(time))
+                    && memory.of(MessageId.UNNAMED).moved(state.models(), localColumns, one, other);
+        }
+
+        @Override
+        public int messages() {
+            return expected().size();
+        }
+
+        @Override
+        public double carrying(int one, int other) {
+            if (!new LinkSpeeds(plan.channel()).limited()) return 0;
+            int[] pair = {one, other};
+            Durations durations = new Durations(plan, pair);
+            double[] links = durations.links(expectedTraffic(pair).calls(), 0);
+            double added = durations.carrying();
+            if (unequalSpeeds(pair)) // the slower message may be the one with the shorter latency
+            for (int k = 0; k < links.length; k++)
+                added += links[k] - Durations.longerLatency(plan.timing(), plan.streams(), one, other, Durations.number(0, k));
+            return added;
+        }
+
+        @Override
+        public int done() {
+            return round;
+        }
+
+        @Override
+        public OptionalDouble begin(Events.Event event) {
+            if (!Durations.chosen(plan)) return OptionalDouble.empty();
+            int[] clients = event.clients();
+            irregular |= shapes().isEmpty() || (event.talk() && unequalSpeeds(clients));
+            if (!irregular) return OptionalDouble.empty();
+            Durations durations = new Durations(plan, clients);
+            if (!(algorithm instanceof FixedMessages)) return OptionalDouble.of(begun(event).duration(durations));
+            Traffic coming = event.talk() ? expectedTraffic(clients) : new Traffic(plan, clients);
+            return OptionalDouble.of(duration(event, coming, new int[clients.length], durations));
+        }
+    }
+
+
+
+
+
+    private boolean unequalSpeeds(int[] pair) {
+        LinkSpeeds speeds = new LinkSpeeds(plan.channel());
+        return speeds.of(pair[0], pair[1]) != speeds.of(pair[1], pair[0]);
+    }
+
+    /** The messages of every exchange, if they are known without its step. */
+    private Optional<List<MessageShape>> shapes() {
+        if (shapes == null)
+            shapes = algorithm instanceof FixedMessages fixed
+                    ? Optional.of(fixed.messageShapes(plan.task().layout(), plan.clients()))
+                    : rules().messageShapes();
+        return shapes;
+    }
+
+    /** The messages of an exchange that has not begun; one model if nothing else is known. */
+    private List<MessageShape> expected() {
+        return shapes().orElseGet(() -> List.of(MessageShape.of(MessageKind.MODEL, plan.task().layout().size())));
+    }
+
+    private Traffic expectedTraffic(int[] pair) {
+        try (NDManager scope = base.newSubManager()) {
+            Traffic coming = new Traffic(plan, pair);
+            exchange(coming, () -> Rows.some(state.models(), pair, scope), scope, Optional.empty()).count(expected(), type);
+            return coming;
+        }
+    }
+
+    private Exchange exchange(Traffic sent, Supplier<NDArray> models, NDManager scope, Optional<MessageLog.Page> log) {
+        Post post = memory.of(MessageId.UNNAMED).post(sent.clients, round, scope);
+        Supplier<NDArray> start = () -> shared(models.get(), scope);
+        return new Exchange(this, memory, post, sent, new Exchange.Start(start, start), log);
+    }
+
+    /** @param undeclared how many more gradients each client has computed than the algorithm declares */
+    private double duration(Events.Event event, Traffic sent, int[] undeclared, Durations durations) {
+        double computing = 0;
+        for (int row = 0; row < undeclared.length && learns(event); row++)
+            computing = Math.max(computing, durations.computing(row, event.before()[row], undeclared[row]));
+        return computing + Arrays.stream(durations.links(sent.calls(), event.before()[0])).sum() + durations.carrying();
+    }
+
+    /** The steps of one event, with all that they leave behind. Nothing of it has taken effect yet. */
+    private final class Meeting implements AutoCloseable {
+        final Events.Event event;
+        final NDManager scope = base.newSubManager();
+        final Optional<MessageLog.Page> logged = newPage();
+        final Traffic sent;
+        final S before;
+        Optional<Exchange> exchange = Optional.empty();
+        LocalRound local;
+        S after;
+        boolean finite;
+        long examples; // behind its gradients
+
+        Meeting(Events.Event event) {
+            this.event = event;
+            sent = new Traffic(plan, event.clients());
+            before = rows(event.clients(), scope);
+        }
+
+        /** Does the steps, in the round and at the time that the event has. */
+        Meeting compute(DivergenceSearch search) {
+            boolean early = event.start() != null && event.start().tried();
+            int done = round;
+            long counted = gradients;
+            if (early) round = Math.max(algorithmStart, event.start().number());
+            if (algorithm instanceof FixedMessages) ahead = round - done;
+            try {
+                steps(early ? event.start().time() : event.time(), search);
+                examples = gradients - counted;
+                return this;
+            } catch (RuntimeException | Error failed) {
+                close();
+                throw failed;
+            } finally {
+                round = done;
+                ahead = 0;
+                gradients = counted;
+            }
+        }
+
+        private void steps(double time, DivergenceSearch search) {
+            int[] clients = event.clients();
+            if (event.talk()) exchange = Optional.of(exchange(sent, before::models, scope, logged));
+            boolean learning = learns(event);
+            StepCounts counts = learning
+                    ? StepCounts.of(plan, clients, client -> true)
+                    : StepCounts.equal(clients.length, plan.training().localSteps());
+            local = local(clients, counts, scope);
+            int last = learning ? plan.calls(counts.most()) - 1 : 0;
+            after = before;
+            for (int h = 0; h <= last; h++) {
+                long[] steps = event.before().clone();
+                for (int r = 0; r < steps.length; r++) steps[r] = counts.done(r, steps[r], h);
+                Network network = h < last || exchange.isEmpty() ? new SilentNetwork(clients.length, usage()) : exchange.get();
+                Step step = new Step(PairwiseRounds.this, after, time, local, h, steps, learning, network, search);
+                step.initiator = event.start() == null ? clients[0] : event.start().initiator();
+                after = step(after, step);
+            }
+            checkRound(local, event.talk() || plan.clients() == 1);
+            if (event.talk() || plan.clients() == 1) usage().endRound();
+            finite = finite(after);
+        }
+
+        double duration(Durations durations) {
+            return PairwiseRounds.this.duration(event, sent, local.requests().undeclared(event.clients()), durations);
+        }
+
+        /** Whether it did what the algorithm declares. */
+        boolean regular() {
+            boolean timed = event.talk() && (plan.timing().link() != null || new LinkSpeeds(plan.channel()).limited());
+            boolean expected = !sent.chosen && sent.calls().size() == expected().size() && sent.messages == 2L * sent.calls().size();
+            return (!timed || (expected && !unequalSpeeds(event.clients())))
+                    && Arrays.stream(local.requests().undeclared(event.clients())).allMatch(more -> more == 0);
+        }
+
+        @Override
+        public void close() {
+            logged.ifPresent(MessageLog.Page::close);
+            scope.close();
+        }
+    }
+
+    /** Does the steps of an event that begins, and keeps them until it ends. */
+    private Meeting begun(Events.Event event) {
+        Meeting meeting = new Meeting(event).compute(null), failed = begun.put(event.clients()[0], meeting);
+        if (failed != null) failed.close();
+        return meeting;
+    }
+
+    /** The steps of exchanges that have begun are not saved. They are done again, in the same order. */
+    private void forgetBegun() {
+        begun.values().forEach(Meeting::close);
+        begun.clear();
+        shapes = null;
+        forgotten = true;
+    }
+
+    @Override
+    public void logMessages() {
+        super.logMessages();
+        forgetBegun();
+    }
+
+
+    private boolean learns(Events.Event event) {
+        return event.clients().length == 1 || plan.timing().clocks().computing() == 0;
+    }
+
+    @Override
+    IntFunction<Activity> activityByRound() {
+        return PairwiseActivity.of(plan, new Pairs());
+    }
+
+
+    /** The synchronous round that corresponds to a virtual time. */
+    private static int round(double time) {
+        return (int) Math.min(Integer.MAX_VALUE, time);
+    }
+
+    private void requireRows(Algorithm<S> algorithm, String name, Object value) {
+        long n = state.models().getShape().get(0);
+        if (value instanceof NDArray array && array.getShape().get(0) == n) return;
+        throw new IllegalArgumentException(
+                "asynchronous() needs an algorithm whose state has a row for each client, got " + algorithm + " with "
+                        + name + " = " + (value instanceof NDArray a ? a.getShape() : value));
+    }
+
+    /** A step without gradients is a pure exchange only if the state consists of the models alone. */
+    private void requireApart(Algorithm<S> algorithm) {
+        if (plan.timing().clocks().computing() > 0
+                && !algorithm.computesApart()
+                && Records.components(state).size() > 1)
+            throw new IllegalArgumentException("Clocks.computing(rate) needs an algorithm that can exchange without"
+                    + " computing, such as gossipSgd() or new Dadao(...), got " + algorithm);
+    }
+
+    /** Rows are written in place, so no two components may be the same array. */
+    private void own() {
+        NDManager fresh = base.newSubManager();
+        S copy = States.changed(state, (name, value) -> ((NDArray) value).duplicate());
+        States.attach(copy, fresh);
+        replace(copy, fresh, round);
+    }
+
+    @Override
+    public boolean advance() {
+        if (forgotten && !(algorithm instanceof FixedMessages))
+            for (Events.Event event : events.begun()) if (!begun.containsKey(event.clients()[0])) begun(event);
+        forgotten = false;
+        Events.Event event = events.next();
+        int[] clients = event.clients();
+        Meeting early = begun.get(clients[0]);
+        if (early != null && early.finite && !affordable(early.sent)) return false;
+        try (Meeting meeting = early != null ? begun.remove(clients[0]) : new Meeting(event).compute(null)) {
+            gradients += meeting.examples;
+            if (!meeting.finite) throw diverged(event);
+            requireAlike(meeting.before, meeting.after);
+            if (!affordable(meeting.sent)) return false;
+            write(meeting.after, clients);
+            succeeded(meeting.local, client -> true, client -> true);
+            Durations durations = new Durations(plan, clients);
+            if (Durations.chosen(plan)) {
+                meeting.duration(durations);
+                irregular = irregular || !meeting.regular();
+            }
+            meeting.exchange.ifPresent(exchange -> {
+                exchange.commit();
+                exchange.forEachName((name, post) -> memory.of(name).met(clients, post, meeting.before.models()));
+            });
+            meeting.logged.ifPresent(MessageLog.Page::end);
+            events.happened();
+            round++;
+            traffic.add(meeting.sent, durations.busy);
+            return true;
+        }
+    }
+
+    private IllegalStateException diverged(Events.Event event) {
+        try (Meeting again = new Meeting(event)) {
+            return diverged(event.clients(), search -> again.compute(search).after);
+        }
+    }
+
+    /** Rejects a state that cannot be written back, before any of it is. */
+    private void requireAlike(S before, S after) {
+        Map<String, Object> rows = Records.components(before);
+        Records.components(after).forEach((name, value) -> {
+            NDArray was = (NDArray) rows.get(name);
+            if (value instanceof NDArray is
+                    && is.getShape().equals(was.getShape())
+                    && is.getDataType() == was.getDataType()) return;
+            throw new IllegalArgumentException(plan.algorithm().getClass().getSimpleName()
+                    + ".step needs to return the rows of those who meet, " + name + " of shape " + was.getShape()
+                    + " and type "
+                    + was.getDataType() + ", got "
+                    + (value instanceof NDArray is ? is.getShape() + " and " + is.getDataType() : value));
+        });
+    }
+
+
+
+    /** These clients' rows of each component, copied. */
+    private S rows(int[] clients, NDManager scope) {
+        return States.changed(state, (name, value) -> Rows.some((NDArray) value, clients, scope));
+    }
+
+    private void write(S after, int[] clients) {
+        Map<String, Object> all = Records.components(state), rows = Records.components(after);
+        all.forEach((name, value) -> Rows.write((NDArray) value, (NDArray) rows.get(name), clients));
+    }
+
+    @Override
+    public ForkHistory history() {
+        return memory.history;
+    }
+
+    @Override
+    public double time() {
+        return events.time();
+    }
+
+    @Override
+    public RunState<S> save(List<NDArray> draws) {
+        return memory.addedTo(saved(draws, events.save(), irregular));
+    }
+
+    @Override
+    public void check(RunState<S> saved) {
+        events.check(saved.upcoming());
+        memory.check(saved);
+    }
+
+    @Override
+    public void restore(RunState<S> saved) {
+        own();
+        forgetBegun();
+        memory.restore(round, saved);
+        irregular = saved.network().irregular();
+        events.restore(saved.upcoming());
+    }
+
+    @Override
+    void continueFrom(Execution<?> other, boolean messages, Consumer<String> notes) {
+        PairwiseRounds<?> before = (PairwiseRounds<?>) other;
+        own();
+        forgetBegun();
+        irregular = before.irregular;
+        if (memory.continueFrom(before.memory, round, messages) > 0)
+            notes.accept("Messages that were overtaken are lost.");
+        if (events.continueFrom(before.events)) notes.accept("Exchanges that had begun are abandoned.");
+    }
+}

@@ -1,0 +1,64 @@
+package grapevine.simulation.internal.rounds;
+
+import grapevine.channel.Availability;
+import grapevine.channel.Timing;
+import grapevine.simulation.internal.cost.Durations;
+import grapevine.simulation.internal.cost.Traffic;
+import grapevine.simulation.internal.local.LocalRound;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.OptionalDouble;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * The virtual time of a synchronous round. All clients wait for the slowest one and then, message after message, for
+ * the slowest link that carries one.
+ */
+record RoundDuration(RunPlan plan, int round, Durations durations, TraceLimits trace) {
+
+    /**
+     * Without durations that concern the algorithm, a round takes one unit.
+     *
+     * @param taking whether each client computes
+     * @param local what the clients computed
+     * @param sends false if the algorithm is known never to send
+     */
+    double of(boolean[] taking, LocalRound local, Traffic sent, BooleanSupplier sends) {
+        Timing timing = plan.timing();
+        OptionalDouble scheduled = plan.mixing().graphs() == null
+                ? OptionalDouble.empty()
+                : plan.mixing().graphs().duration(round, plan.mixing().usual().topology());
+        double duration = scheduled.orElseGet(() -> timing.compute() == null ? 0 : slowestClient(taking, local));
+        for (int exchange = 0; exchange < sent.exchanges.size(); exchange++)
+            for (double call :
+                    durations.links(sent.exchanges.get(exchange), SynchronousRounds.exchange(round, exchange)))
+                duration += call;
+        duration += durations.carrying();
+        if (duration > 0 || scheduled.isPresent()) return duration;
+        if (!Durations.chosen(plan) || idleForGood()) return 1;
+        return timing.compute() != null || !sent.calls().isEmpty() || sends.getAsBoolean() ? 0 : 1;
+    }
+
+    /** Whether no client or link is left that could ever take time. */
+    private boolean idleForGood() {
+        if (plan.mixing().availability().trace() != null) return trace.workHasEnded(round);
+        Availability crashes = plan.mixing().availability().churn(0);
+        IntPredicate alive = i -> crashes.there(plan.streams(), i, round);
+        boolean needsLink = plan.timing().compute() == null && !plan.served();
+        return IntStream.range(0, plan.clients())
+                .filter(alive)
+                .noneMatch(i -> !needsLink
+                        || plan.mixing().usual().topology().neighbors(i).stream()
+                                .anyMatch(alive::test));
+    }
+
+    private double slowestClient(boolean[] taking, LocalRound local) {
+        int[] undeclared = local.requests().undeclared(local.clients());
+        double slowest = 0;
+        for (int row = 0; row < undeclared.length; row++)
+            if (taking[local.clients()[row]])
+                slowest = Math.max(slowest, durations.computing(row, round, undeclared[row]));
+        return slowest;
+    }
+}

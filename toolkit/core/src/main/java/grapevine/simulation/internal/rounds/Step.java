@@ -1,0 +1,126 @@
+package grapevine.simulation.internal.rounds;
+
+import ai.djl.ndarray.NDArray;
+import grapevine.core.Algorithm;
+import grapevine.core.Compression;
+import grapevine.core.Local;
+import grapevine.core.Records;
+import grapevine.core.Round;
+import grapevine.core.internal.UploadEffects;
+import grapevine.machine.internal.fusion.Fusion;
+import grapevine.simulation.internal.States;
+import grapevine.simulation.internal.local.DivergenceSearch;
+import grapevine.simulation.internal.local.LocalRound;
+import grapevine.simulation.internal.local.LocalStep;
+import grapevine.simulation.internal.network.MessageId;
+import grapevine.simulation.internal.network.Network;
+import java.util.Optional;
+
+/** One step of the clients that are active in it, all at once: the {@link Round} that an algorithm gets. */
+@SuppressWarnings("deprecation") // Round has deprecated copies of methods of Local
+public final class Step extends LocalStep implements Round, UploadEffects {
+    final Execution<?> execution;
+    final Network network;
+    private final StepMessages messages;
+    Record state; // as the algorithm sees it
+    int initiator = MessageId.ALL; // a client
+    private boolean averagedByServer;
+
+    /** @param state the state before the step, which must not be changed; the others are those of {@link LocalStep} */
+    public Step(Execution<?> run, Algorithm.State state, double time, LocalRound local, int h, long[] steps, boolean learning,
+            Network network, DivergenceSearch search) {
+        super(run, state.models(), time, local, h, steps, learning, search);
+        this.state = (Record) state;
+        this.network = network;
+        execution = run;
+        messages = new StepMessages(this);
+        network.usage().beginStep();
+    }
+
+    /** The state for the algorithm: element-wise operations on its arrays are recorded, see {@link Fusion}. */
+    public <S extends Record> S recording(S now) {
+        if (!fusion.records()) return now;
+        S lazy = States.changed(now, (name, value) -> value instanceof NDArray A ? fusion.constant(A) : value);
+        state = lazy;
+        return lazy;
+    }
+
+    /** The algorithm's new state, with all that was recorded computed. */
+    public <S extends Record> S computed(S made) {
+        NDArray models = ((Algorithm.State) made).models();
+        averagedByServer = messages.isMean(models) && network.sharesMean(models);
+        messages.endedWith(models);
+        if (!fusion.records()) return made;
+        fusion.compute(Records.components(made).values().stream().filter(NDArray.class::isInstance).map(NDArray.class::cast).toList());
+        return States.changed(made, (name, value) -> value instanceof NDArray A ? Fusion.read(A) : value);
+    }
+
+    /** Whether this component of the new state was seen to be finite while it was computed. */
+    boolean knownFinite(Object component) {
+        return component instanceof NDArray array && fusion.knownFinite(array);
+    }
+
+    /** Whether the new models are a server's mean itself. */
+    boolean averagedByServer() {
+        return averagedByServer;
+    }
+
+    /** Called once the algorithm has returned or failed. */
+    public void end() {
+        fusion.close();
+    }
+
+    @Override
+    public Local local() {
+        return this;
+    }
+
+    @Override
+    public StepMessages messages() {
+        return messages;
+    }
+
+    @Override
+    public double scheduled(double learningRate) {
+        network.usage().scheduled();
+        return learningRate * plan.training().schedule().factor(t);
+    }
+
+    @Override
+    public NDArray gradients(NDArray X) {
+        return gradients(X, 0);
+    }
+
+    @Override
+    public NDArray mix(NDArray A) {
+        return messages.mix(A);
+    }
+
+    @Override
+    public boolean defended() {
+        return plan.consensus() != null && !plan.consensus().averages();
+    }
+
+    @Override
+    public boolean sizeMatters() {
+        return defended() || plan.forgesUpdates() || plan.channel().remembers();
+    }
+
+    @Override
+    public double contraction() {
+        Compression compression = plan.channel().compress();
+        if (compression == null || !compression.unbiased() || compression.remembers()) return 1;
+        double error = compression.squaredError(layout().size());
+        return error > 0 ? 1 / (1 + error) : 1;
+    }
+
+    @Override
+    public boolean mixesOwnRow() {
+        return !plan.served();
+    }
+
+    @Override
+    public Optional<NDArray> compressionError(int part) {
+        return messages.compressionError(part);
+    }
+}

@@ -1,0 +1,358 @@
+package grapevine.simulation.internal.rounds;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import grapevine.core.Algorithm;
+import grapevine.core.Consensus;
+import grapevine.core.MessageKind;
+import grapevine.core.MessageReference;
+import grapevine.core.Messages;
+import grapevine.core.Messages.Message;
+import grapevine.core.NamedMessage;
+import grapevine.core.Quoted;
+import grapevine.core.Records;
+import grapevine.graph.MixingMatrix;
+import grapevine.graph.ServerWeights;
+import grapevine.machine.internal.fusion.Fusion;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.network.MessageId;
+import grapevine.simulation.internal.network.MessageRules;
+import grapevine.simulation.internal.network.MessageRules.Merge;
+import grapevine.simulation.internal.network.MessageSpec;
+import grapevine.simulation.internal.network.Mixer;
+import grapevine.simulation.internal.network.Network;
+import grapevine.simulation.internal.plan.LocalColumns;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+
+/**
+ * The calls with which an algorithm sends in one step. It checks them, takes out the local layers, and hands the rest to
+ * the step's {@link Network}. {@code relativeTo} and {@code named} give views with another declaration.
+ */
+public final class StepMessages implements Messages {
+    final Step step;
+    final MessageSpec spec;
+    private final RunPlan plan;
+    private final Network network;
+    private final LocalColumns localColumns;
+    private final Calls calls;
+
+    /** What the views of a step have done. */
+    private static final class Calls {
+        final Set<List<Object>> names = new HashSet<>(); // with their direction
+        Optional<Network.Mixed> last = Optional.empty();
+        Optional<NDArray> result = Optional.empty(); // the first array of the last mix, with the local layers
+        boolean average; // whether that was a mix(A)
+        boolean sentOthers; // arrays that have not the width of the models
+        boolean keptLocalLayers, zeroedLocalLayers, endedWithResult;
+    }
+
+    StepMessages(Step step) {
+        this(step, MessageSpec.UNDECLARED, new Calls());
+    }
+
+    private StepMessages(Step step, MessageSpec spec, Calls calls) {
+        this.step = step;
+        this.spec = spec;
+        this.calls = calls;
+        plan = step.plan;
+        network = step.network;
+        localColumns = step.execution.localColumns();
+    }
+
+    @Override
+    public StepMessages relativeTo(MessageReference... references) {
+        return new StepMessages(step, spec.relativeTo(references), calls);
+    }
+
+    @Override
+    public NamedMessage named(String name, MessageKind... kinds) {
+        return new NamedCalls(new StepMessages(step, spec.named(name).of(kinds), calls));
+    }
+
+    /** Rejects a second use of this view's name in one direction. */
+    void requireFirstUse(boolean answer) {
+        if (!calls.names.add(List.of(spec.name(), answer)))
+            throw new IllegalArgumentException("named(name) needs another name for each message of a step, got \""
+                    + Quoted.of(spec.name()) + "\" twice; in a loop, add the loop's index to the name");
+    }
+
+    @Override
+    public NDArray mix(NDArray A, MessageKind kind) {
+        return average(A, spec.of(kind));
+    }
+
+    NDArray average(NDArray A, MessageSpec declared) {
+        NDList parts = new NDList(A);
+        MessageRules rules = sending(parts, declared, Merge.AVERAGE, Optional.ofNullable(plan.consensus()));
+        NDArray made = splits(parts)
+                ? joined(mixed(new NDList(localColumns.shared(Fusion.read(A))), rules).singletonOrThrow(), localColumns.local(Fusion.read(A)))
+                : mixed(parts, rules).singletonOrThrow();
+        return result(made == A ? Fusion.duplicate(A) : made, true); // if nothing has arrived, either may be changed in place
+    }
+
+    @Override
+    public NDArray mixInPlace(NDArray A) {
+        Records.components(step.state).forEach((name, value) -> {
+            if (value == A) // it is still needed if the round ends early
+                throw new IllegalArgumentException(plan.algorithm().getClass().getSimpleName()
+                        + ".step needs to leave the state before it as it was, got mixInPlace(A) of its " + name
+                        + "; mix(A) makes a new array");
+        });
+        if (plan.consensus() != null || localColumns.any()) return mix(A);
+        calls.last = Optional.empty();
+        return result(network.mixInPlace(A, sending(new NDList(A), spec, Merge.AVERAGE, Optional.empty())), true);
+    }
+
+    @Override
+    public NDList mix(NDList parts, Consensus how) {
+        requireNoDefence();
+        return merge(parts, how, spec);
+    }
+
+    @Override
+    public NDList mix(NDList parts, Consensus how, MessageKind... kinds) {
+        requireNoDefence();
+        return mixOrDefend(parts, how, kinds);
+    }
+
+    @Override
+    public NDList mixOrDefend(NDList parts, Consensus usual, MessageKind... kinds) {
+        return merge(parts, usual, spec.of(kinds));
+    }
+
+    NDList merge(NDList parts, Consensus usual, MessageSpec declared) {
+        Records.require(usual != null, "mix(parts, how) needs an operator, got null; new WeightedMean() is one");
+        Consensus how = Objects.requireNonNullElse(plan.consensus(), usual);
+        MessageRules rules = sending(parts, declared, Merge.OPERATOR, Optional.of(how));
+        if (plan.pairwise()) how.check(step.clients.length);
+        NDList made = splits(parts) ? withLocalLayers(Rows.read(parts), rules, how) : mixed(parts, rules);
+        if (!made.isEmpty()) result(made.head(), false);
+        return made;
+    }
+
+    private NDList withLocalLayers(NDList whole, MessageRules rules, Consensus how) {
+        NDList shared = mixed(new NDList(whole.stream().map(localColumns::shared).toList()), rules);
+        NDList own = Mixer.alone(new NDList(whole.stream().map(localColumns::local).toList()), how);
+        return new NDList(IntStream.range(0, shared.size())
+                .mapToObj(k -> localColumns.fit(shared.get(k), own.get(k)) ? joined(shared.get(k), own.get(k)) : shared.get(k))
+                .toList());
+    }
+
+    /** Checks and notes a message with a row for each client, and returns its rules. */
+    private MessageRules sending(NDList parts, MessageSpec declared, Merge merge, Optional<Consensus> how) {
+        MessageRules rules = new MessageRules(plan, declared, merge, how);
+        rules.check(parts, step.clients.length);
+        network.usage().sentRows(parts, rules);
+        for (int part = 0; step.search != null && part < parts.size(); part++)
+            step.search.sent(Fusion.read(parts.get(part)), part == 0 ? "model" : "message");
+        return rules;
+    }
+
+    private NDList mixed(NDList parts, MessageRules rules) {
+        calls.last = Optional.of(network.mix(parts, rules));
+        return calls.last.get().rows();
+    }
+
+    private NDArray result(NDArray made, boolean average) {
+        calls.result = Optional.of(made);
+        calls.average = average;
+        return made;
+    }
+
+    private boolean isResult(NDArray A) {
+        return calls.result.isPresent() && calls.result.get() == A;
+    }
+
+    /** Whether an array is the result of the last mix, and that was a weighted mean. */
+    boolean isMean(NDArray A) {
+        return isResult(A) && calls.average && plan.consensus() == null;
+    }
+
+    @Override
+    public NDArray balanced(NDArray last) {
+        Records.require(isResult(last) && calls.average, "balanced(mixed) needs the result of the last mix(A), got another array");
+        return calls.last.flatMap(Network.Mixed::balanced)
+                .map(B -> localColumns.any() ? joined(Fusion.read(B), localColumns.local(Fusion.read(last))) : B)
+                .orElse(last);
+    }
+
+    Optional<NDArray> compressionError(int part) {
+        NDArray X = ((Algorithm.State) step.state).models();
+        return calls.last.flatMap(mixed -> mixed.compressionError(part))
+                .map(E -> localColumns.any() ? joined(Fusion.read(E), localColumns.local(Fusion.read(X)).zerosLike()) : E);
+    }
+
+    @Override
+    public List<List<Message>> received(NDList parts) {
+        return received(parts, spec);
+    }
+
+    @Override
+    public List<List<Message>> received(NDList parts, MessageKind... kinds) {
+        return received(parts, spec.of(kinds));
+    }
+
+    private List<List<Message>> received(NDList parts, MessageSpec declared) {
+        requireOwnMerge();
+        return network.received(parts, sending(parts, withoutShares(declared), Merge.INBOX, Optional.empty()));
+    }
+
+    @Override
+    public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message) {
+        return relay(message, new MessageKind[0]);
+    }
+
+    @Override
+    public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message, MessageKind... kinds) {
+        MessageRules rules = addressing(withoutShares(spec.of(kinds)));
+        return network.relay((i, j) -> checked(i, message.apply(i, j), rules), rules, step.scope);
+    }
+
+    private static MessageSpec withoutShares(MessageSpec declared) {
+        Records.require(
+                !declared.kinds().contains(MessageKind.SHARES),
+                "received and relay need other kinds than shares, got SHARES; mix(A, MessageKind.SHARES) divides those");
+        return declared;
+    }
+
+    /** Checks and notes a call for messages to single receivers, and returns their rules. */
+    MessageRules addressing(MessageSpec declared) {
+        requireOwnMerge();
+        MessageRules rules = MessageRules.ofInbox(plan, declared);
+        network.usage().sentEnvelopes(rules);
+        return rules;
+    }
+
+    /** The parts of a message that a row's client sends to one receiver; there may be none. */
+    NDList checked(int row, NDList parts, MessageRules rules) {
+        if (parts == null || parts.isEmpty()) return parts;
+        rules.spec().check(parts, step.clients.length, false);
+        network.usage().carries(parts, rules, false);
+        for (int part = 0; step.search != null && part < parts.size(); part++)
+            step.search.sent(row, Fusion.read(parts.get(part)), part == 0 ? "model" : "message");
+        return parts;
+    }
+
+    /** Rejects what cannot apply to messages that the algorithm reads itself. */
+    private void requireOwnMerge() {
+        if (localColumns.any()) throw plan.localLayersRefusal("merges by mix", "reads each message itself", false);
+        requireNoDefence();
+    }
+
+    private void requireNoDefence() {
+        if (plan.consensus() != null)
+            throw new IllegalArgumentException("consensus(operator) needs an algorithm that averages models alone, got "
+                    + plan.algorithm().getClass().getSimpleName() + "; leave out one of the two");
+    }
+
+    /** Whether local layers have to be taken out of this message. */
+    private boolean splits(NDList parts) {
+        if (!localColumns.any()) return false;
+        calls.sentOthers |= !parts.stream().allMatch(localColumns::areIn);
+        return network.connected() && parts.stream().anyMatch(localColumns::areIn);
+    }
+
+    private NDArray joined(NDArray shared, NDArray local) {
+        return step.fusion.adopt(localColumns.joined(shared, local));
+    }
+
+    @Override
+    public NDArray keepLocalLayers(NDArray merged, NDArray own) {
+        if (!localColumns.any()) return merged;
+        Records.require(
+                localColumns.areIn(own) && merged.getShape().equals(own.getShape()),
+                "keepLocalLayers(merged, own) needs two arrays of the shape of the models, got " + merged.getShape()
+                        + " and " + own.getShape());
+        calls.keptLocalLayers = true;
+        return joined(localColumns.shared(Fusion.read(merged)), localColumns.local(Fusion.read(own)));
+    }
+
+    @Override
+    public NDArray zeroLocalLayers(NDArray A) {
+        if (!localColumns.any()) return A;
+        Records.require(localColumns.areIn(A), "zeroLocalLayers(A) needs an array as wide as the models, got the shape " + A.getShape());
+        calls.zeroedLocalLayers = true;
+        NDArray numbers = Fusion.read(A);
+        return joined(localColumns.shared(numbers), localColumns.local(numbers).zerosLike());
+    }
+
+    void endedWith(NDArray models) {
+        calls.endedWithResult = isResult(models);
+    }
+
+    /**
+     * Whether the step has shown that it keeps local layers apart: its models come from a mix or from {@link
+     * #keepLocalLayers}, and it clears these layers if there is a server's memory.
+     *
+     * @throws IllegalArgumentException if it has sent other arrays, which may hold them or numbers that would scale them
+     */
+    boolean keepsLocalLayers(boolean serverMemory) {
+        if (calls.sentOthers && !calls.keptLocalLayers)
+            throw plan.localLayersRefusal("sends only arrays of the shape of the models", "sends others", true);
+        return (calls.endedWithResult || calls.keptLocalLayers) && (!serverMemory || calls.zeroedLocalLayers);
+    }
+
+    @Override
+    public int staleness() {
+        return plan.channel().staleness();
+    }
+
+    @Override
+    public List<Integer> outNeighbors(int row) {
+        step.requireRow("outNeighbors", row);
+        return network.neighbors(row, true);
+    }
+
+    @Override
+    public List<Integer> inNeighbors(int row) {
+        step.requireRow("inNeighbors", row);
+        return network.neighbors(row, false);
+    }
+
+    @Override
+    public boolean initiates(int row) {
+        step.requireRow("initiates", row);
+        return step.initiator == MessageId.ALL || step.initiator == step.clients[row];
+    }
+
+    @Override
+    public boolean reachServer() {
+        return !plan.served() || network.reachesServer();
+    }
+
+    @Override
+    public int[] active() {
+        return step.clients.clone();
+    }
+
+    @Override
+    public int clients() {
+        return plan.clients();
+    }
+
+    @Override
+    public NDArray participating() {
+        double[] there = new double[step.clients.length];
+        boolean[] counted = step.execution.contributing();
+        for (int row = 0; step.learning && row < there.length; row++) if (counted[step.clients[row]]) there[row] = 1;
+        return step.column(there);
+    }
+
+    @Override
+    public NDArray participantsShare() {
+        network.usage().readShare();
+        if (!plan.served() || plan.mixing().rule().equals(new ServerWeights()))
+            return participating().mul(step.samples()).sum().div(step.totalSamples());
+        MixingMatrix usual = plan.mixing().usual();
+        MixingMatrix ofAll = plan.mixing().byRound() ? plan.mixing().on(usual.topology(), plan.streams(), step.t, 0) : usual;
+        return participating().mul(step.column(Arrays.stream(step.clients).mapToDouble(i -> ofAll.weight(0, i)).toArray())).sum();
+    }
+}

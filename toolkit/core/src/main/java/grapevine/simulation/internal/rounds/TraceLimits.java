@@ -1,0 +1,80 @@
+package grapevine.simulation.internal.rounds;
+
+import grapevine.channel.AvailabilityTrace;
+import grapevine.channel.internal.Intervals;
+import grapevine.simulation.internal.OnlineTimes;
+import grapevine.simulation.internal.plan.RunPlan;
+
+/** When a trace makes a run wait, and when it ends the run. Without a trace, neither happens. */
+public final class TraceLimits {
+    private final RunPlan plan;
+    private final AvailabilityTrace trace;
+    private final OnlineTimes online;
+
+    /** An asynchronous run has had the last event that its trace allows. */
+    public static final class EndOfTraceException extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        private EndOfTraceException(String message) {
+            super(message);
+        }
+    }
+
+    TraceLimits(RunPlan plan) {
+        this.plan = plan;
+        trace = plan.mixing().availability().trace();
+        online = trace == null
+                ? null
+                : new OnlineTimes(
+                        plan.mixing().availability(), plan.mixing().usual().topology());
+    }
+
+    /** Whether no link is online at this round or time, but one will be. */
+    public boolean waitsForLink(double now) {
+        return trace != null && online.anyLink().paused(now);
+    }
+
+    /** Whether nothing that takes time is online in this round, but something will be. */
+    public boolean waitsForWork(int round) {
+        return trace != null && work().paused(round);
+    }
+
+    /** Whether nothing that takes time is online from this round on. */
+    boolean workHasEnded(int round) {
+        return trace != null && work().end() <= round;
+    }
+
+    private Intervals work() {
+        return plan.timing().compute() == null ? online.anyLink() : online.anyClient();
+    }
+
+    private Intervals events() {
+        return plan.timing().clocks().computing() > 0 || plan.clients() == 1 ? online.anyClient() : online.anyLink();
+    }
+
+    /** The first time from this one on at which an asynchronous event can begin; throws if there is none. */
+    double nextEvent(double time) {
+        double next = trace == null ? time : events().next(time);
+        if (trace == null || next < Intervals.NEVER) return next;
+        throw new EndOfTraceException(
+                "asynchronous() needs two neighbours who are online together, got none in " + trace + " from the time "
+                        + events().end() + " on; until(" + events().end() + ") runs as far as this");
+    }
+
+    /** Tells the user that an asynchronous run cannot reach this time. */
+    public void warnIfEndsBefore(double time) {
+        if (events().end() < time)
+            System.err.println("warning: " + trace + " has no two neighbours online from the time " + events().end()
+                    + " on, so the run stops there.");
+    }
+
+    /** Tells the user if this synchronous round is the first after the trace. */
+    public void warnIfEndsAt(int round) {
+        if (trace != null
+                && !plan.pairwise()
+                && round > 0
+                && online.anyClient().end() == round)
+            System.err.println(
+                    "warning: " + trace + " has no client online from round " + round + " on, so training stops.");
+    }
+}
