@@ -16,6 +16,7 @@ DISABLED = [
     "InlineMeSuggester",  # asks for an annotation that would become a dependency of users' programs
     "ArrayRecordComponent",  # numbers travel as arrays; ArrayEquals still finds those that are compared
 ]
+WITHOUT_NULLS = [f"grapevine.simulation.internal.{name}" for name in ("network", "cost", "legacy", "local", "plan", "rounds", "links")]  # NullAway checks these packages
 
 
 def error_prone(root: Path, files: list[Path]) -> bool:
@@ -34,6 +35,7 @@ def error_prone(root: Path, files: list[Path]) -> bool:
 def _compiles(root: Path, module: Path, sources: list[Path]) -> bool:
     class_path = os.pathsep.join([f"{module}/target/classes", f"{module}/target/test-classes", libraries(module)])
     opened = [f"--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in JAVAC_PACKAGES]
+    null_away = f"-XepOpt:NullAway:AnnotatedPackages={','.join(WITHOUT_NULLS)}"
     with tempfile.TemporaryDirectory() as classes:
         return passes(
             root,
@@ -41,7 +43,7 @@ def _compiles(root: Path, module: Path, sources: list[Path]) -> bool:
             *(f"-J{option}" for option in [*SHORT_JVM, "-Xms500m", "-Xmn400m", *opened]),
             *("--release", "17", "-encoding", "UTF-8", "-proc:none", "-implicit:none", "-Werror"),
             *("-XDcompilePolicy=simple", "--should-stop=ifError=FLOW"),
-            " ".join(["-Xplugin:ErrorProne", *(f"-Xep:{check}:OFF" for check in DISABLED)]),
+            " ".join(["-Xplugin:ErrorProne", *(f"-Xep:{check}:OFF" for check in DISABLED), null_away]),
             *("-processorpath", java_tools(), "-cp", class_path, "-d", classes),
             *sources,
         )

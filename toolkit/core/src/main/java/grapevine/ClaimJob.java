@@ -113,12 +113,14 @@ record ClaimJob(
         String[] warning = {""};
         AlgorithmUsage[] usage = {null};
         var recorder = setup == null || hasOwnFunction() ? null : new FirstRounds.Recorder(setup);
-        Outcome outcome = outcome(run -> {
-            run.warning().ifPresent(found -> warning[0] = found);
-            usage[0] = run.simulation().usage();
-        }, run -> {
-            if (recorder != null) recorder.afterRound(run.simulation());
-        });
+        Outcome outcome = outcome(
+                run -> {
+                    run.warning().ifPresent(found -> warning[0] = found);
+                    usage[0] = run.simulation().usage();
+                },
+                run -> {
+                    if (recorder != null) recorder.afterRound(run.simulation());
+                });
         Map<String, double[]> values =
                 new TreeMap<>(Map.of("value", new double[] {outcome.value()}, "cost", new double[] {outcome.cost()}));
         History history = new History(List.of(new Measurement(0, 0, 0, 0, values)));
@@ -126,7 +128,15 @@ record ClaimJob(
                 ? recorder.result(history)
                 : hasOwnFunction() ? FirstRounds.of(history.last(), setup) : null;
         return new SavedRuns.Whole(
-                code, (System.nanoTime() - begun) / 1e9, history, null, null, Corrections.REVISION, warning[0], first, usage[0]);
+                code,
+                (System.nanoTime() - begun) / 1e9,
+                history,
+                null,
+                null,
+                Corrections.REVISION,
+                warning[0],
+                first,
+                usage[0]);
     }
 
     private Outcome outcome(Consumer<Run> ended, Consumer<Run> afterRound) {

@@ -72,18 +72,24 @@ final class ClaimRuns {
                 .flatMap(one -> Stream.ofNullable(one.parts.experiment()))
                 .map(Experiment::setup));
         for (Contender one : contenders.values())
-            if (isExamined(one)) optionWarnings.print(OptionWarnings.find(one.parts.experiment().setup()).warnings());
+            if (isExamined(one))
+                optionWarnings.print(
+                        OptionWarnings.find(one.parts.experiment().setup()).warnings());
     }
 
     /** A floor is meant to do little. */
     private boolean isExamined(Contender contender) {
         return contender.parts.experiment() != null
-                && contenders.entrySet().stream().anyMatch(one -> one.getKey() != Role.FLOOR && one.getValue().equals(contender));
+                && contenders.entrySet().stream()
+                        .anyMatch(one ->
+                                one.getKey() != Role.FLOOR && one.getValue().equals(contender));
     }
 
     private void warnOfOptions(Contender contender, AlgorithmUsage usage) {
         if (isExamined(contender) && examined.add(List.of(contender, usage)))
-            optionWarnings.print(OptionWarnings.find(contender.parts.experiment().setup(), usage).warnings());
+            optionWarnings.print(
+                    OptionWarnings.find(contender.parts.experiment().setup(), usage)
+                            .warnings());
     }
 
     /** Saved runs of trials are found by their texts. */

@@ -173,7 +173,8 @@ public final class Comparison implements AutoCloseable, Drawable {
 
     private Comparison runEach(ToIntFunction<Run> wanted) {
         Map<Run, Integer> ends = new HashMap<>();
-        for (Run run : runs.values()) ends.put(run, (int) Math.min(Integer.MAX_VALUE, (long) run.rounds() + wanted.applyAsInt(run)));
+        for (Run run : runs.values())
+            ends.put(run, (int) Math.min(Integer.MAX_VALUE, (long) run.rounds() + wanted.applyAsInt(run)));
         runs.values().stream().skip(1).filter(run -> ends.get(run) > 1).forEach(Run::checkOptions);
         ToIntFunction<Run> rounds = run -> ends.get(run) - run.rounds();
         return shown(

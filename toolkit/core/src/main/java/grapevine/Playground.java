@@ -67,7 +67,8 @@ public final class Playground implements AutoCloseable, Drawable {
         @Override
         public Played restart(Setup setup, Consumer<String> notes) {
             Run start = Run.of(Experiment.of(setup), true);
-            start.warningTo(new WarningLog(line -> notes.accept(line.replaceFirst("^warning: ", "")), notes).after(run.optionWarnings()));
+            start.warningTo(new WarningLog(line -> notes.accept(line.replaceFirst("^warning: ", "")), notes)
+                    .after(run.optionWarnings()));
             return new Played(start, own);
         }
 

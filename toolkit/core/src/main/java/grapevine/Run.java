@@ -231,7 +231,8 @@ public final class Run implements AutoCloseable, Drawable {
     /** Does the first round if that may refuse an option, so that a comparison does not end with this after long runs. */
     synchronized void checkOptions() {
         Setup setup = runner.setup;
-        boolean options = setup.consensus() != null || !setup.training().trainWith().isEmpty();
+        boolean options =
+                setup.consensus() != null || !setup.training().trainWith().isEmpty();
         if (!options || loop.round() > 0 || setup.checkpointEvery() != null) return;
         try {
             loop.run(1, round -> {});
@@ -239,7 +240,6 @@ public final class Run implements AutoCloseable, Drawable {
             return; // the round was taken back, and fails again in the run's turn, where the others go on
         }
     }
-
 
     /** This run, after the warnings about its options are printed. */
     Run announced() {

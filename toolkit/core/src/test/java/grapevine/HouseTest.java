@@ -135,6 +135,17 @@ class HouseTest {
     }
 
     @Test
+    void theRulesOfEarlierReleasesAreKnownOnlyWhereARunIsPutTogether() {
+        classes()
+                .that()
+                .resideInAPackage("grapevine.simulation.internal.legacy")
+                .should()
+                .onlyHaveDependentClassesThat()
+                .resideInAnyPackage("grapevine.simulation", "grapevine.simulation.internal.legacy")
+                .check(HOUSE);
+    }
+
+    @Test
     void roomsHaveNoCycles() {
         slices().matching("grapevine.(**)").should().beFreeOfCycles().check(HOUSE);
     }

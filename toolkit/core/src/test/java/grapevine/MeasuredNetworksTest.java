@@ -257,7 +257,7 @@ class MeasuredNetworksTest {
     void anAsynchronousRunSkipsAPauseAndStopsAtTheEndOfItsTrace() {
         Experiment paused =
                 traced(path().timing(t -> t.clocks(Clocks.edges(20))), "0,0, 2,0, 1,0.25,0.75 1,1e9,1000000001");
-        try (Run run = paused.run(0)) {
+        try (Run run = paused.run(1)) {
             assertEquals(1, warningsOf(() -> run.until(2e9)).size());
             double[] times = run.history().rows().stream()
                     .skip(1)
@@ -275,6 +275,7 @@ class MeasuredNetworksTest {
                     .contains(TRACE));
             paused.run(early).save(folder.resolve("paused.run")).close();
             try (Run resumed = Run.resume(folder.resolve("paused.run"))) {
+                resumed.run(1); // repeats the warnings of the saved run
                 assertEquals(List.of(), warningsOf(() -> resumed.until(1e9 + 1)));
                 assertEquals(times[times.length - 1], resumed.history().last().time());
             }

@@ -171,30 +171,30 @@ class TrainWithTest {
     }
 
     @Test
-    void optionsThatDoNotFitTheAlgorithmAreRefusedBeforeTheFirstRound() {
+    void optionsThatDoNotFitTheAlgorithmAreRefusedByTheFirstRound() {
         Experiment all = unequal(Experiment.federated(5, 5));
         refused(
                 "Momentum needs an algorithm that takes plain gradient steps, got KlAdam" + ONE,
-                () -> all.klAdam().trainWith(MOMENTUM).run(0));
+                () -> all.klAdam().trainWith(MOMENTUM).run(1));
         refused(
                 "Momentum needs an algorithm that computes one mini-batch gradient per local step, got DFedSam, which"
                         + " computes several gradients per step" + ONE,
-                () -> all.algorithm(new DFedSam()).trainWith(MOMENTUM).run(0));
+                () -> all.algorithm(new DFedSam()).trainWith(MOMENTUM).run(1));
         refused(
                 "WeightDecay needs an algorithm that computes gradients, got FedZo, which computes none" + ONE,
-                () -> all.algorithm(new FedZo()).trainWith(new WeightDecay(0.1)).run(0));
+                () -> all.algorithm(new FedZo()).trainWith(new WeightDecay(0.1)).run(1));
         refused("WeightDecay needs an algorithm that accepts it, got GossipLangevin" + ONE, () -> all.algorithm(
                         new GossipLangevin())
                 .trainWith(new WeightDecay(0.1))
-                .run(0));
+                .run(1));
         refused(
                 "LocalEpochs needs an algorithm that takes its local steps with local().descend, iterate or"
                         + " clientSteps(), got FedZo, which takes equally many for all clients" + ONE,
-                () -> all.algorithm(new FedZo()).trainWith(new LocalEpochs(1)).run(0));
+                () -> all.algorithm(new FedZo()).trainWith(new LocalEpochs(1)).run(1));
         refused(
                 "LocalEpochs needs an algorithm that learns from the mini-batches, got Kafal, which computes gradients"
                         + " on examples of its own choice" + ONE,
-                () -> all.algorithm(new Kafal()).trainWith(new LocalEpochs(1)).run(0));
+                () -> all.algorithm(new Kafal()).trainWith(new LocalEpochs(1)).run(1));
     }
 
     @Test

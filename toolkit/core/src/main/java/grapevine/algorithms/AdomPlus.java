@@ -12,9 +12,9 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.Condition;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.graph.MixingMatrix;
 import java.util.List;
 import java.util.Set;
@@ -66,7 +66,8 @@ import java.util.Set;
             Condition.LOST_UPLOADS,
             Condition.PARTIAL_PARTICIPATION
         })
-public record AdomPlus(double smoothness, double convexity, double spectralGap) implements Algorithm<AdomPlus.State>, FixedMessages {
+public record AdomPlus(double smoothness, double convexity, double spectralGap)
+        implements Algorithm<AdomPlus.State>, FixedMessages {
 
     /**
      * The variables of the equations, each of shape (n, d).
@@ -142,7 +143,9 @@ public record AdomPlus(double smoothness, double convexity, double spectralGap) 
         NDArray nextY = y.add(q.mul(beta).sub(s.div(nu)).sub(a).mul(theta)).div(1 + theta * (beta + b));
         NDArray nextX = a.add(nextY.mul(b)); // (2)
         NDArray u = s.mul(gamma / nu).add(state.residual()),
-                mixed = round.messages().balanced(round.messages().relativeTo(ZERO).mix(u.concat(s, 1)));
+                mixed =
+                        round.messages()
+                                .balanced(round.messages().relativeTo(ZERO).mix(u.concat(s, 1)));
         long d = x.getShape().get(1);
         NDArray m = mixed.get(":, :" + d), Ws = mixed.get(":, " + d + ":");
         return new State(

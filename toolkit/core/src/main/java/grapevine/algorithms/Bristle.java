@@ -19,9 +19,9 @@ import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.internal.stored.Added;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -149,7 +149,8 @@ public record Bristle(
             NDArray G = columns(local.gradients(k == 0 ? X : joined(body, last), k), from, all);
             return last.sub((trained == null ? G : G.mul(trained)).mul(round.scheduled(learningRate)));
         });
-        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(head), MessageKind.MODEL);
+        List<List<Message>> received =
+                round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(head), MessageKind.MODEL);
         if (layered && received.stream().anyMatch(some -> !some.isEmpty())) head = merged(body, head, received, local);
         return new State(joined(body, head));
     }

@@ -12,9 +12,9 @@ import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.internal.stored.Added;
 import java.util.List;
 import java.util.Set;
@@ -114,7 +114,9 @@ public record Cbo(double drift, double noise, double alpha, boolean hopping, @Ad
     @Override
     public State step(State state, Round round) {
         NDArray X = state.models(), z = round.local().gaussian(X);
-        NDArray best = round.messages().relativeTo(LAST_EXCHANGE, ZERO).mix(new NDList(X, round.local().losses(X)), new Best(alpha))
+        NDArray best = round.messages()
+                .relativeTo(LAST_EXCHANGE, ZERO)
+                .mix(new NDList(X, round.local().losses(X)), new Best(alpha))
                 .head();
         if (hopping) return new State(best.add(z.mul(noise))); // (3)
         NDArray difference = X.sub(best);

@@ -7,9 +7,9 @@ import grapevine.core.Algorithm;
 import grapevine.core.Layout;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
-import grapevine.core.internal.FixedMessages;
-import grapevine.core.internal.MessageShape;
 import grapevine.core.internal.PlainGossip;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import java.util.Collections;
 import java.util.List;
 
@@ -89,7 +89,8 @@ public record DFedSam(double learningRate, double rho, int gossipSteps)
             G = round.gradients(X.add(G.div(length).mul(rho))); // (1)
         }
         X = X.sub(G.mul(round.scheduled(learningRate)));
-        for (int q = 0; q < gossipSteps; q++) X = round.messages().relativeTo(LAST_EXCHANGE).mix(X); // (2)
+        for (int q = 0; q < gossipSteps; q++)
+            X = round.messages().relativeTo(LAST_EXCHANGE).mix(X); // (2)
         return new State(X);
     }
 }

@@ -12,8 +12,8 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.Condition;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.Topology;
 import java.util.EnumSet;
 import java.util.Set;
@@ -130,7 +130,11 @@ public record Dadao(double smoothness, double convexity, double connectivity, do
         NDArray x = u.get(0), y = u.get(2), yMomentum = u.get(3), z = u.get(4);
         NDArray computing = round.messages().participating();
         NDArray q = round.gradients(x).sub(x.mul(nu)).sub(yMomentum).mul(computing);
-        NDArray sum = y.add(z), half = sum.sub(round.messages().relativeTo(ZERO).mix(sum)); // m / 2 in an exchange, 0 when a client computes
+        NDArray sum = y.add(z),
+                half =
+                        sum.sub(round.messages()
+                                .relativeTo(ZERO)
+                                .mix(sum)); // m / 2 in an exchange, 0 when a client computes
         return new State(
                 x.sub(q.div(4 * L)),
                 u.get(1).sub(q.div(4 * Math.sqrt(L * nu))),

@@ -13,7 +13,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.messages.FixedMessages;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -88,7 +88,8 @@ public record Dimat(double learningRate, int batches) implements Algorithm<Dimat
         Optional<HiddenLayers> hidden = local.hiddenLayers(); // refuses other models before any training
         NDArray X = state.models();
         X = X.sub(round.gradients(X).mul(round.scheduled(learningRate))); // (1)
-        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(X), MessageKind.MODEL);
+        List<List<Message>> received =
+                round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(X), MessageKind.MODEL);
         if (received.stream().allMatch(List::isEmpty)) return new State(X);
         NeighbourMatching matching = new NeighbourMatching(X, hidden, local, batches);
         return new State(matching.merged(received, Dimat::mean)); // (2), (3)

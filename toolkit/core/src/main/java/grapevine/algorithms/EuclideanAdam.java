@@ -10,8 +10,8 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.FixedMessages;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.internal.stored.Added;
 import java.util.List;
 
@@ -94,7 +94,9 @@ public record EuclideanAdam(
     @Override
     public List<MessageShape> messageShapes(Layout layout, int clients) {
         MessageShape model = MessageShape.of(MessageKind.MODEL, layout.size());
-        return secondMomentConsensus ? List.of(model, MessageShape.of(MessageKind.POSITIVE, layout.size())) : List.of(model);
+        return secondMomentConsensus
+                ? List.of(model, MessageShape.of(MessageKind.POSITIVE, layout.size()))
+                : List.of(model);
     }
 
     @Override

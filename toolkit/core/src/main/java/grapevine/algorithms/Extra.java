@@ -7,8 +7,8 @@ import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.EnumSet;
 import java.util.Set;
@@ -98,7 +98,9 @@ public record Extra(double learningRate) implements Algorithm<Extra.State>, Fixe
 
     @Override
     public State step(State state, Round round) {
-        NDArray X = state.models(), mixed = round.messages().relativeTo(LAST_EXCHANGE).mix(X), both = X.add(mixed);
+        NDArray X = state.models(),
+                mixed = round.messages().relativeTo(LAST_EXCHANGE).mix(X),
+                both = X.add(mixed);
         NDArray step = round.gradients(X).mul(round.scheduled(learningRate)),
                 C = both.div(2).sub(step); // (2)
         if (round.messages().staleness() > 0)

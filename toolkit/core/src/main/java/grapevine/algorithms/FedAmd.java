@@ -108,7 +108,9 @@ public record FedAmd(double learningRate, double anchors, int batches, @Added("1
             Y = Y.sub(g.mul(round.scheduled(learningRate))); // (2)
         }
         NDList parts = new NDList(Y.sub(X).mul(miner), change, miner);
-        NDList mixed = round.messages().relativeTo(ZERO).mix(parts, new WeightedMean(), MessageKind.SHARES, MessageKind.SHARES, MessageKind.COUNTER);
+        NDList mixed = round.messages()
+                .relativeTo(ZERO)
+                .mix(parts, new WeightedMean(), MessageKind.SHARES, MessageKind.SHARES, MessageKind.COUNTER);
         NDArray moved = mixed.get(0), mining = mixed.get(2);
         return new State(
                 moved.div(mining.maximum(1e-12)).mul(serverRate).add(Served.answer(X)), // (3)

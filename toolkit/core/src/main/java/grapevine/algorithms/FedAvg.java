@@ -1,6 +1,7 @@
 package grapevine.algorithms;
 
 import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
@@ -78,7 +79,9 @@ public record FedAvg(double learningRate, OuterOptimizer outer) implements Serve
 
     /** Sends the participants' models Y to the server, which takes an outer step. */
     static State served(State state, NDArray Y, OuterOptimizer outer, Round round) {
-        NDArray X = state.models(), x = Served.answer(X), mean = Served.answer(round.messages().relativeTo(LAST_EXCHANGE).mix(Y));
+        NDArray X = state.models(),
+                x = Served.answer(X),
+                mean = Served.answer(round.messages().relativeTo(LAST_EXCHANGE).mix(Y));
         if (!round.messages().reachServer()) return state;
         OuterOptimizer.Update update = outer.step(round.messages().zeroLocalLayers(mean.sub(x)), state.memory());
         NDArray next = X.zerosLike().add(x.add(update.change())); // (2)

@@ -1,6 +1,7 @@
 package grapevine.algorithms;
 
 import static grapevine.core.MessageReference.ZERO;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import grapevine.consensus.WeightedMean;
@@ -68,7 +69,9 @@ public record FedNova(double learningRate) implements Served<FedNova.State> {
         NDArray X = state.models(), Y = local.descend(X, round.scheduled(learningRate), local.steps()); // (1)
         NDArray a = Rows.column(effectiveSteps(local), X);
         if (UploadEffects.of(round).sizeMatters()) a = inRounds(a, round);
-        NDList means = round.messages().relativeTo(ZERO).mixOrDefend(
+        NDList means = round.messages()
+                .relativeTo(ZERO)
+                .mixOrDefend(
                         new NDList(Y.sub(X).div(a), a), new WeightedMean(), MessageKind.SHARES, MessageKind.COUNTER);
         if (!round.messages().reachServer()) return state;
         NDArray next = means.get(0).mul(means.get(1)).add(Served.answer(X)); // (2)

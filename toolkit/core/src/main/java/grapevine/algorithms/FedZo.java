@@ -8,7 +8,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.messages.FixedMessages;
 import grapevine.internal.stored.Added;
 import java.util.Set;
 

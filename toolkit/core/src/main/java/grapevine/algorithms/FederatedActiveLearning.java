@@ -1,6 +1,7 @@
 package grapevine.algorithms;
 
 import static grapevine.core.MessageReference.ZERO;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
@@ -165,7 +166,9 @@ public record FederatedActiveLearning(double learningRate, LabelBudget budget, C
         int[][] labelled = labels.labelled();
         NDArray share = Rows.column(IntStream.range(0, labelled.length).mapToDouble(i -> labelled[i].length), X)
                 .div(round.local().samples());
-        NDList means = round.messages().relativeTo(ZERO).mix(
+        NDList means = round.messages()
+                .relativeTo(ZERO)
+                .mix(
                         new NDList(Y.sub(X).mul(share), share),
                         new WeightedMean(),
                         MessageKind.SHARES,

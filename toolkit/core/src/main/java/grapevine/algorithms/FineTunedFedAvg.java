@@ -1,6 +1,7 @@
 package grapevine.algorithms;
 
 import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Round;

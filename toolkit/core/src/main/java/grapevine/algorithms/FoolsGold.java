@@ -14,7 +14,7 @@ import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.ClientJobs;
-import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.messages.FixedMessages;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,8 @@ public record FoolsGold(double learningRate) implements Algorithm<FoolsGold.Stat
     public State step(State state, Round round) {
         Local local = round.local();
         NDArray Y = local.descend(state.models(), round.scheduled(learningRate), local.steps());
-        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(Y), MessageKind.MODEL);
+        List<List<Message>> received =
+                round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(Y), MessageKind.MODEL);
         double[][] next = Rows.of(Y);
         ClientJobs.each(Y, next.length, i -> {
             List<double[]> models = new ArrayList<>();

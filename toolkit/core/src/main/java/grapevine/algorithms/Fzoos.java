@@ -15,8 +15,8 @@ import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.FixedMessages;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.List;
@@ -133,7 +133,9 @@ public record Fzoos(
     @Override
     public List<MessageShape> messageShapes(Layout layout, int clients) {
         MessageShape point = MessageShape.of(MessageKind.MODEL, layout.size());
-        return queries == null ? List.of(point.and(MessageKind.MODEL, Surrogate.FEATURES)) : List.of(point, MessageShape.of(MessageKind.MODEL, Surrogate.FEATURES));
+        return queries == null
+                ? List.of(point.and(MessageKind.MODEL, Surrogate.FEATURES))
+                : List.of(point, MessageShape.of(MessageKind.MODEL, Surrogate.FEATURES));
     }
 
     @Override
@@ -166,7 +168,9 @@ public record Fzoos(
             double[][] fitted = log.weights(steps.surrogate); // (2)
             if (k == local.steps()) {
                 NDArray w = Rows.array(fitted, X);
-                NDList mixed = round.messages().relativeTo(LAST_EXCHANGE, ZERO).mix(new NDList(Y, w), new WeightedMean()); // (4)
+                NDList mixed = round.messages()
+                        .relativeTo(LAST_EXCHANGE, ZERO)
+                        .mix(new NDList(Y, w), new WeightedMean()); // (4)
                 return log.state(mixed.get(0), w, mixed.get(1));
             }
             Y = steps.next(Y, k, (i, y) -> steps.surrogate.gradient(fitted[i], y));
@@ -180,13 +184,19 @@ public record Fzoos(
         for (int k = 0; k < local.steps(); k++) {
             GaussianProcess[] fits = log.processes(length);
             Y = steps.next(Y, k, (i, y) -> fits[i].gradient(y));
-            if (k == local.steps() - 1) Y = round.messages().relativeTo(LAST_EXCHANGE).mix(Y); // (4)
+            if (k == local.steps() - 1)
+                Y = round.messages().relativeTo(LAST_EXCHANGE).mix(Y); // (4)
             log.query(Y);
             queryLeastCertain(Y, fits, log, local);
         }
         NDArray w = Rows.array(log.weights(steps.surrogate), X); // (2)
         return log.state(
-                Y, w, round.messages().relativeTo(ZERO).mix(new NDList(w), new WeightedMean()).head()); // (4)
+                Y,
+                w,
+                round.messages()
+                        .relativeTo(ZERO)
+                        .mix(new NDList(w), new WeightedMean())
+                        .head()); // (4)
     }
 
     /** Evaluates the losses at Y and at this many random points nearby. */

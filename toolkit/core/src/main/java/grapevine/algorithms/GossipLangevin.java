@@ -19,9 +19,9 @@ import grapevine.core.Sampler;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.Activity;
 import grapevine.core.internal.Condition;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.graph.MixingMatrix;
 import java.util.Arrays;
 import java.util.List;
@@ -202,8 +202,9 @@ public record GossipLangevin(
         Activity activity = round.local() instanceof Activity.Source run ? run.activity() : Activity.EQUAL;
         NDArray w = state.models(), tau = state.meetings();
         if (activity.partialServer()) w = langevin(w, tau, activity, round);
-        NDList merged =
-                round.messages().relativeTo(LAST_EXCHANGE).mix(new NDList(w, tau), Fusion.MEAN_AND_LEAST, MessageKind.MODEL, MessageKind.COUNTER);
+        NDList merged = round.messages()
+                .relativeTo(LAST_EXCHANGE)
+                .mix(new NDList(w, tau), Fusion.MEAN_AND_LEAST, MessageKind.MODEL, MessageKind.COUNTER);
         if (activity.partialServer()) w = merged.get(0);
         else {
             w = w.mul(1 - 2 * beta).add(merged.get(0).mul(2 * beta)); // (3)

@@ -6,8 +6,8 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.PlainGossip;
+import grapevine.core.internal.messages.FixedMessages;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +41,8 @@ import java.util.Set;
  * @param learningRate eta, > 0
  * @param order which of (1), (2) and (3)
  */
-public record GossipSgd(double learningRate, Order order) implements Algorithm<GossipSgd.State>, PlainGossip, FixedMessages {
+public record GossipSgd(double learningRate, Order order)
+        implements Algorithm<GossipSgd.State>, PlainGossip, FixedMessages {
 
     /** Whether clients first step or first average. */
     public enum Order {
@@ -106,9 +107,21 @@ public record GossipSgd(double learningRate, Order order) implements Algorithm<G
         return new State(
                 switch (order) {
                     case ADAPT_THEN_COMBINE ->
-                        round.messages().relativeTo(LAST_EXCHANGE).mixInPlace(round.local().descend(X, eta)); // (1)
-                    case COMBINE_THEN_ADAPT -> round.local().descend(round.messages().relativeTo(LAST_EXCHANGE).mix(X), eta); // (2)
-                    case SIMULTANEOUS -> round.messages().relativeTo(LAST_EXCHANGE).mix(X).sub(round.gradients(X).mul(eta)); // (3)
+                        round.messages()
+                                .relativeTo(LAST_EXCHANGE)
+                                .mixInPlace(round.local().descend(X, eta)); // (1)
+                    case COMBINE_THEN_ADAPT ->
+                        round.local()
+                                .descend(
+                                        round.messages()
+                                                .relativeTo(LAST_EXCHANGE)
+                                                .mix(X),
+                                        eta); // (2)
+                    case SIMULTANEOUS ->
+                        round.messages()
+                                .relativeTo(LAST_EXCHANGE)
+                                .mix(X)
+                                .sub(round.gradients(X).mul(eta)); // (3)
                 });
     }
 }

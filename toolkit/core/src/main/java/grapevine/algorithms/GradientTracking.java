@@ -8,9 +8,9 @@ import grapevine.core.Layout;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.graph.MixingMatrix;
 import java.util.List;
 
@@ -86,7 +86,8 @@ public record GradientTracking(double learningRate) implements Algorithm<Gradien
 
     @Override
     public List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.SHARES, layout.size()), MessageShape.of(MessageKind.MODEL, layout.size()));
+        return List.of(
+                MessageShape.of(MessageKind.SHARES, layout.size()), MessageShape.of(MessageKind.MODEL, layout.size()));
     }
 
     @Override

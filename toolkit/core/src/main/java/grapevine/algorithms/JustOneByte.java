@@ -15,10 +15,10 @@ import grapevine.core.Promise;
 import grapevine.core.RandomStreams;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.MessageShape;
 import grapevine.core.internal.RowBuffers;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -109,7 +109,8 @@ public record JustOneByte(double learningRate, double distance, int directions, 
 
     @Override
     public List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(new MessageShape(List.of(new MessageShape.Part(MessageKind.MODEL, directions, Optional.of(DataType.INT8))), false));
+        return List.of(new MessageShape(
+                List.of(new MessageShape.Part(MessageKind.MODEL, directions, Optional.of(DataType.INT8))), false));
     }
 
     @Override

@@ -8,7 +8,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
 import grapevine.core.Round;
-import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.messages.FixedMessages;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

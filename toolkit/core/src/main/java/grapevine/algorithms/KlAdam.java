@@ -15,8 +15,8 @@ import grapevine.core.Posterior;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.FixedMessages;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -202,10 +202,16 @@ public record KlAdam(
     private State combined(State state, Round round) {
         if (!varianceConsensus)
             return new State(
-                    round.messages().relativeTo(LAST_EXCHANGE).mix(state.models()), momentum(state, round), state.root(), state.steps(), state.variance());
+                    round.messages().relativeTo(LAST_EXCHANGE).mix(state.models()),
+                    momentum(state, round),
+                    state.root(),
+                    state.steps(),
+                    state.variance());
         double N = round.local().totalSamples(), least = eps + prior(round);
         NDArray s2 = state.root().add(least).mul(N).pow(-1); // (3)
-        NDList bar = round.messages().relativeTo(LAST_EXCHANGE).mix(new NDList(state.models(), s2), geometry, MessageKind.MODEL, MessageKind.POSITIVE); // (4)
+        NDList bar = round.messages()
+                .relativeTo(LAST_EXCHANGE)
+                .mix(new NDList(state.models(), s2), geometry, MessageKind.MODEL, MessageKind.POSITIVE); // (4)
         NDArray within = bar.get(1), root = within.mul(N).pow(-1).sub(least).maximum(0); // (5)
         return new State(bar.head(), momentum(state, round), root, state.steps(), within.add(bar.get(2))); // (6)
     }

@@ -14,8 +14,8 @@ import grapevine.core.Posterior;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.FixedMessages;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import java.util.List;
 import java.util.Set;
 
@@ -141,7 +141,9 @@ public record KlAdamLiteral(
                 v1 = mean(b2, state.square1(), g.get(0).square());
         NDArray f2 = mean(b1, state.first2(), g.get(1)),
                 v2 = mean(b2, state.square2(), g.get(1).square());
-        NDList mu = round.messages().relativeTo(LAST_EXCHANGE).mix(new NDList(m, state.second()), new WeightedMean()); // (1)
+        NDList mu = round.messages()
+                .relativeTo(LAST_EXCHANGE)
+                .mix(new NDList(m, state.second()), new WeightedMean()); // (1)
         NDArray mu1 = mu.get(0).add(ascent(f1, v1, t, round)), mu2 = mu.get(1).add(ascent(f2, v2, t, round)); // (4)
         return new State(mu1, mu2.maximum(mu1.square().add(leastVariance)), f1, v1, f2, v2, t); // (4)
     }

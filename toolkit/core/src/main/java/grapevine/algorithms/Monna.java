@@ -9,7 +9,7 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.Set;
 
@@ -103,6 +103,7 @@ public record Monna(double learningRate, double beta, int attackers) implements 
         NDArray M =
                 state.momentum().mul(beta).add(round.gradients(state.models()).mul(1 - beta)); // (1)
         NDArray half = state.models().sub(M.mul(round.scheduled(learningRate)));
-        return new State(round.messages().relativeTo(LAST_EXCHANGE).mix(half, new NearestNeighbours(attackers)), M); // (2)
+        return new State(
+                round.messages().relativeTo(LAST_EXCHANGE).mix(half, new NearestNeighbours(attackers)), M); // (2)
     }
 }

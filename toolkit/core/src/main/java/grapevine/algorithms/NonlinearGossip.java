@@ -7,8 +7,8 @@ import grapevine.consensus.Coupling;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.PlainGossip;
+import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.EnumSet;
 import java.util.Set;
@@ -155,7 +155,11 @@ public record NonlinearGossip(double learningRate, double p, double gamma, Gossi
 
     /** V + gamma Phi(V). */
     private NDArray coupled(NDArray V, Round round) {
-        return round.messages().relativeTo(LAST_EXCHANGE).mix(V, new Coupling(p)).mul(gamma).add(V); // (2)
+        return round.messages()
+                .relativeTo(LAST_EXCHANGE)
+                .mix(V, new Coupling(p))
+                .mul(gamma)
+                .add(V); // (2)
     }
 
     /** eta G(X). */

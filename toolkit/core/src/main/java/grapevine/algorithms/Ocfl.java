@@ -11,7 +11,7 @@ import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Records;
 import grapevine.core.Round;
-import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.messages.FixedMessages;
 import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.List;
@@ -47,7 +47,8 @@ import java.util.stream.IntStream;
  * @param earliest the first round in which clusters may form, >= 0
  * @param clustering the method in (3); null: {@link AverageLinkage}
  */
-public record Ocfl(double learningRate, int earliest, @Added Clustering clustering) implements Algorithm<Ocfl.State>, FixedMessages {
+public record Ocfl(double learningRate, int earliest, @Added Clustering clustering)
+        implements Algorithm<Ocfl.State>, FixedMessages {
 
     /**
      * @param models X, shape (n, d)
@@ -105,7 +106,8 @@ public record Ocfl(double learningRate, int earliest, @Added Clustering clusteri
                 own = Rows.of(Y),
                 together = Rows.of(state.together()),
                 temperature = Rows.of(state.temperature());
-        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(Y), MessageKind.MODEL);
+        List<List<Message>> received =
+                round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(Y), MessageKind.MODEL);
         double[][] next = new double[own.length][];
         for (int i = 0; i < own.length; i++) {
             double[][] known = new double[own.length][];

@@ -12,10 +12,10 @@ import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.Guarantee;
-import grapevine.core.internal.MessageShape;
 import grapevine.core.internal.PlainGossip;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.graph.MixingMatrix;
 import java.util.List;
 import java.util.Set;
@@ -102,7 +102,9 @@ public record PushSum(double learningRate) implements Algorithm<PushSum.State>, 
     public State step(State state, Round round) {
         double eta = round.scheduled(learningRate);
         NDArray half = state.sums().sub(round.gradients(state.models()).mul(eta));
-        NDList mixed = round.messages().relativeTo(LAST_EXCHANGE).mix(new NDList(half, state.weights()), new WeightedMean(), MessageKind.SHARES, MessageKind.COUNTER);
+        NDList mixed = round.messages()
+                .relativeTo(LAST_EXCHANGE)
+                .mix(new NDList(half, state.weights()), new WeightedMean(), MessageKind.SHARES, MessageKind.COUNTER);
         NDArray X = mixed.get(0), w = mixed.get(1); // (1), (2)
         return new State(round.messages().keepLocalLayers(X.div(w), X), X, w); // (3)
     }

@@ -8,7 +8,7 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
-import grapevine.core.internal.FixedMessages;
+import grapevine.core.internal.messages.FixedMessages;
 import java.util.Set;
 
 /**

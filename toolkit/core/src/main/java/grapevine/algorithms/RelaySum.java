@@ -12,8 +12,8 @@ import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.FixedMessages;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import java.util.List;
@@ -86,7 +86,9 @@ public record RelaySum(double learningRate) implements Algorithm<RelaySum.State>
 
     @Override
     public List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.COUNTER, 1).byRelay());
+        return List.of(MessageShape.of(MessageKind.MODEL, layout.size())
+                .and(MessageKind.COUNTER, 1)
+                .byRelay());
     }
 
     @Override
@@ -100,8 +102,9 @@ public record RelaySum(double learningRate) implements Algorithm<RelaySum.State>
         Local local = round.local();
         NDArray Y = local.descend(state.models(), round.scheduled(learningRate), local.steps()); // (1)
         Relays before = Relays.of(state.sums(), state.links());
-        Relays after = Relays.of(
-                round.messages().relativeTo(LAST_EXCHANGE).relay((i, j) -> before.sum(Y, i, j), MessageKind.MODEL, MessageKind.COUNTER)); // (2)
+        Relays after = Relays.of(round.messages()
+                .relativeTo(LAST_EXCHANGE)
+                .relay((i, j) -> before.sum(Y, i, j), MessageKind.MODEL, MessageKind.COUNTER)); // (2)
         NDList X = new NDList();
         for (int i = 0; i < round.messages().clients(); i++) {
             NDList all = after.sum(Y, i, Relays.NOBODY);

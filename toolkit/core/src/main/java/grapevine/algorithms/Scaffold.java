@@ -1,7 +1,8 @@
 package grapevine.algorithms;
 
-import static grapevine.core.MessageReference.ZERO;
 import static grapevine.core.MessageReference.LAST_EXCHANGE;
+import static grapevine.core.MessageReference.ZERO;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import grapevine.consensus.WeightedMean;
@@ -81,7 +82,8 @@ public record Scaffold(double learningRate) implements Served<Scaffold.State> {
         UploadEffects effects = UploadEffects.of(round);
         if (effects.contraction() < 1 && !effects.defended()) change = change.mul(effects.contraction());
         NDArray sent = effects.defended() ? change.sub(correction) : change;
-        NDList mixed = round.messages().relativeTo(LAST_EXCHANGE, ZERO).mixOrDefend(new NDList(Y, sent), new WeightedMean());
+        NDList mixed =
+                round.messages().relativeTo(LAST_EXCHANGE, ZERO).mixOrDefend(new NDList(Y, sent), new WeightedMean());
         if (!effects.defended())
             change = effects.compressionError(1).map(change::add).orElse(change);
         return new State(

@@ -9,8 +9,8 @@ import grapevine.core.MessageKind;
 import grapevine.core.ParameterSubsets;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.FixedMessages;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.internal.stored.Added;
 import java.util.List;
 import java.util.Set;
@@ -88,7 +88,9 @@ public record Spes(
 
     @Override
     public List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.MODEL, ExpertLayout.of("Spes", layout, experts, clients).width()));
+        return List.of(MessageShape.of(
+                MessageKind.MODEL,
+                ExpertLayout.of("Spes", layout, experts, clients).width()));
     }
 
     @Override

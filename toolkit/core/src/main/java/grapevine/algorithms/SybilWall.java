@@ -18,9 +18,9 @@ import grapevine.core.Messages.Message;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.ClientJobs;
-import grapevine.core.internal.FixedMessages;
 import grapevine.core.internal.FloatCopy;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.internal.stored.Added;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,7 +57,8 @@ import java.util.random.RandomGenerator;
  * @param decay how much less likely distant histories are to be passed on, >= 0; 0 treats all alike
  * @param gossip whether histories are passed on; false compares the neighbours alone
  */
-public record SybilWall(double learningRate, double decay, boolean gossip) implements Algorithm<SybilWall.State>, FixedMessages {
+public record SybilWall(double learningRate, double decay, boolean gossip)
+        implements Algorithm<SybilWall.State>, FixedMessages {
 
     /**
      * @param models X, shape (n, d)
@@ -130,7 +131,8 @@ public record SybilWall(double learningRate, double decay, boolean gossip) imple
         double[][] source = Rows.of(state.source()), next = Rows.of(Y);
         KnownHistories[] histories = new KnownHistories[clients.length];
         Arrays.setAll(histories, i -> new KnownHistories(clients[i], known.row(i), distance[i], newest[i], source[i]));
-        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(Y), MessageKind.MODEL);
+        List<List<Message>> received =
+                round.messages().relativeTo(LAST_EXCHANGE).received(new NDList(Y), MessageKind.MODEL);
         if (gossip) passOn(histories, round, X);
         ClientJobs.each(X, clients.length, i -> {
             List<Model> accepted = NormFilter.accepted(next[i], received.get(i));
@@ -150,7 +152,8 @@ public record SybilWall(double learningRate, double decay, boolean gossip) imple
         List<RandomGenerator> random = ClientRandom.of(round.local(), X);
         BiFunction<Integer, Integer, NDList> drawn =
                 (i, j) -> KnownHistories.parts(histories[i].draw(clients[j], decay, random.get(i)), X);
-        List<List<Message>> received = round.messages().relativeTo(LAST_EXCHANGE).relay(drawn);
+        List<List<Message>> received =
+                round.messages().relativeTo(LAST_EXCHANGE).relay(drawn);
         for (int i = 0; i < clients.length; i++)
             for (Message message : received.get(i))
                 histories[i].receive(clients[message.sender()], KnownHistories.joined(message.parts()));

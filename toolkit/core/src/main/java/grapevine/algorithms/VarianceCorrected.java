@@ -14,8 +14,8 @@ import grapevine.core.Layout.Slice;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
-import grapevine.core.internal.FixedMessages;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import java.util.List;
 import java.util.Set;
 
@@ -67,7 +67,8 @@ public record VarianceCorrected(double learningRate) implements Algorithm<Varian
 
     @Override
     public List<MessageShape> messageShapes(Layout layout, int clients) {
-        return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.POSITIVE, layout.slices().size()));
+        return List.of(MessageShape.of(MessageKind.MODEL, layout.size())
+                .and(MessageKind.POSITIVE, layout.slices().size()));
     }
 
     @Override
@@ -80,7 +81,9 @@ public record VarianceCorrected(double learningRate) implements Algorithm<Varian
         NDArray X = state.models();
         List<Slice> slices = round.local().layout().slices();
         X = X.sub(round.gradients(X).mul(round.scheduled(learningRate)));
-        NDList mixed = round.messages().relativeTo(LAST_EXCHANGE).mix(
+        NDList mixed = round.messages()
+                .relativeTo(LAST_EXCHANGE)
+                .mix(
                         new NDList(X, variances(X, slices)),
                         new WeightedMean(),
                         MessageKind.MODEL,

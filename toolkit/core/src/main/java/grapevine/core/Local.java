@@ -20,7 +20,7 @@ public interface Local {
     /** The number of rounds done before this one, t = 0, 1, 2, ...; if a fork chose the algorithm, since that fork. */
     int t();
 
-    /** The virtual time when a pairwise exchange ends or a synchronous round begins. */
+    /** The virtual time when this round or pairwise exchange begins. */
     double time();
 
     /** H, the local steps of this round, if the algorithm {@linkplain Algorithm#stepsItself steps itself}; else 1. */
@@ -75,6 +75,8 @@ public interface Local {
      * <p>Unlike a {@code for} loop, it stops each row after its {@linkplain #clientSteps client's last step}. For large
      * models it takes the memory of one step: what a step computes may be freed when it ends, and its result when the
      * next one ends. To carry more from step to step, make an array before the loop and change it in place.
+     *
+     * <p>After every {@link #steps} steps, each client begins its own number of steps again, on new mini-batches.
      */
     default NDArray iterate(NDArray X, int steps, BiFunction<NDArray, Integer, NDArray> step) {
         NDArray Y = X;
@@ -148,7 +150,7 @@ public interface Local {
     /** The classes of such examples, counted from 0. */
     int[][] labels(int[][] samples);
 
-    /** F_i(x_i), shape (n, 1): each client's loss on its mini-batch of this step, for methods without gradients. */
+    /** F_i(x_i), shape (n, 1): each client's loss on its mini-batch of this step, also that of a client that sits out. */
     NDArray losses(NDArray X);
 
     /** The examples of the k-th mini-batch after that of this step, k >= 0, as model inputs, shape (n, batch, ...). */
@@ -195,7 +197,8 @@ public interface Local {
 
     /**
      * Independent draws from N(0, 1), with the shape and type of A, which has a row for each client; new ones in each
-     * call. A client's numbers depend only on the seed, the client and its number of steps so far.
+     * call. A client's numbers depend only on the seed, the client and its number of steps so far. With a server, an array
+     * with a single row gets the server's own numbers.
      */
     NDArray gaussian(NDArray A);
 
@@ -203,6 +206,7 @@ public interface Local {
      * The generator for the choices of a row's client in this step, such as whom to send to. It depends only on the seed,
      * the client and its number of steps so far.
      *
+     * @param row that of a client, or {@link Messages.Message#SERVER} for the server's own generator
      * @throws UnsupportedOperationException by default; the rounds of an experiment support it
      */
     default RandomGenerator random(int row) {

@@ -33,7 +33,8 @@ public final class MessageReference {
      * @param array a row for each client, or one for all
      */
     public static MessageReference of(NDArray array) {
-        Records.require(array != null, "relativeTo(array) needs an array, got null; MessageReference.ZERO stands for none");
+        Records.require(
+                array != null, "relativeTo(array) needs an array, got null; MessageReference.ZERO stands for none");
         return new MessageReference("of(array)", Optional.of(array));
     }
 

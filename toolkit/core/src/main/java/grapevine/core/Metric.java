@@ -8,8 +8,9 @@ import java.util.function.ToDoubleFunction;
 public interface Metric {
 
     /**
-     * The measured values by name: one number, or one per client. After a crash, values that are not one per client come
-     * from a second call, with the {@linkplain Snapshot#survivors() survivors} alone.
+     * The measured values by name: one number, or one per client. After a crash, it is called again with the
+     * {@linkplain Snapshot#survivors() survivors} alone. Values that then get shorter are per client; all others come
+     * from that call.
      */
     Map<String, double[]> measure(Snapshot snapshot);
 

@@ -136,7 +136,9 @@ public record DpFedAvg(double learningRate, double clip, double noiseMultiplier,
     public FedAvg.State step(FedAvg.State state, Round round) {
         Local local = round.local();
         NDArray X = state.models(), Y = local.descend(X, round.scheduled(learningRate), local.steps()); // (1)
-        NDList mean = round.messages().relativeTo(ZERO).mix(new NDList(Y.sub(X)), new NoisyClippedMean(clip, noiseMultiplier, 0)); // (2)
+        NDList mean = round.messages()
+                .relativeTo(ZERO)
+                .mix(new NDList(Y.sub(X)), new NoisyClippedMean(clip, noiseMultiplier, 0)); // (2)
         if (!round.messages().reachServer()) return state;
         OuterOptimizer.Update update = outer.step(mean.head().get("0:1"), state.memory());
         return new FedAvg.State(X.zerosLike().add(X.get("0:1").add(update.change())), update.memory()); // (3)

@@ -32,13 +32,10 @@ public record Attackers(int clients, Attack attack) {
         return byzantine().underlying();
     }
 
-
-
     /** These attackers in all rounds. */
     Attackers always() {
         return new Attackers(clients, attack.fromRound(0).untilRound(Integer.MAX_VALUE));
     }
-
 
     /** The attackers among n clients. */
     public BitSet among(int n, RandomStreams streams) {

@@ -26,14 +26,10 @@ public record Mixing(
         this(usual, new MetropolisWeights(), () -> null, null, new Availability());
     }
 
-
     /** Whether the rule takes a context, so that it is asked in every round. */
     public boolean byRound() {
         return schedule().byRound();
     }
-
-
-
 
     /**
      * W in one exchange, before messages are dropped.
@@ -43,14 +39,6 @@ public record Mixing(
     public MixingMatrix at(RandomStreams streams, int round, int exchange) {
         return schedule().at(streams, round, exchange);
     }
-
-
-
-
-
-
-
-
 
     /** The weights of two clients in a pairwise exchange, the first of them being client 0. */
     public MixingMatrix pair(int one, int other) {

@@ -47,16 +47,18 @@ final class PeerRehearsal implements RealPeer {
                 new Observation(Integer.MAX_VALUE, List.of(), null));
         if (plan.attackers() != null)
             quiet = Records.with(quiet, "attackers", plan.attackers().always());
-        BitSet attackers =
-                plan.attackers() == null ? new BitSet() : plan.attackers().among(plan.task().clients(), plan.streams());
+        BitSet attackers = plan.attackers() == null
+                ? new BitSet()
+                : plan.attackers().among(plan.task().clients(), plan.streams());
         long largest = 0;
         for (int client : IntStream.of(0, plan.task().clients() - 1, Math.max(0, attackers.nextSetBit(0)))
                 .distinct()
                 .toArray())
             try (Simulation<?> simulated = Simulation.forRounds(quiet, start)) {
-                
+
                 simulated.logMessages();
-                simulated.execution().transport = PeerTransport.IMITATION; // some algorithms magnify any difference in rounding
+                simulated.execution().transport =
+                        PeerTransport.IMITATION; // some algorithms magnify any difference in rounding
                 PeerRehearsal rehearsal = new PeerRehearsal(simulated, client);
                 try (PeerSimulation peer = PeerSimulation.of(quiet, start, rehearsal)) {
                     for (int t = 0; t < rounds; t++) rehearsal.round(peer, plan, attackers.get(client));

@@ -75,7 +75,17 @@ public record Plan(
     /** The plan as the simulation's machinery reads it. */
     RunPlan forRun() {
         return new RunPlan(
-                algorithm, mixing.schedule(), task, channel, timing, consensus, attackers == null ? null : attackers.byzantine(),
-                training.settings(), observation.draws() != null, streams, engine, EarlierChannelRules.of(channel));
+                algorithm,
+                mixing.schedule(),
+                task,
+                channel,
+                timing,
+                consensus,
+                attackers == null ? null : attackers.byzantine(),
+                training.settings(),
+                observation.draws() != null,
+                streams,
+                engine,
+                EarlierChannelRules.of(channel));
     }
 }

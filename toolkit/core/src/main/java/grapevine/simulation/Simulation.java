@@ -35,6 +35,7 @@ import grapevine.simulation.internal.rounds.Draws;
 import grapevine.simulation.internal.rounds.Execution;
 import grapevine.simulation.internal.rounds.Handover;
 import grapevine.simulation.internal.rounds.MemoryCheck;
+import grapevine.simulation.internal.rounds.MetricValues;
 import grapevine.simulation.internal.rounds.MissingOperations;
 import grapevine.simulation.internal.rounds.PairwiseRounds;
 import grapevine.simulation.internal.rounds.ProtocolRounds;
@@ -47,7 +48,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -68,7 +68,8 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     private static final Cleaner CLEANER = Cleaner.create();
     private static final int MOST_SILENT = 1000, LONGEST_PAUSE = 10_000; // rounds
 
-    private static final Execution.Legacy LEGACY = new Execution.Legacy(EarlierRunRules::new, LocalLayersTrial::requireApart);
+    private static final Execution.Legacy LEGACY =
+            new Execution.Legacy(EarlierRunRules::new, LocalLayersTrial::requireApart);
 
     private final Plan chosen;
     private final RunPlan plan;
@@ -78,7 +79,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     private final Draws draws;
     private final MemoryCheck memory;
     private final Set<String> checkedNames = new HashSet<>();
-    private final Set<String> notPerClient = new HashSet<>(); // values of the last measurement after a crash
+    private final MetricValues metricValues = new MetricValues();
     private final Map<String, Boolean> testing = new HashMap<>(); // whether a metric counts as testing
     private AppendOnlyList<Measurement> history = new AppendOnlyList<>();
     private Measurement latest;
@@ -380,7 +381,9 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
                 seconds,
                 execution.time(),
                 values,
-                crashed == null ? null : Survivors.locate(execution.honest(), crashed, values, notPerClient));
+                crashed == null
+                        ? null
+                        : Survivors.locate(execution.honest(), crashed, values, metricValues.notPerClient()));
     }
 
     /** Null if no honest client has crashed. A fork's availability holds only once it has done a round. */
@@ -415,34 +418,6 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         return measure(List.of(metric), false);
     }
 
-    /** Rejects a user's metric that returns no numbers. */
-    private static Map<String, double[]> numbers(Map<String, double[]> measured) {
-        if (measured == null
-                || measured.keySet().stream().anyMatch(Objects::isNull)
-                || measured.values().stream().anyMatch(Objects::isNull))
-            throw new IllegalArgumentException("metric(metric) needs a metric that gives numbers by name, got "
-                    + (measured == null ? null : measured.keySet() + " with null"));
-        return measured;
-    }
-
-    /**
-     * Every client keeps its own number; all other numbers are those of the survivors. Values are one per client if their
-     * number follows that of the rows in both snapshots. The shipped metrics have no other lists, and are measured once.
-     */
-    private Map<String, double[]> measure(Metric metric, Snapshot honest) {
-        Map<String, double[]> values = numbers(metric.measure(honest));
-        long all = honest.models().size(0), left = honest.survivors().models().size(0);
-        boolean shipped = metric.getClass().getProtectionDomain() == Metric.class.getProtectionDomain();
-        notPerClient.removeAll(values.keySet());
-        if (left == all || (shipped && values.values().stream().allMatch(numbers -> numbers.length == all))) return values;
-        Map<String, double[]> merged = new LinkedHashMap<>(numbers(metric.measure(honest.survivors())));
-        values.forEach((name, numbers) -> {
-            if (numbers.length == all && merged.containsKey(name) && merged.get(name).length == left) merged.put(name, numbers);
-            else notPerClient.add(name);
-        });
-        return merged;
-    }
-
     private Snapshot snapshot() {
         Snapshot honest = execution.snapshot(draws.all());
         CrashedClients crashed = crashed();
@@ -460,7 +435,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
                 metrics.forEach(metric -> metric.check(snapshot));
                 alone(() -> metrics.forEach(metric -> {
                     long start = System.nanoTime();
-                    Map<String, double[]> measured = measure(metric, snapshot);
+                    Map<String, double[]> measured = metricValues.measure(metric, snapshot);
                     values.putAll(measured);
                     if (timed) count((System.nanoTime() - start) * 1e-9, measured.keySet());
                 }));
@@ -677,7 +652,9 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      * @param algorithmStart the round at which a fork last started the algorithm anew, or 0
      */
     public void forked(IntFunction<NetworkSettings> networks, int algorithmStart) {
-        execution.earlier = round -> Optional.ofNullable(networks.apply(round)).map(NetworkSettings::forRun).orElse(null);
+        execution.earlier = round -> Optional.ofNullable(networks.apply(round))
+                .map(NetworkSettings::forRun)
+                .orElse(null);
         execution.algorithmStart = algorithmStart;
     }
 

@@ -94,15 +94,6 @@ public record Training(
                 .orElseThrow();
     }
 
-
-
-
-
-
-
-
-
-
     /** Whether clients keep some layers to themselves. */
     public boolean keepsLayersLocal() {
         return settings().keepsLayersLocal();
@@ -113,10 +104,6 @@ public record Training(
         return settings().weighting() != null;
     }
 
-
-
-
-
     /**
      * Rejects options that do not fit the other settings, or that the algorithm declines.
      *
@@ -125,8 +112,6 @@ public record Training(
     public void check(Algorithm<?> algorithm) {
         settings().check(algorithm);
     }
-
-
 
     /** Whether a round averages more than once. */
     public boolean gossipsOn() {

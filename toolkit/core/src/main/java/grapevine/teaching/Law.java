@@ -98,9 +98,11 @@ public enum Law {
     /** Whether the algorithm asks for the scheduled rate in its first rounds. */
     private static boolean schedules(Algorithm<?> algorithm) {
         Trial trial = Trial.of(algorithm);
-        try (Simulation<?> simulation = Simulation.of(trial.plan(new Bowls(trial.start(1), random(2), 1), new CosineDecay(10)))) {
+        try (Simulation<?> simulation =
+                Simulation.of(trial.plan(new Bowls(trial.start(1), random(2), 1), new CosineDecay(10)))) {
             try {
-                for (int t = 0; t < Trial.PROBED_ROUNDS && !simulation.usage().scheduled(); t++) simulation.run(1, done -> {});
+                for (int t = 0; t < Trial.PROBED_ROUNDS && !simulation.usage().scheduled(); t++)
+                    simulation.run(1, done -> {});
             } catch (RuntimeException failed) {
                 return true; // the law's own test then reports the failure
             }

@@ -256,8 +256,7 @@ class AsynchronousLawsTest {
         public GossipSgd.State step(GossipSgd.State state, Round round) {
             NDArray X =
                     round.mix(state.models().sub(round.gradients(state.models()).mul(0.1)));
-            boolean rehearsed = round.local().time() == 0;
-            if (!rehearsed && left[0]-- == 0) throw new CancellationException();
+            if (left[0]-- == 0) throw new CancellationException();
             return new GossipSgd.State(X);
         }
     }
@@ -270,9 +269,9 @@ class AsynchronousLawsTest {
         try (Simulation<?> loop = Simulation.of(plan)) {
             loop.run(30, t -> {});
             assertTrue(Thread.interrupted());
-            assertEquals(13, loop.round());
-            assertEquals(26, loop.latest().messages());
-            loop.run(17, t -> {});
+            assertTrue(loop.round() <= 13 && loop.round() > 13 - N / 2, "13 have begun, and some have not ended");
+            assertEquals(2 * loop.round(), loop.latest().messages());
+            loop.run(30 - loop.round(), t -> {});
             assertArrayEquals(whole, loop.models());
         }
     }

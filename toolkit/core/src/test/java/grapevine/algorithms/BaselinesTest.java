@@ -206,7 +206,7 @@ class BaselinesTest {
                         + " two",
                 () -> TREE.algorithm(new RelaySum())
                         .consensus(new WeightedMean())
-                        .run(0));
+                        .run(1));
         refused(
                 "FedAvg needs a server, got Topology.tree(7, 2); Experiment.federated(20, 5) has one",
                 () -> TREE.algorithm(new FedAvg()).run(1));

@@ -1,5 +1,7 @@
 package grapevine.algorithms;
 
+import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Round;
@@ -51,6 +53,7 @@ public record Skeleton(double learningRate, double momentum) implements Algorith
     public State step(State state, Round round) {
         NDArray X = state.models();
         NDArray M = state.momenta().mul(momentum).add(round.gradients(X)); // (1)
-        return new State(round.mix(X.sub(M.mul(round.scheduled(learningRate)))), M); // (2)
+        NDArray Y = X.sub(M.mul(round.scheduled(learningRate)));
+        return new State(round.messages().relativeTo(LAST_EXCHANGE).mix(Y), M); // (2)
     }
 }

@@ -1,6 +1,7 @@
 package grapevine.algorithms;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -21,6 +22,8 @@ import grapevine.schedules.ConstantRate;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.Training;
+import grapevine.simulation.internal.legacy.LocalLayersTrial;
+import grapevine.simulation.internal.rounds.Execution;
 import grapevine.teaching.Bowls;
 import grapevine.training.LocalLayers;
 import grapevine.training.Momentum;
@@ -79,6 +82,7 @@ class TrainingOptionLawsTest {
         Simulation<?> begun;
         try {
             begun = Simulation.of(SmallTasks.with(plan, Records.with(training, "trainWith", List.of(options))));
+            begun.run(1, t -> {});
         } catch (IllegalArgumentException refused) {
             assertEquals(1, options.length, refused.getMessage());
             String start = options[0].getClass().getSimpleName() + " needs an algorithm that ";
@@ -86,7 +90,7 @@ class TrainingOptionLawsTest {
             return Optional.empty();
         }
         try (Simulation<?> run = begun) {
-            run.run(2, t -> {});
+            run.run(1, t -> {});
             return Optional.of(run.models());
         }
     }
@@ -117,9 +121,30 @@ class TrainingOptionLawsTest {
     @MethodSource("refusing")
     void localLayersAreRefusedIfMessagesAreNotMixedModels(Algorithm<?> algorithm) {
         Plan plan = withLocalColumn(algorithm, SmallTasks.random(N, 1));
-        String message = assertThrows(IllegalArgumentException.class, () -> Simulation.of(plan))
+        String message = assertThrows(IllegalArgumentException.class, () -> Simulation.of(plan)
+                        .run(1, t -> {}))
                 .getMessage();
         assertTrue(message.startsWith("LocalLayers needs an algorithm that "), message);
+    }
+
+    /** Without those that read each message, or that need classes, which bowls do not have. */
+    static Stream<Algorithm<?>> accepting() {
+        return algorithms()
+                .filter(one -> !REFUSE_LOCAL_LAYERS
+                        .matcher(one.getClass().getSimpleName())
+                        .matches())
+                .filter(one -> !one.getClass()
+                        .getSimpleName()
+                        .matches("Spes.*|Bristle|FedGela|Kafal|Curriculum.*|.*ActiveLearning"));
+    }
+
+    /** Runs spare the shipped algorithms this trial. */
+    @ParameterizedTest
+    @MethodSource("accepting")
+    void localLayersOfOneClientReachNoOther(Algorithm<?> algorithm) {
+        try (Simulation<?> run = Simulation.of(withLocalColumn(algorithm, SmallTasks.random(N, 1)))) {
+            assertDoesNotThrow(() -> LocalLayersTrial.requireApart(Execution.of(run)));
+        }
     }
 
     /** Bowls have a gradient in each column that depends on that column alone. */

@@ -187,9 +187,9 @@ class NamedMessagesTest {
             return X.duplicate();
         }));
         Experiment sparse = e.channel(c -> c.compress(new TopK(0.5)));
-        assertEquals(List.of(), StandardError.warningsOf(() -> sparse.run(0)));
+        assertEquals(List.of(), StandardError.warningsOf(() -> sparse.run(2)));
         assertArrayEquals(x(2, 2), sparse.run(2).received(0, 1)[0]);
-        assertTrue(StandardError.warningsOf(() -> e.channel(c -> c.drop(0.1)).run(0))
+        assertTrue(StandardError.warningsOf(() -> e.channel(c -> c.drop(0.1)).run(1))
                 .toString()
                 .contains("keep the sum of its shares"));
     }

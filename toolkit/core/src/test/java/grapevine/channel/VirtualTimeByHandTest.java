@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.Experiment;
+import grapevine.algorithms.LocalOnly;
 import grapevine.core.Algorithm;
 import grapevine.core.Measurement;
 import grapevine.core.Round;
@@ -63,7 +64,8 @@ class VirtualTimeByHandTest {
             assertEquals(4, after(2, timed.algorithm(by(NONE, MIX))).time());
             assertEquals(4, after(2, timed.availability(a -> a.split(0, 1, 0))).time());
             assertEquals(4 + 1, after(2, timed.availability(a -> a.crash(1, 0))).time());
-            assertEquals(2, after(2, timed.algorithm(by(NONE))).time());
+            assertEquals(0, after(2, timed.algorithm(by(NONE))).time(), "it may send later");
+            assertEquals(2, after(2, timed.algorithm(new LocalOnly())).time());
         }
         assertEquals(2, after(2, PAIR).time());
     }

@@ -321,7 +321,7 @@ class DpSgdTest {
                 "pooled descent",
                 "own loss"
             })
-    void anyOtherLookAtTheDataIsRefusedBeforeTheStartOrWhenItHappens(String call) {
+    void anyOtherLookAtTheDataIsRefusedWhenItHappens(String call) {
         String needs = "DpSgd needs an algorithm that sees the data only through the gradients of mini-batches, got"
                 + " Peeking, which ";
         assertTrue(refusal(() -> RING.algorithm(new Peeking(call, 0))).startsWith(needs));

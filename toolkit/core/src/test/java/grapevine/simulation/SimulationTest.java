@@ -413,7 +413,10 @@ class SimulationTest {
 
     private static Batches batches(Task task, Schedule schedule) {
         return new Batches(
-                task, new Training(3, 1, schedule, Double.POSITIVE_INFINITY, false).settings(), new RandomStreams(1), null);
+                task,
+                new Training(3, 1, schedule, Double.POSITIVE_INFINITY, false).settings(),
+                new RandomStreams(1),
+                null);
     }
 
     private static Batch at(Batches batches, long step) {
@@ -474,7 +477,8 @@ class SimulationTest {
         MixingMatrix tree = MixingMatrix.metropolis(Topology.tree(5, 2));
         Plan plan = new Plan(new Summing(), tree, Agreement.from(1, 10, 100, 1000, 10000), TestEngines.ANY_NATIVE);
         Training twoSteps = new Training(1, 2, new ConstantRate(), Double.POSITIVE_INFINITY, false);
-        // The local step sums each client alone. 0: itself, 1, 2;  1: itself, 0, 3, 4;  2: itself, 0;  3 and 4: itself, 1
+        // The local step sums each client alone. 0: itself, 1, 2;  1: itself, 0, 3, 4;  2: itself, 0;  3 and 4: itself,
+        // 1
         try (Simulation<?> simulation = Simulation.of(Records.with(plan, "training", twoSteps))) {
             simulation.run(1, round -> {});
             assertArrayEquals(new double[][] {{111}, {11011}, {101}, {1010}, {10010}}, simulation.models());

@@ -107,7 +107,7 @@ class ClassWeightsTest {
     }
 
     @Test
-    void weightsThatDoNotFitAreRefusedBeforeTheFirstRound() {
+    void weightsThatDoNotFitAreRefusedByTheFirstRound() {
         refused(
                 "ClassWeights(name, weight) needs one of the classes no, yes, got Yes",
                 () -> PAIR.trainWith(new ClassWeights("Yes", 2)));

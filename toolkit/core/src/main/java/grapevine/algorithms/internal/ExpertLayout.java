@@ -98,7 +98,8 @@ public record ExpertLayout(int shared, int each, int first, int experts, int cli
     public NDArray exchange(NDArray X, NDArray sent, Messages messages, UnaryOperator<NDArray> merging) {
         int[] active = messages.active();
         NDArray stepped = trained(active).unpack(sent, X);
-        List<List<Message>> received = messages.relativeTo(MessageReference.LAST_EXCHANGE).received(new NDList(sent));
+        List<List<Message>> received =
+                messages.relativeTo(MessageReference.LAST_EXCHANGE).received(new NDList(sent));
         if (received.stream().allMatch(List::isEmpty)) return stepped;
         NDList rows = new NDList();
         for (int i = 0; i < active.length; i++) {

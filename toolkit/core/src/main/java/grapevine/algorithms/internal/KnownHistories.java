@@ -5,8 +5,8 @@ import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
 import grapevine.core.MessageKind;
-import grapevine.core.internal.MessageShape;
 import grapevine.core.internal.RowBuffers;
+import grapevine.core.internal.messages.MessageShape;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -77,7 +77,9 @@ public final class KnownHistories {
 
     /** The size of the {@link #parts} for a model of this width. The integers are as long as its numbers. */
     public static MessageShape shape(long width) {
-        return MessageShape.of(MessageKind.COUNTER, HEADER).and(MessageKind.MODEL, width).byRelay();
+        return MessageShape.of(MessageKind.COUNTER, HEADER)
+                .and(MessageKind.MODEL, width)
+                .byRelay();
     }
 
     /** The numbers of a message. One in a run that release 0.4.0 saved has a single part. */

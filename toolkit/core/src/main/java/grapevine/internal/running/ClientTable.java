@@ -12,10 +12,13 @@ import grapevine.graph.Topology;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.Simulation;
+import grapevine.simulation.internal.rounds.Execution;
+import grapevine.simulation.internal.rounds.MetricValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -82,7 +85,14 @@ public final class ClientTable {
             clients.table.addColumns(BooleanColumn.create("took part", loop.participated()));
         if (clients.measured.tested().length < clients.measured.honest().length)
             clients.table.setName("clients, of whom " + clients.measured.tested().length + " are tested");
-        latest.values().forEach(clients::addMetric);
+        Map<String, double[]> perClient = new LinkedHashMap<>(latest.values());
+        loop.measure(now -> {
+            perClient
+                    .keySet()
+                    .removeAll(MetricValues.notPerClient(setup.observation().metric(), Execution.of(loop)));
+            return Map.of();
+        });
+        perClient.forEach(clients::addMetric);
         clients.table.addColumns(
                 DoubleColumn.create(ColumnNames.DISTANCE, clients.measured.spread(clients.distances, clients.n)));
         return NumberFormats.brief(clients.table);

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * @param models a summary of its models, by which a repetition is recognised
  * @param earlierRelease whether it follows the rules of release 0.6.0 or before
  */
-public record Replay(Setup setup, Lineage lineage, int rounds, String data, List<Double> models, boolean earlierRelease) {
+public record Replay(
+        Setup setup, Lineage lineage, int rounds, String data, List<Double> models, boolean earlierRelease) {
 
     Replay(Setup setup, Lineage lineage, Simulation<?> loop, String data) {
         this(setup, lineage, loop.round(), data, summary(loop), Execution.of(loop).earlierRelease);
@@ -65,14 +66,21 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
         if (!data.equals(setup.learning().checksum()))
             throw new IllegalStateException(needs + "other data" + changed + remedy);
         try {
-            return repeat("repeating the run for its messages", setup, lineage, done, last, earlierRelease, (copy, progress) -> {
-                copy.logMessages();
-                use.accept(copy, () -> {
-                    advance(copy, copy.round() + 1, progress);
-                    if (copy.round() == rounds && !models.equals(summary(copy)))
-                        throw new IllegalStateException(needs + "other models" + changed + remedy);
-                });
-            });
+            return repeat(
+                    "repeating the run for its messages",
+                    setup,
+                    lineage,
+                    done,
+                    last,
+                    earlierRelease,
+                    (copy, progress) -> {
+                        copy.logMessages();
+                        use.accept(copy, () -> {
+                            advance(copy, copy.round() + 1, progress);
+                            if (copy.round() == rounds && !models.equals(summary(copy)))
+                                throw new IllegalStateException(needs + "other models" + changed + remedy);
+                        });
+                    });
         } catch (CancellationException interrupted) {
             throw new IllegalStateException(needs + "an interrupt; ask again", interrupted);
         }
@@ -92,7 +100,9 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
             Setup setup,
             Lineage lineage,
             int done,
-            int last, boolean earlierRelease, BiConsumer<Simulation<?>, IntConsumer> then) {
+            int last,
+            boolean earlierRelease,
+            BiConsumer<Simulation<?>, IntConsumer> then) {
         Live live = Live.start(title, last);
         int[] reached = {0};
         IntConsumer progress = round -> {

@@ -154,7 +154,8 @@ public final class Runner implements AutoCloseable {
         try {
             List<String> lost = run.loop.continueFrom(from);
             if (changed) run.loop.markFork(from);
-            if (Execution.of(run.loop).history().lacksReferences && !run.replay().restoreReferences(run.loop))
+            if (Execution.of(run.loop).history().lacksReferences
+                    && !run.replay().restoreReferences(run.loop))
                 notes.accept("The first updates are measured from the current models instead of the last messages,"
                         + " since the run gave other models when it was repeated for these.");
             run.checkpointer.branch();
@@ -176,7 +177,6 @@ public final class Runner implements AutoCloseable {
     public Map<String, String> code() {
         return code;
     }
-
 
     /** Prints the warnings about the options that are known now, and from now on those that rounds bring to light. */
     public void warnTo(WarningLog log) {

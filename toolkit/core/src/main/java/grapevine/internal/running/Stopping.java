@@ -107,7 +107,12 @@ public final class Stopping implements AutoCloseable {
         if (best.round() == loop.round()) return loop;
         if (copy != null && copy.round() == best.round()) return copy;
         close();
-        copy = Replay.upTo("repeating the run up to its best round", setup, lineage, best.round(), Execution.of(loop).earlierRelease);
+        copy = Replay.upTo(
+                "repeating the run up to its best round",
+                setup,
+                lineage,
+                best.round(),
+                Execution.of(loop).earlierRelease);
         if (copy.latest().mean(rule.metric()) == best.mean(rule.metric())) return copy;
         close();
         throw new IllegalStateException("best() needs to repeat the run up to round " + best.round()

@@ -18,7 +18,8 @@ record CompressionWarnings(Setup setup, ObservedRun run) {
         Compression compression = setup.channel().compress();
         if (compression == null) return List.of();
         if (run.usage().none(Sent::compressed))
-            return List.of(call() + " has had no effect, since " + algorithm() + " has sent only integers or counters.");
+            return List.of(
+                    call() + " has had no effect, since " + algorithm() + " has sent only integers or counters.");
         return Stream.of(unusedStep(compression), innerStep(compression), growingError(compression))
                 .flatMap(Optional::stream)
                 .toList();
@@ -33,9 +34,8 @@ record CompressionWarnings(Setup setup, ObservedRun run) {
     }
 
     private Optional<String> unusedStep(Compression compression) {
-        if (compression.step() == 1
-                || setup.channel().legacy()
-                || !run.usage().none(Sent::stepped)) return Optional.empty();
+        if (compression.step() == 1 || setup.channel().legacy() || !run.usage().none(Sent::stepped))
+            return Optional.empty();
         return chosenStep(
                 compression,
                 setup.served()

@@ -230,9 +230,7 @@ record ConditionCalls(Setup setup, ObservedRun run) {
 
     private double squaredError() {
         Compression compression = setup.channel().compress();
-        return compression == null
-                ? 0
-                : compression.squaredError(run.weights());
+        return compression == null ? 0 : compression.squaredError(run.weights());
     }
 
     private boolean compressesFirstCopy() {

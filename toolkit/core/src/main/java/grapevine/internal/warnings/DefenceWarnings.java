@@ -18,7 +18,7 @@ record DefenceWarnings(Setup setup, ObservedRun run) {
     private static final int ROUNDS = 100; // whose neighbours or participants are drawn in advance
 
     List<String> warnings() {
-        return Stream.of( asymmetric(), tooFewRows(), tooManyAttackers())
+        return Stream.of(asymmetric(), tooFewRows(), tooManyAttackers())
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -109,12 +109,10 @@ record DefenceWarnings(Setup setup, ObservedRun run) {
     }
 
     private Optional<String> asymmetric() {
-        if (!setup.served()
-                || setup.consensus() == null
-                || !OperatorSymmetry.isBroken(setup, run.weights())) return Optional.empty();
+        if (!setup.served() || setup.consensus() == null || !OperatorSymmetry.isBroken(setup, run.weights()))
+            return Optional.empty();
         return Optional.of(Text.name(setup.consensus().getClass())
                 + " treats its first row differently, which at a server is the first participant's; to centre on the"
                 + " server's model, let promises() return Set.of(Promise.MERGES_MODELS).");
     }
-
 }

@@ -50,7 +50,8 @@ final class IgnoredOptions {
         network = !calls.isEmpty() && (setup.centralized() || !usage().sends());
         // a baseline that neither sends nor promises agreement is chosen to ignore the network
         if (network && (setup.centralized() || setup.algorithm().promises().contains(Promise.AGREEMENT)))
-            warnings.add(OptionWarnings.listed(calls) + (calls.size() == 1 ? " has" : " have")
+            warnings.add(OptionWarnings.listed(calls)
+                    + (calls.size() == 1 ? " has" : " have")
                     + (setup.centralized()
                             ? " no effect, since centralized() trains one model without a network."
                             : " had no effect, since " + algorithm + " has sent no messages."));
@@ -172,9 +173,11 @@ final class IgnoredOptions {
         if (!schedule.equals(new Training().schedule())
                 && (idle || (usage().complete() && !usage().scheduled()))
                 && IntStream.range(0, SCHEDULE_ROUNDS).anyMatch(t -> schedule.factor(t) != 1))
-            warnings.add("schedule(" + Text.of(schedule) + ")" + (idle
-                    ? " has no effect, since the clients only average."
-                    : " has had no effect, since " + algorithm + " has not called round.scheduled(learningRate)."));
+            warnings.add("schedule(" + Text.of(schedule) + ")"
+                    + (idle
+                            ? " has no effect, since the clients only average."
+                            : " has had no effect, since " + algorithm
+                                    + " has not called round.scheduled(learningRate)."));
         if (idle && training.localSteps() > 1 && setup.timing().compute() == null)
             ignored("localSteps(" + training.localSteps() + ")", "the clients only average");
         if (task == null) return;

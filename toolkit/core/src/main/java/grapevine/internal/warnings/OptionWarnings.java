@@ -4,7 +4,7 @@ import grapevine.channel.Availability;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.internal.Intervals;
 import grapevine.core.Records;
-import grapevine.core.internal.SendsNothing;
+import grapevine.core.internal.messages.SendsNothing;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
@@ -43,9 +43,9 @@ public final class OptionWarnings {
     /** Notes and the attack's target wait for the end of a call, since the first rounds may mislead. */
     public static Findings find(Setup setup, ObservedRun run) {
         if (!run.usage().complete()) return new Findings(of(setup, run), List.of(), Optional.empty());
-        return new Findings(of(setup, run), new ReferenceNotes(setup, run.usage()).notes(), AttackTarget.of(setup, run));
+        return new Findings(
+                of(setup, run), new ReferenceNotes(setup, run.usage()).notes(), AttackTarget.of(setup, run));
     }
-
 
     /** Recorded times often count from 1970. */
     private static Optional<String> lateStart(Setup setup) {
@@ -68,10 +68,14 @@ public final class OptionWarnings {
     public static Findings find(Setup setup, AlgorithmUsage usage) {
         Simulation<?>[] loop = {null};
         try {
-            return find(setup, new ObservedRun(() -> {
-                if (loop[0] == null) loop[0] = Lineage.NONE.start(setup, null, false);
-                return loop[0];
-            }, usage));
+            return find(
+                    setup,
+                    new ObservedRun(
+                            () -> {
+                                if (loop[0] == null) loop[0] = Lineage.NONE.start(setup, null, false);
+                                return loop[0];
+                            },
+                            usage));
         } catch (RuntimeException refused) {
             return new Findings(List.of(), List.of(), Optional.empty()); // the run itself reports why it cannot start
         } finally {
@@ -126,7 +130,4 @@ public final class OptionWarnings {
         int last = calls.size() - 1;
         return (last == 0 ? "" : String.join(", ", calls.subList(0, last)) + " and ") + calls.get(last);
     }
-
-
-
 }

@@ -27,7 +27,8 @@ record ReferenceNotes(Setup setup, AlgorithmUsage usage) {
         return usage.guesses().stream()
                 .filter(guess -> guess.varies() == varying)
                 .map(guess -> Text.name(setup.algorithm().getClass()) + " does not say what " + guess.part()
-                        + " is relative to, which matters for " + OptionWarnings.listed(options) + ". By its numbers, it was "
+                        + " is relative to, which matters for " + OptionWarnings.listed(options)
+                        + ". By its numbers, it was "
                         + assumed(guess))
                 .toList();
     }
@@ -47,8 +48,11 @@ record ReferenceNotes(Setup setup, AlgorithmUsage usage) {
         Channel channel = setup.channel();
         if (setup.served() && channel.compress() != null && !channel.legacy() && !channel.legacyUploads())
             options.add("compressed uploads");
-        if (setup.attack() != null && setup.attack().attack() instanceof OnUpdates) options.add("the attack on updates");
-        if (setup.served() && setup.consensus() != null && !setup.consensus().promises().contains(Promise.OWN_LIKE_OTHERS))
+        if (setup.attack() != null && setup.attack().attack() instanceof OnUpdates)
+            options.add("the attack on updates");
+        if (setup.served()
+                && setup.consensus() != null
+                && !setup.consensus().promises().contains(Promise.OWN_LIKE_OTHERS))
             options.add("the centre of the defence");
         return options;
     }

@@ -1,2 +1,2 @@
-/** Finds, before the first round, the settings that will not do what their user expects. */
+/** Finds the settings that will not do what their user expects. */
 package grapevine.internal.warnings;

@@ -21,8 +21,15 @@ import java.util.function.Predicate;
  */
 @Persistent("saved sweeps and claims, and the answers of jobs")
 public record AlgorithmUsage(
-        List<Sent> messages, boolean complete, boolean silent, boolean scheduled, boolean weighted, boolean everyRound,
-        int perRound, boolean sendsModels, List<Guessed> guesses) {
+        List<Sent> messages,
+        boolean complete,
+        boolean silent,
+        boolean scheduled,
+        boolean weighted,
+        boolean everyRound,
+        int perRound,
+        boolean sendsModels,
+        List<Guessed> guesses) {
 
     /**
      * One message.
@@ -35,7 +42,12 @@ public record AlgorithmUsage(
      * @param countsDuplicates whether it is added twice if it arrives twice
      */
     public record Sent(
-            List<MessageKind> kinds, boolean mixed, boolean sameAge, boolean coupled, boolean compressed, boolean stepped,
+            List<MessageKind> kinds,
+            boolean mixed,
+            boolean sameAge,
+            boolean coupled,
+            boolean compressed,
+            boolean stepped,
             boolean countsDuplicates) {
 
         public boolean shares() {

@@ -102,8 +102,7 @@ public final class Rows {
 
     /** One row of each part, as views. */
     public static NDList windows(NDList parts, int row, NDManager owner) {
-        return new NDList(
-                parts.stream().map(part -> window(part, row, owner)).toList());
+        return new NDList(parts.stream().map(part -> window(part, row, owner)).toList());
     }
 
     public static NDList sum(NDList one, NDList other) {

@@ -26,18 +26,56 @@ import java.util.stream.IntStream;
 /** Draws an algorithm and options with the calls of release 0.6.0. Many combinations are rightly refused. */
 final class GeneratedExperiment {
     private static final List<Algorithm<?>> ON_GRAPHS = List.of(
-            new AdomPlus(), new Bristle(), new Cbo(), new D2(), new DFedSam(), new DFedSam(0.1, 0.01, 2), new Dadao(),
-            new Dimat(), new EuclideanAdam(), new EuclideanAdam().secondMomentConsensus(true), new Extra(),
-            new FedProx(), new FedZo(), new FoolsGold(), new Fzoos(), new GossipLangevin(), new GossipSgd(),
+            new AdomPlus(),
+            new Bristle(),
+            new Cbo(),
+            new D2(),
+            new DFedSam(),
+            new DFedSam(0.1, 0.01, 2),
+            new Dadao(),
+            new Dimat(),
+            new EuclideanAdam(),
+            new EuclideanAdam().secondMomentConsensus(true),
+            new Extra(),
+            new FedProx(),
+            new FedZo(),
+            new FoolsGold(),
+            new Fzoos(),
+            new GossipLangevin(),
+            new GossipSgd(),
             new GossipSgd().order(GossipSgd.Order.COMBINE_THEN_ADAPT),
-            new GossipSgd().order(GossipSgd.Order.SIMULTANEOUS), new GradientTracking(), new JustOneByte(),
-            new Kafal(), new KlAdam(), new KlAdam().momentumConsensus(true),
-            new KlAdam().meanOnly().momentumConsensus(true), new KlAdamLiteral(), new LocalOnly(), new Monna(),
-            new NonlinearGossip(), new Ocfl(), new ParallelSgd(), new PushSum(), new QuasiGlobalMomentum(),
-            new RelaySum(), new Spes(), new SybilWall(), new VarianceCorrected());
+            new GossipSgd().order(GossipSgd.Order.SIMULTANEOUS),
+            new GradientTracking(),
+            new JustOneByte(),
+            new Kafal(),
+            new KlAdam(),
+            new KlAdam().momentumConsensus(true),
+            new KlAdam().meanOnly().momentumConsensus(true),
+            new KlAdamLiteral(),
+            new LocalOnly(),
+            new Monna(),
+            new NonlinearGossip(),
+            new Ocfl(),
+            new ParallelSgd(),
+            new PushSum(),
+            new QuasiGlobalMomentum(),
+            new RelaySum(),
+            new Spes(),
+            new SybilWall(),
+            new VarianceCorrected());
     private static final List<Algorithm<?>> WITH_SERVERS = List.of(
-            new CurriculumFedAvg(), new DiLoCo(), new FedAmd(), new FedAu(), new FedAvg(), new FedFix(), new FedGela(),
-            new FedNova(), new FedSpeed(), new FederatedActiveLearning(), new FineTunedFedAvg(), new Scaffold(),
+            new CurriculumFedAvg(),
+            new DiLoCo(),
+            new FedAmd(),
+            new FedAu(),
+            new FedAvg(),
+            new FedFix(),
+            new FedGela(),
+            new FedNova(),
+            new FedSpeed(),
+            new FederatedActiveLearning(),
+            new FineTunedFedAvg(),
+            new Scaffold(),
             new DpFedAvg(0.1, 1, 0.5));
 
     private final SplittableRandom random;
@@ -78,7 +116,8 @@ final class GeneratedExperiment {
     private Experiment network() {
         if (served) return Experiment.federated(n, random.nextBoolean() ? n : random.nextInt(2, n));
         if (algorithm instanceof RelaySum) return Experiment.on(Topology.tree(n, 2));
-        Experiment made = Experiment.on(one(Topology.ring(n), Topology.complete(n), Topology.complete(n), Topology.star(n)));
+        Experiment made =
+                Experiment.on(one(Topology.ring(n), Topology.complete(n), Topology.complete(n), Topology.star(n)));
         if (pairs) return made.asynchronous();
         return has(8, "random edges") ? made.graphs(new RandomEdges(0.6)) : made;
     }
@@ -89,7 +128,11 @@ final class GeneratedExperiment {
                         .contains(algorithm.getClass());
         boolean data = !(algorithm instanceof Fzoos) && (needsData || has(3, "data"));
         experiment = data
-                ? experiment.data(new Digits(25 * n, 10, 0)).model("mlp(10)").batch(8).dirichlet(5)
+                ? experiment
+                        .data(new Digits(25 * n, 10, 0))
+                        .model("mlp(10)")
+                        .batch(8)
+                        .dirichlet(5)
                 : experiment.task(Quadratic.of(rows(0.5, 1.5), rows(-1, 3))).engine(one("Java", "Java", "PyTorch"));
         if (has(3, "local steps")) experiment = experiment.localSteps(random.nextInt(2, 4));
         else if (data && has(3, "epochs")) experiment = experiment.trainWith(new LocalEpochs(1));
@@ -109,7 +152,8 @@ final class GeneratedExperiment {
     private void channel() {
         Channel channel = new Channel();
         if (has(4, "drop")) channel = channel.drop(0.2);
-        if (!served && !pairs && has(4, "late")) channel = random.nextInt(3) == 0 ? channel.delay(1) : channel.staleness(2);
+        if (!served && !pairs && has(4, "late"))
+            channel = random.nextInt(3) == 0 ? channel.delay(1) : channel.staleness(2);
         if (!served && has(6, "reorder")) channel = channel.reorder(0.3);
         if (!served && has(10, "duplicate")) channel = channel.duplicate(0.3);
         if (!served && has(12, "damage")) channel = channel.flipBits(0.05).checksums(random.nextBoolean());
@@ -118,7 +162,8 @@ final class GeneratedExperiment {
                     new Quantized(6), new TopK(0.4), new Qsgd(16), new Choco(new RandomK(0.5), 0.5)));
         if (channel.staleness() == 0 && has(12, "legacy")) channel = channel.legacy(true);
         else if (served && has(12, "legacy")) channel = channel.legacyUploads(true);
-        if (has(pairs ? 3 : 6, "timed")) channel = has(3, "bandwidths") ? channel.bandwidth(matrix()) : channel.bandwidth(5e3);
+        if (has(pairs ? 3 : 6, "timed"))
+            channel = has(3, "bandwidths") ? channel.bandwidth(matrix()) : channel.bandwidth(5e3);
         experiment = experiment.channel(channel);
         if (has(5, "churn")) experiment = experiment.availability(a -> a.churn(0.2));
         else if (has(10, "crash")) experiment = experiment.availability(a -> a.crash(3, 1));

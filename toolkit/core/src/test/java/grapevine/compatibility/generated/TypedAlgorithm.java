@@ -69,7 +69,8 @@ public record TypedAlgorithm(Form form, boolean separable) implements Algorithm<
             }
             case NORMALISED -> {
                 NDArray G = round.gradients(X);
-                yield round.mix(X.sub(G.div(G.square().sum(new int[] {1}, true).sqrt()).mul(eta)));
+                yield round.mix(
+                        X.sub(G.div(G.square().sum(new int[] {1}, true).sqrt()).mul(eta)));
             }
             case PERIODIC -> {
                 NDArray Y = local.descend(X, eta);
@@ -77,7 +78,9 @@ public record TypedAlgorithm(Form form, boolean separable) implements Algorithm<
             }
             case INBOX -> inbox(local.descend(X, eta), round);
             case UPLOADS -> uploads(X, local.descend(X, eta, local.steps()), round);
-            case LOSSES -> round.mix(local.descend(X, eta / (1 + local.losses(X).mean().toArray()[0].doubleValue())));
+            case LOSSES ->
+                round.mix(local.descend(
+                        X, eta / (1 + local.losses(X).mean().toArray()[0].doubleValue())));
         };
     }
 

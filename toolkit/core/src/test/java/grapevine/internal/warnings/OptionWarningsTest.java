@@ -54,7 +54,7 @@ class OptionWarningsTest {
             "GradientTracking is meant to reach the exact optimum, but that is not guaranteed with drop(0.1).";
 
     private static List<String> said(Experiment experiment) {
-        return warningsOf(() -> experiment.run(0).close());
+        return warningsOf(() -> experiment.run(3).close());
     }
 
     private static void warns(String warning, Experiment experiment) {
@@ -84,14 +84,14 @@ class OptionWarningsTest {
     @Test
     void anOptionWithoutEffectSaysSo() {
         warns(
-                "schedule(new CosineDecay(9)) has no effect, since AdomPlus does not call round.scheduled(learningRate).",
+                "schedule(new CosineDecay(9)) has had no effect, since AdomPlus has not called round.scheduled(learningRate).",
                 RING.algorithm(new AdomPlus()).schedule(new CosineDecay(9)));
         warns(
                 "mixing(weights) has no effect, since Monna does not use the mixing weights.",
                 RING.algorithm(new Monna()).mixing(new UniformWeights()));
         warns("differentStarts() has no effect, since Quadratic does not start at random.", RING.differentStarts());
         warns(
-                "drop(0.1) has no effect, since OptionWarningsTest.ForgetsToMix sends no messages.",
+                "drop(0.1) has had no effect, since OptionWarningsTest.ForgetsToMix has sent no messages.",
                 LOSSY.algorithm(new ForgetsToMix()));
         warns(
                 "The gamma of new TopK(0.5, 0.2) has no effect, since Choco uses its own.",
@@ -152,12 +152,14 @@ class OptionWarningsTest {
                 "MessageKindsTest.Updates is meant to keep the clients' models equal, but that is not guaranteed with localSteps(2).",
                 server.algorithm(new MessageKindsTest.Updates(MessageKind.SHARES))
                         .localSteps(2));
-        warns(
-                "CentredClipping centres on the server's model, but MessageKindsTest.Updates seems to send updates;"
-                        + " messages().mix(A, MessageKind.SHARES) centres those on 0.",
-                server.data(new Showers(40, 20, 0))
+        assertEquals(
+                List.of(
+                        "MessageKindsTest.Updates does not say what message 1 is relative to, which matters for the centre of"
+                                + " the defence. By its numbers, it was taken as it is, like an update;"
+                                + " messages().relativeTo(MessageReference.ZERO) declares that."),
+                said(server.data(new Showers(40, 20, 0))
                         .algorithm(new MessageKindsTest.Updates(MessageKind.MODEL))
-                        .consensus(new CentredClipping()));
+                        .consensus(new CentredClipping())));
     }
 
     @Test

@@ -68,7 +68,11 @@ class PreconditionWarningsTest {
     }
 
     private static String said(Experiment experiment) {
-        return String.join("\n", warningsOf(() -> experiment.run(0).close()));
+        return said(experiment, 2);
+    }
+
+    private static String said(Experiment experiment, int rounds) {
+        return String.join("\n", warningsOf(() -> experiment.run(rounds).close()));
     }
 
     private static void says(String part, Experiment experiment) {
@@ -120,16 +124,17 @@ class PreconditionWarningsTest {
                         2)
                 .forEach((defence, most) -> {
                     for (Experiment network : List.of(COMPLETE, SERVER)) {
-                        assertEquals("", said(network.consensus(defence).attack(most, new Huge())));
-                        says("withstands " + most, network.consensus(defence).attack(most + 1, new Huge()));
+                        assertEquals("", said(network.consensus(defence).attack(most, new Huge()), 0));
+                        String said = said(network.consensus(defence).attack(most + 1, new Huge()), 0);
+                        assertTrue(said.contains("withstands " + most), said);
                     }
                 });
         says("Monna withstands 2 attackers", COMPLETE.algorithm(new Monna(2)).attack(3, new Huge()));
         assertEquals(
                 "warning: consensus(new TrimmedMean(2)) withstands 2 attackers among 8 clients, but the server has 3 among its 8.",
-                said(SERVER.consensus(new TrimmedMean(2)).attack(3, new Huge())));
+                said(SERVER.consensus(new TrimmedMean(2)).attack(3, new Huge()), 0));
         assertEquals(
-                "", said(SERVER.consensus(new Bucketing(2, new WeightedMean())).attack(7, new Huge())));
+                "", said(SERVER.consensus(new Bucketing(2, new WeightedMean())).attack(7, new Huge()), 0));
     }
 
     @Test

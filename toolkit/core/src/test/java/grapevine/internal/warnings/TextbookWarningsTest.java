@@ -132,13 +132,13 @@ class TextbookWarningsTest {
     @ParameterizedTest
     @MethodSource("sound")
     void aSoundExperimentSaysNothing(Experiment experiment) {
-        assertEquals(List.of(), warningsOf(() -> experiment.run(0).close()));
+        assertEquals(List.of(), warningsOf(() -> experiment.run(2).close()));
     }
 
     @ParameterizedTest
     @MethodSource("flawed")
     void aFlawedExperimentWarnsOnce(String flaw, Experiment experiment) {
-        List<String> said = warningsOf(() -> experiment.run(0).close());
+        List<String> said = warningsOf(() -> experiment.run(2).close());
         assertTrue(said.size() == 1 && said.get(0).contains(flaw), said.toString());
     }
 }

@@ -21,6 +21,9 @@ interface Network {
 
     double[][] gradients(double[][] X);
 
+    /** The memory of the clients, to which the next call may be relative. */
+    void remember(double[][] M);
+
     double[][] mix(Call call, double[][] A);
 
     /** What arrives, by receiver and then by sender. */

@@ -30,6 +30,8 @@ final class PlainNetwork implements Network {
     private final Map<Link, double[]> copies = new HashMap<>();
     private final Map<String, List<Integer>> broadcasts = new HashMap<>(); // the rounds in which each name was sent
     private final List<Decisions> rounds = new ArrayList<>();
+    private final Map<Link, double[]> residuals = new HashMap<>(); // of error feedback
+    private double[][] memory;
     private Decisions now;
     private int t = -1;
     final List<List<Transfer>> calls = new ArrayList<>(); // of this round
@@ -68,8 +70,65 @@ final class PlainNetwork implements Network {
     public double[][] gradients(double[][] X) {
         gradients++;
         double[][] G = new double[X.length][Script.WIDTH];
-        for (int i : now.present()) Arrays.setAll(G[i], k -> X[i][k] - Scenario.centre(i, k));
+        for (int i : computing()) Arrays.setAll(G[i], k -> X[i][k] - Scenario.centre(i, k));
         return G;
+    }
+
+    /** On a graph, absent clients go through a synchronous round too, and then forget it. */
+    private List<Integer> computing() {
+        return s.served() || s.asynchronous()
+                ? now.present()
+                : IntStream.range(0, s.clients()).boxed().toList();
+    }
+
+    @Override
+    public void remember(double[][] M) {
+        memory = PlainSimulator.copy(M);
+    }
+
+    private double reference(Call call, int sender, int k) {
+        return call.is(Trait.RELATIVE) ? memory[sender][k] : 0;
+    }
+
+    /** A copy that its neighbours have stays as it is while a client has no link. */
+    private Encoded encodeFor(Link copy, Payload payload) {
+        double[] known = copies.get(copy);
+        Encoded encoded = encode(copy, payload, known);
+        boolean linked = !neighbors(copy.from, true).isEmpty()
+                || !neighbors(copy.from, false).isEmpty();
+        if (linked || known == null) copies.put(copy, encoded.payload.numbers());
+        return encoded;
+    }
+
+    /** The server gets x + Q(y - x + e). Top-k keeps what it leaves out as e, unless the upload is dropped. */
+    private Encoded upload(Call call, int client, Payload payload) {
+        Link link = new Link(call.name(), client, SERVER);
+        double[] y = payload.numbers(), u = new double[y.length], none = new double[y.length];
+        boolean feedsBack = s.topK() > 0 && y.length > 0 && !now.dropped().contains(List.of(client, SERVER));
+        double[] kept = residuals.getOrDefault(link, none), e = feedsBack && kept.length == y.length ? kept : none;
+        Arrays.setAll(u, k -> y[k] - reference(call, client, k) + e[k]);
+        Encoded q = encode(link, new Payload(u, payload.tags()), none);
+        double[] sent = q.payload.numbers();
+        if (feedsBack)
+            residuals.put(
+                    link,
+                    IntStream.range(0, y.length)
+                            .mapToDouble(k -> u[k] - sent[k])
+                            .toArray());
+        Arrays.setAll(sent, k -> sent[k] + reference(call, client, k));
+        return q;
+    }
+
+    /** A relayed message has its copy by position: one for each possible link, or in pairs one for all partners. */
+    private List<Arrival> relay(Call call, BiFunction<Integer, Integer, Payload> message) {
+        for (int from : computing())
+            for (int to : computing()) {
+                Payload payload = s.linked(from, to) ? message.apply(from, to) : null;
+                if (payload == null) continue;
+                Encoded encoded = encodeFor(new Link(call.name(), from, s.asynchronous() ? from : to), payload);
+                if (open(t, from, to)) post(call, from, to, encoded);
+            }
+        return deliver(call);
     }
 
     @Override
@@ -102,11 +161,8 @@ final class PlainNetwork implements Network {
     private List<Arrival> broadcast(Call call, double[][] outgoing) {
         if (local) return List.of();
         calls.add(new ArrayList<>());
-        for (int i : now.present()) {
-            Link toAll = new Link(call.name(), i, i);
-            double[] known = copies.get(toAll);
-            Encoded encoded = encode(toAll, new Payload(outgoing[i], new int[0]));
-            if (neighbors(i, true).isEmpty() && neighbors(i, false).isEmpty()) copies.put(toAll, known);
+        for (int i : computing()) {
+            Encoded encoded = encodeFor(new Link(call.name(), i, i), new Payload(outgoing[i], new int[0]));
             outgoing[i] = encoded.payload.numbers();
             for (int j : neighbors(i, true)) post(call, i, j, encoded);
         }
@@ -116,7 +172,7 @@ final class PlainNetwork implements Network {
         int newest = sent.stream().filter(r -> r <= t - s.staleness()).reduce(-1, Math::max);
         int before = sent.stream().filter(r -> r < newest).reduce(-1, Math::max);
         List<Arrival> arrivals = new ArrayList<>();
-        for (int to : now.present())
+        for (int to : computing())
             for (int from : s.senders().get(to))
                 queue(call, from, to).stream()
                         .filter(m -> m.sent == (m.overtaken ? before : newest) && open(newest, from, to))
@@ -130,13 +186,22 @@ final class PlainNetwork implements Network {
             Call call, IntFunction<List<Integer>> choice, BiFunction<Integer, Integer, Payload> message) {
         if (local) return List.of();
         calls.add(new ArrayList<>());
+        if (call.way() == Way.RELAY) return relay(call, message);
         boolean inward = call.way() == Way.PULL || call.way() == Way.FROM_SERVER;
         boolean chosen = call.way() == Way.PULL || call.way() == Way.CHOSEN;
         for (int i : now.present())
             for (int j : s.served() ? List.of(SERVER) : chosen ? choice.apply(i) : neighbors(i, true)) {
                 int from = inward ? j : i, to = inward ? i : j;
                 Payload payload = message.apply(from, to);
-                if (payload != null) post(call, from, to, encode(new Link(call.name(), from, to), payload));
+                if (payload == null) continue;
+                Link link = new Link(call.name(), from, to);
+                post(
+                        call,
+                        from,
+                        to,
+                        to == SERVER
+                                ? upload(call, from, payload)
+                                : from == SERVER ? encode(link, payload, null) : encodeFor(link, payload));
             }
         List<Arrival> all = deliver(call);
         if (call.way() != Way.TO_SERVER) return all;
@@ -145,8 +210,8 @@ final class PlainNetwork implements Network {
                 .toList();
     }
 
-    private Encoded encode(Link link, Payload payload) {
-        double[] a = payload.numbers(), sent = a.clone(), known = copies.put(link, sent);
+    private Encoded encode(Link link, Payload payload, double[] known) {
+        double[] a = payload.numbers(), sent = a.clone();
         int bytes = 8 * a.length;
         if (link.from != SERVER && a.length > 0 && s.bits() > 0) {
             var range = Arrays.stream(a).summaryStatistics();
@@ -168,9 +233,11 @@ final class PlainNetwork implements Network {
     private void post(Call call, int from, int to, Encoded encoded) {
         calls.get(calls.size() - 1).add(new Transfer(from, to, encoded.bytes));
         if (now.dropped().contains(List.of(from, to))) return;
-        double factor = now.attackers().contains(from) ? -Scenario.FLIP : 1;
-        double[] numbers =
-                Arrays.stream(encoded.payload.numbers()).map(x -> factor * x).toArray();
+        double[] numbers = encoded.payload.numbers().clone();
+        for (int k = 0; k < numbers.length && now.attackers().contains(from); k++) {
+            double x = s.onUpdates() ? reference(call, from, k) : 0;
+            numbers[k] = x - Scenario.FLIP * (numbers[k] - x);
+        }
         Arrival arrival = new Arrival(from, to, new Payload(numbers, encoded.payload.tags()), weight(from, to));
         boolean overtaken = now.overtaken().contains(List.of(from, to));
         queue(call, from, to).add(new Queued(t, t + s.staleness() + (overtaken ? 1 : 0), overtaken, arrival));
@@ -184,7 +251,7 @@ final class PlainNetwork implements Network {
                 if ((shares && !there)
                         || (s.asynchronous() && !(there && now.present().contains(from)))) continue;
                 List<Arrival> due = queue(call, from, to).stream()
-                        .filter(m -> m.due <= t && there)
+                        .filter(m -> m.due <= t)
                         .filter(m -> shares
                                 || !m.overtaken
                                 || s.asynchronous()

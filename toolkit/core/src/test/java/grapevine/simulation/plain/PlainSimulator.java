@@ -75,6 +75,11 @@ final class PlainSimulator {
         return outcomes;
     }
 
+    /** The steps of all rounds and exchanges that have begun. */
+    int steps() {
+        return events.size() * s.localSteps();
+    }
+
     /** Nothing else reaches two busy clients, so their exchange is computed when it begins. */
     private void exchanges(int rounds) {
         double[] busyUntil = new double[s.clients()];

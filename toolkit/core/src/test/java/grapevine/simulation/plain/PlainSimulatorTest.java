@@ -3,6 +3,7 @@ package grapevine.simulation.plain;
 import static grapevine.core.Records.with;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
@@ -13,6 +14,7 @@ import grapevine.channel.Quantized;
 import grapevine.channel.Times;
 import grapevine.channel.Timing;
 import grapevine.channel.TopK;
+import grapevine.core.Attack;
 import grapevine.core.Measurement;
 import grapevine.fixtures.StandardError;
 import grapevine.graph.Topology;
@@ -97,8 +99,9 @@ class PlainSimulatorTest {
 
     /** A ring of four clients without any option. */
     private static Scenario onFour(Call... calls) {
-        Script script = new Script(List.of(calls), 1, false);
-        return new Scenario(0, script, false, Topology.ring(4).neighbors(), 0, false, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        Script script = new Script(List.of(calls), 1, false, false, false);
+        return new Scenario(
+                0, script, false, Topology.ring(4).neighbors(), 0, false, 1, 0, 0, 0, 0, 0, 0, 0, false, 0, 0, 0);
     }
 
     private void checkSeeds(int from, int to, String engine) {
@@ -114,14 +117,17 @@ class PlainSimulatorTest {
 
     @SuppressWarnings("try") // a fork has to outlive its parent
     void check(Scenario scenario, String engine) {
-        List<Outcome> expected = new PlainSimulator(scenario).run(ROUNDS);
+        PlainSimulator plain = new PlainSimulator(scenario);
+        List<Outcome> expected = plain.run(ROUNDS);
         Experiment experiment = experiment(scenario).engine(engine);
         int middle = new SplittableRandom(~scenario.seed()).nextInt(1, ROUNDS - 2);
         Path file = folder.resolve("middle.run");
+        ScriptedAlgorithm.STEPS.set(0);
         try (Run run = experiment.run(0)) {
             follow("straight", expected, run, middle);
             try (Run fork = run.save(file).fork(e -> e)) {
                 follow("straight", expected, run, ROUNDS);
+                assertEquals(plain.steps(), ScriptedAlgorithm.STEPS.get(), "calls of step");
                 run.close(); // the fork must own its arrays
                 follow("forked", expected, fork, ROUNDS);
             }
@@ -147,8 +153,8 @@ class PlainSimulatorTest {
     private static void interrupt(Run run, int steps) {
         ScriptedAlgorithm.STEPS_LEFT.set(steps);
         try {
-            run.run(1);
-            assertEquals(0, ScriptedAlgorithm.STEPS_LEFT.get());
+            run.run(ROUNDS - run.rounds()); // exchanges that have begun end without a step
+            assertTrue(ScriptedAlgorithm.STEPS_LEFT.get() == 0 || run.rounds() == ROUNDS);
         } finally {
             ScriptedAlgorithm.STEPS_LEFT.remove();
             Thread.interrupted();
@@ -194,7 +200,8 @@ class PlainSimulatorTest {
                 ? Experiment.federated(s.clients(), s.participants())
                 : Experiment.on(new Topology("generated", s.senders()));
         if (s.directed()) experiment = experiment.mixing(new UniformWeights());
-        if (s.attackers() > 0) experiment = experiment.attack(s.attackers(), new SignFlip(Scenario.FLIP));
+        Attack flip = new SignFlip(Scenario.FLIP);
+        if (s.attackers() > 0) experiment = experiment.attack(s.attackers(), s.onUpdates() ? flip.onUpdates() : flip);
         return experiment
                 .task(Quadratic.of(curvatures, centres))
                 .algorithm(new ScriptedAlgorithm(s.script(), s.asynchronous(), s.separable()))

@@ -23,6 +23,7 @@ record Scenario(
         int bits,
         double topK,
         int attackers,
+        boolean onUpdates,
         double compute,
         double link,
         double bandwidth) {

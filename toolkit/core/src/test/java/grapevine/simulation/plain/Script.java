@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -15,8 +16,11 @@ import java.util.stream.IntStream;
  * every number of what arrives.
  *
  * @param gradients the most that a step computes
+ * @param normalised whether a gradient is divided by its length
+ * @param declared whether each call says what it is relative to
  */
-public record Script(List<Call> calls, int gradients, boolean varyingGradients) {
+public record Script(List<Call> calls, int gradients, boolean varyingGradients, boolean normalised, boolean declared) {
+    private static final double TRIGGER = 1.5;
     static final int WIDTH = 5;
 
     public enum Way {
@@ -43,7 +47,11 @@ public record Script(List<Call> calls, int gradients, boolean varyingGradients) 
         /** The message has a second part, of integers. */
         TAGGED,
         /** The numbers do not follow the models. */
-        UNRELATED
+        UNRELATED,
+        /** Only clients that have moved far from their memory send, or make all send. */
+        TRIGGERED,
+        /** It is relative to the sender's memory instead of 0. */
+        RELATIVE
     }
 
     public record Call(String name, Way way, List<Trait> traits) {
@@ -57,11 +65,26 @@ public record Script(List<Call> calls, int gradients, boolean varyingGradients) 
         int count = varyingGradients ? random(t).nextInt(gradients + 1) : gradients;
         for (int g = 0; g < count; g++) {
             double[][] G = network.gradients(X);
-            for (int i : clients) Arrays.setAll(X[i], k -> X[i][k] - 0.1 * G[i][k]);
+            for (int i : clients) {
+                double length = normalised
+                        ? Math.sqrt(Arrays.stream(G[i]).map(x -> x * x).sum())
+                        : 1;
+                Arrays.setAll(X[i], k -> X[i][k] - 0.1 * G[i][k] / length);
+            }
         }
         for (int i : clients) Arrays.setAll(X[i], k -> X[i][k] + random(t, i, k).nextDouble(-1, 1));
         for (Call call : calls) {
             if (call.is(Trait.OCCASIONAL) && random(t, call.name).nextInt(5) < 2) continue;
+            IntPredicate quiet = i -> call.is(Trait.TRIGGERED)
+                    && i != SERVER
+                    && IntStream.range(0, WIDTH).allMatch(k -> Math.abs(X[i][k] - M[i][k]) < TRIGGER);
+            boolean dense = call.way == Way.MIX || call.way == Way.RECEIVED;
+            if (dense
+                    && call.is(Trait.TRIGGERED)
+                    && clients.stream()
+                            .allMatch(i ->
+                                    quiet.test(i) || network.neighbors(i, true).isEmpty())) continue;
+            network.remember(M);
             if (call.way == Way.MIX) {
                 double[][] mixed = network.mix(call, X);
                 for (int i : clients) X[i] = mixed[i];
@@ -72,7 +95,7 @@ public record Script(List<Call> calls, int gradients, boolean varyingGradients) 
                     : network.send(
                             call,
                             i -> choice(network, call, i, X[i]),
-                            (i, j) -> payload(call, t, i, j, i == SERVER ? server : X[i]));
+                            (i, j) -> quiet.test(i) ? null : payload(call, t, i, j, i == SERVER ? server : X[i]));
             for (Arrival arrival : arrivals) {
                 int i = arrival.receiver();
                 merge(arrival, i == SERVER ? server : X[i]);

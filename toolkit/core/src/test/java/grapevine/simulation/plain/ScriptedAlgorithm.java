@@ -5,6 +5,7 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import grapevine.core.Algorithm;
 import grapevine.core.MessageKind;
+import grapevine.core.MessageReference;
 import grapevine.core.Messages;
 import grapevine.core.Messages.Message;
 import grapevine.core.NamedMessage;
@@ -24,6 +25,9 @@ public record ScriptedAlgorithm(Script script, boolean asynchronous, boolean sep
     /** The thread is interrupted when this many further steps have sent their messages; never if it is 0. */
     static final ThreadLocal<Integer> STEPS_LEFT = ThreadLocal.withInitial(() -> 0);
 
+    /** How often a step was called. */
+    static final ThreadLocal<Integer> STEPS = ThreadLocal.withInitial(() -> 0);
+
     public record State(NDArray models, NDArray memory, NDArray server) implements Algorithm.State {}
 
     @Override
@@ -38,8 +42,15 @@ public record ScriptedAlgorithm(Script script, boolean asynchronous, boolean sep
     @Override
     public State step(State state, Round round) {
         List<Integer> clients = Arrays.stream(round.messages().active()).boxed().toList();
-        Adapter network =
-                new Adapter(round, round.messages(), clients, state.models.getManager(), (int) state.models.size(1));
+        Adapter network = new Adapter(
+                round,
+                round.messages(),
+                clients,
+                state.models.getManager(),
+                (int) state.models.size(1),
+                script.declared(),
+                new NDList());
+        STEPS.set(STEPS.get() + 1);
         double[][] X = network.byClient(state.models), M = network.byClient(state.memory);
         double[] server = state.server.toDoubleArray();
         int t = asynchronous ? Script.digest(X[clients.get(0)]) : round.local().t();
@@ -53,8 +64,27 @@ public record ScriptedAlgorithm(Script script, boolean asynchronous, boolean sep
         return new State(network.models(X), network.rows(M), network.manager.create(server, state.server.getShape()));
     }
 
-    private record Adapter(Round round, Messages messages, List<Integer> clients, NDManager manager, int width)
+    private record Adapter(
+            Round round,
+            Messages messages,
+            List<Integer> clients,
+            NDManager manager,
+            int width,
+            boolean declared,
+            NDList memories)
             implements Network {
+        @Override
+        public void remember(double[][] M) {
+            memories.add(rows(M));
+        }
+
+        private Messages messages(Call call) {
+            if (!declared) return messages;
+            return call.is(Trait.RELATIVE)
+                    ? messages.relativeTo(memories.get(memories.size() - 1))
+                    : messages.relativeTo(MessageReference.ZERO);
+        }
+
         @Override
         public List<Integer> neighbors(int client, boolean outgoing) {
             int row = clients.indexOf(client);
@@ -92,7 +122,7 @@ public record ScriptedAlgorithm(Script script, boolean asynchronous, boolean sep
                 case SEND -> arrivals(named(call).send(parts));
                 case CHOSEN -> arrivals(named(call).send(chosen, parts));
                 case PULL -> arrivals(named(call).pull(chosen, parts));
-                case RELAY -> arrivals(messages.relay(parts, kinds(call)));
+                case RELAY -> arrivals(messages(call).relay(parts, kinds(call)));
                 case FROM_SERVER -> arrivals(named(call).fromServer(i -> parts.apply(SERVER, i)));
                 case TO_SERVER ->
                     named(call).toServer(i -> parts.apply(i, SERVER)).stream()
@@ -103,7 +133,7 @@ public record ScriptedAlgorithm(Script script, boolean asynchronous, boolean sep
         }
 
         private NamedMessage named(Call call) {
-            return messages.named(call.name(), kinds(call));
+            return messages(call).named(call.name(), kinds(call));
         }
 
         private static MessageKind[] kinds(Call call) {

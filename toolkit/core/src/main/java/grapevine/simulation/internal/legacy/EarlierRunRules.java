@@ -5,7 +5,7 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import grapevine.checkpoint.internal.SavedNetwork.Kept;
 import grapevine.core.Algorithm;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.links.Delivery;
@@ -44,10 +44,11 @@ public final class EarlierRunRules implements RunRules {
     /** A part that no trial has sent is a model unless it is nearer to 0 than to the sender's. */
     @Override
     public Guess guess(MessageId id, int part, NDArray A, NDArray X) {
-        Assumption assumption = found.computeIfAbsent(new TrialNetwork.Part(id, part), this::tried).orElseGet(() -> {
-            boolean model = !A.getShape().equals(X.getShape()) || length(A.sub(X)) <= length(A);
-            return model ? Assumption.MODEL : Assumption.NO_MODEL;
-        });
+        Assumption assumption = found.computeIfAbsent(new TrialNetwork.Part(id, part), this::tried)
+                .orElseGet(() -> {
+                    boolean model = !A.getShape().equals(X.getShape()) || length(A.sub(X)) <= length(A);
+                    return model ? Assumption.MODEL : Assumption.NO_MODEL;
+                });
         return new Guess(assumption, false);
     }
 
@@ -59,14 +60,19 @@ public final class EarlierRunRules implements RunRules {
     private Optional<Assumption> tried(TrialNetwork.Part part) {
         if (!trial(SMALL).firstRows.containsKey(part)) return Optional.empty();
         double slope = growth(part, 2 * SMALL) / SMALL;
-        if (slope > LEAST_SLOPE) return Optional.of(Math.abs(slope - 1) > 0.1 ? Assumption.SCALED_MODEL : Assumption.MODEL);
+        if (slope > LEAST_SLOPE)
+            return Optional.of(Math.abs(slope - 1) > 0.1 ? Assumption.SCALED_MODEL : Assumption.MODEL);
         return Optional.of(growth(part, 1 + SMALL) > 0.5 ? Assumption.MODEL : Assumption.NO_MODEL);
     }
 
     private double growth(TrialNetwork.Part part, float weight) {
-        double[] row = trial(SMALL).firstRows.get(part), other = trial(weight).firstRows.get(part);
+        double[] row = trial(SMALL).firstRows.get(part),
+                other = trial(weight).firstRows.get(part);
         if (row == null || other == null || other.length != row.length) return 0;
-        return IntStream.range(0, row.length).mapToDouble(k -> other[k] - row[k]).max().orElse(0);
+        return IntStream.range(0, row.length)
+                .mapToDouble(k -> other[k] - row[k])
+                .max()
+                .orElse(0);
     }
 
     @Override
@@ -96,8 +102,10 @@ public final class EarlierRunRules implements RunRules {
         TrialNetwork network = new TrialNetwork(plan, rows);
         NDManager scope = run.base.newSubManager();
         try {
-            S now = States.changed(plan.init(run.algorithm, scope.full(run.shape, weight, run.type), run.algorithmStart()),
-                    (name, value) -> value instanceof NDArray A && !A.isScalar() && A.size(0) == n ? A.get("0:" + rows) : value);
+            S now = States.changed(
+                    plan.init(run.algorithm, scope.full(run.shape, weight, run.type), run.algorithmStart()),
+                    (name, value) ->
+                            value instanceof NDArray A && !A.isScalar() && A.size(0) == n ? A.get("0:" + rows) : value);
             for (int t = 0; t < MOST_ROUNDS && !network.sent(); t++) {
                 now = network.step(run, now, run.algorithmStart() + t, 1);
                 NDManager used = scope;
@@ -125,7 +133,14 @@ public final class EarlierRunRules implements RunRules {
         for (Envelope one : rows(relay, before, arriving)) {
             double weight = links.linkWeight(one.receiver(), one.sender());
             if (links.odd.contains(new Delivery.Odd(one.receiver(), one.sender(), weight, Delivery.Kind.OLD)))
-                all.add(new Kept(relay.client(one.sender()), relay.client(one.receiver()), before.round(), true, weight, "overtaken", one.parts()));
+                all.add(new Kept(
+                        relay.client(one.sender()),
+                        relay.client(one.receiver()),
+                        before.round(),
+                        true,
+                        weight,
+                        "overtaken",
+                        one.parts()));
         }
         return all;
     }
@@ -135,8 +150,10 @@ public final class EarlierRunRules implements RunRules {
         List<Envelope> all = new ArrayList<>();
         for (RelayedEnvelopes.Place at : relay.places(over)) {
             if (saved.lacks(at.id().call())) continue;
-            NDList parts = KeptMessage.of(saved.sent().get(at.id().call()), run.plan()).parts();
-            Envelope.of(at.id(), at.sender(), at.receiver(), Rows.windows(parts, at.sender(), relay.scope), relay.scope).ifPresent(all::add);
+            NDList parts =
+                    KeptMessage.of(saved.sent().get(at.id().call()), run.plan()).parts();
+            Envelope.of(at.id(), at.sender(), at.receiver(), Rows.windows(parts, at.sender(), relay.scope), relay.scope)
+                    .ifPresent(all::add);
         }
         return relay.forged(all, saved);
     }

@@ -5,7 +5,7 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import grapevine.core.Algorithm;
 import grapevine.core.Messages.Message;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.core.internal.shift.Shiftable;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
@@ -51,8 +51,10 @@ final class TrialNetwork extends SilentNetwork {
         run.round = round;
         try {
             int[] clients = IntStream.range(0, rows).toArray();
-            LocalRound local = run.local(clients, StepCounts.equal(rows, localSteps), now.models().getManager());
-            Step step = new Step(run, now, run.time(), local, plan.calls(localSteps) - 1, new long[rows], false, this, null);
+            LocalRound local = run.local(
+                    clients, StepCounts.equal(rows, localSteps), now.models().getManager());
+            Step step = new Step(
+                    run, now, run.time(), local, plan.calls(localSteps) - 1, new long[rows], false, this, null);
             try {
                 return step.computed(run.algorithm.step(step.recording(now), step));
             } finally {
@@ -78,7 +80,8 @@ final class TrialNetwork extends SilentNetwork {
             NDArray A = Fusion.read(parts.get(part));
             sizes.add(new MessageShape.Part(rules.spec().kind(part), A.size(1), Optional.of(A.getDataType())));
             boolean possible = rules.spec().reference(part, A).isEmpty();
-            if (!relayed) firstRows.putIfAbsent(new Part(id, part), possible ? Rows.doubles(A.get(Rows.at(0))) : new double[0]);
+            if (!relayed)
+                firstRows.putIfAbsent(new Part(id, part), possible ? Rows.doubles(A.get(Rows.at(0))) : new double[0]);
         }
         shapes.add(new MessageShape(sizes, relayed));
     }
@@ -96,8 +99,10 @@ final class TrialNetwork extends SilentNetwork {
     }
 
     @Override
-    public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message, MessageRules rules, NDManager scope) {
-        if (plan.pairwise() && rows == 2) saw(envelope(0, message.apply(0, 1), scope).map(Envelope::rows).orElseGet(NDList::new), rules, true);
+    public List<List<Message>> relay(
+            BiFunction<Integer, Integer, NDList> message, MessageRules rules, NDManager scope) {
+        if (plan.pairwise() && rows == 2)
+            saw(envelope(0, message.apply(0, 1), scope).map(Envelope::rows).orElseGet(NDList::new), rules, true);
         return super.relay(message, rules, scope);
     }
 
@@ -109,15 +114,22 @@ final class TrialNetwork extends SilentNetwork {
 
     @Override
     public List<Message> toServer(IntFunction<NDList> upload, MessageRules rules, NDManager scope) {
-        List<Envelope> all = IntStream.range(0, rows).boxed().flatMap(row -> envelope(row, upload.apply(row), scope).stream()).toList();
+        List<Envelope> all = IntStream.range(0, rows)
+                .boxed()
+                .flatMap(row -> envelope(row, upload.apply(row), scope).stream())
+                .toList();
         if (!all.isEmpty()) saw(all.get(0).rows(), rules, false);
-        return all.stream().map(one -> new Message(one.sender(), one.parts(), 1.0 / all.size())).toList();
+        return all.stream()
+                .map(one -> new Message(one.sender(), one.parts(), 1.0 / all.size()))
+                .toList();
     }
 
     @Override
     public List<List<Message>> fromServer(IntFunction<NDList> answer, MessageRules rules, NDManager scope) {
         return IntStream.range(0, rows)
-                .mapToObj(row -> envelope(row, answer.apply(row), scope).stream().map(one -> new Message(Message.SERVER, one.parts(), 1)).toList())
+                .mapToObj(row -> envelope(row, answer.apply(row), scope).stream()
+                        .map(one -> new Message(Message.SERVER, one.parts(), 1))
+                        .toList())
                 .toList();
     }
 

@@ -85,7 +85,8 @@ public final class Links implements Averages {
     public static List<List<Integer>> receivers(int[][] senders) {
         List<List<Integer>> receivers = new ArrayList<>();
         for (int j = 0; j < senders.length; j++) receivers.add(new ArrayList<>());
-        for (int i = 0; i < senders.length; i++) for (int j : senders[i]) if (j != i) receivers.get(j).add(i);
+        for (int i = 0; i < senders.length; i++)
+            for (int j : senders[i]) if (j != i) receivers.get(j).add(i);
         return receivers;
     }
 
@@ -113,8 +114,7 @@ public final class Links implements Averages {
                 change[share.receiver()] += share.weight() * counts[share.sender()] / counts[share.receiver()];
         NDArray factor =
                 column(change, own.head().getManager(), own).reshape(-1, 1).mul(gamma);
-        return Rows.sum(
-                own, new NDList(sent.stream().map(S -> S.mul(factor)).toList()));
+        return Rows.sum(own, new NDList(sent.stream().map(S -> S.mul(factor)).toList()));
     }
 
     /** The sum of the shares that each client gets from others: in their turn, or after they were overtaken. */
@@ -305,7 +305,8 @@ public final class Links implements Averages {
     private NDList onceForAll(NDList own, NDList sent, Consensus how) {
         NDManager scope = own.head().getManager();
         List<List<Integer>> others = IntStream.range(0, clients)
-                .filter(client -> own != sent && !Rows.windows(own, client, scope).equals(Rows.windows(sent, client, scope)))
+                .filter(client ->
+                        own != sent && !Rows.windows(own, client, scope).equals(Rows.windows(sent, client, scope)))
                 .mapToObj(List::of)
                 .toList();
         NDList merged = byServer(sent, how, null);
@@ -350,7 +351,6 @@ public final class Links implements Averages {
                         delivery.linkWeight(client, j)))
                 .toList();
     }
-
 
     /** Merges one client's own rows with what it received. */
     private NDList merge(NDList own, NDList sent, int client, NDManager scope, Consensus how, DamagedMessages damaged) {

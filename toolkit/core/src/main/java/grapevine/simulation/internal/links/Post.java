@@ -65,7 +65,6 @@ public record Post(
 
     /** The numbers of one of its messages. */
     public long[] path(long message) {
-        return LongStream.concat(LongStream.of(message), Arrays.stream(path))
-                .toArray();
+        return LongStream.concat(LongStream.of(message), Arrays.stream(path)).toArray();
     }
 }

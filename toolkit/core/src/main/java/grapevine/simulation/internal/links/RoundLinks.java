@@ -49,9 +49,8 @@ public final class RoundLinks {
         Channel channel = plan.channel();
         NDManager own = manager.newSubManager();
         FaultDraws faults = channel.reliable() ? null : new FaultDraws(channel, plan.streams(), round, 0);
-        Function<Route, MixingMatrix> W = route -> route == Route.MODELS
-                ? weights
-                : plan.mixing().among(clients, taking, plan.streams(), round, route);
+        Function<Route, MixingMatrix> W = route ->
+                route == Route.MODELS ? weights : plan.mixing().among(clients, taking, plan.streams(), round, route);
         return Post.of(
                 route -> new Delivery(W.apply(route), faults == null ? null : faults.again(), null, route),
                 type,

@@ -73,7 +73,8 @@ public final class Batches {
                 samples[r] = task.samples(clients[r]) == 1 ? first : samples(clients[r], steps[r] * size, size, pass);
             if (known != null) samples[r] = known(clients[r], steps[r], samples[r]);
             if (r == 0 || steps[r] != steps[r - 1])
-                drawn = (pass == 0 ? streams.of("layers", steps[r]) : streams.of("further layers", steps[r], pass)).nextLong();
+                drawn = (pass == 0 ? streams.of("layers", steps[r]) : streams.of("further layers", steps[r], pass))
+                        .nextLong();
             seeds[r] = drawn + clients[r];
         }
         return of(clients, samples, seeds);
@@ -149,7 +150,9 @@ public final class Batches {
 
     /** Fisher-Yates. */
     private void shuffle(int client, long newEpoch, int n, int pass) {
-        RandomGenerator random = pass == 0 ? streams.of("batches", client, newEpoch) : streams.of("further batches", client, newEpoch, pass);
+        RandomGenerator random = pass == 0
+                ? streams.of("batches", client, newEpoch)
+                : streams.of("further batches", client, newEpoch, pass);
         int[] fresh = new int[n];
         for (int k = 0; k < n; k++) {
             int at = random.nextInt(k + 1);

@@ -89,9 +89,10 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
         this.search = search;
         scope = models.getManager();
         type = models.getDataType();
-        boolean absentRest =
-                plan.served() || (local.privacy() != null && !plan.pairwise());
-        computing = run.peerClient().isPresent() ? new int[] {run.peerClient().getAsInt()} : absentRest ? participants() : every();
+        boolean absentRest = plan.served() || (local.privacy() != null && !plan.pairwise());
+        computing = run.peerClient().isPresent()
+                ? new int[] {run.peerClient().getAsInt()}
+                : absentRest ? participants() : every();
         span = plan.algorithm().stepsItself() ? counts.most() : 1;
     }
 
@@ -366,7 +367,8 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     @Override
     public NDArray descend(NDArray X, double learningRate, int steps, IntFunction<int[][]> pools) {
         local.requests().readsData("computes gradients on examples of its own choice");
-        return inLoop(() -> descendOn(X, learningRate, steps, (k, rows) -> among(pools.apply(k), rows, batch(k, rows))));
+        return inLoop(
+                () -> descendOn(X, learningRate, steps, (k, rows) -> among(pools.apply(k), rows, batch(k, rows))));
     }
 
     /** @param drawing gives the k-th mini-batch of some rows */
@@ -503,8 +505,13 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     public NDArray losses(NDArray X) {
         local.requests().losses();
         NDArray L = nobodyLearns() ? scope.zeros(new Shape(clients.length, 1), type) : losses(X, computing);
-        if (computing.length == clients.length || !learning || run.peerClient().isPresent() || run.earlierRelease()) return L;
-        return L.add(losses(X, Arrays.stream(every()).filter(row -> Arrays.binarySearch(computing, row) < 0).toArray()));
+        if (computing.length == clients.length || !learning || run.peerClient().isPresent() || run.earlierRelease())
+            return L;
+        return L.add(losses(
+                X,
+                Arrays.stream(every())
+                        .filter(row -> Arrays.binarySearch(computing, row) < 0)
+                        .toArray()));
     }
 
     private NDArray losses(NDArray X, int[] rows) {
@@ -624,13 +631,23 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     public NDArray gaussian(NDArray A) {
         Shape shape = A.getShape();
         boolean divides = shape.size() % clients.length == 0;
-        boolean ofServer = plan.served() && clients.length > 1 && (A.isScalar() || A.size(0) == 1) && !(run.earlierRelease() && divides);
-        Records.require(ofServer || divides, "gaussian(A) needs a row for each of the " + clients.length
-                + " clients, or the single row of a server, got the shape " + shape);
+        boolean ofServer = plan.served()
+                && clients.length > 1
+                && (A.isScalar() || A.size(0) == 1)
+                && !(run.earlierRelease() && divides);
+        Records.require(
+                ofServer || divides,
+                "gaussian(A) needs a row for each of the " + clients.length
+                        + " clients, or the single row of a server, got the shape " + shape);
         int count = ofServer ? 1 : clients.length, draw = ofServer ? serverDraws++ : draws++;
         Shape rows = new Shape(count, shape.size() / count);
-        NDArray z = RowBuffers.gaussian(scope, rows, A.getDataType(),
-                r -> ofServer ? plan.streams().of("server noise", t, h, draw) : plan.streams().of("noise", clients[r], steps[r], draw));
+        NDArray z = RowBuffers.gaussian(
+                scope,
+                rows,
+                A.getDataType(),
+                r -> ofServer
+                        ? plan.streams().of("server noise", t, h, draw)
+                        : plan.streams().of("noise", clients[r], steps[r], draw));
         return fusion.adopt(rows.equals(shape) ? z : z.reshape(shape));
     }
 
@@ -641,7 +658,9 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
         if (generators == null) generators = new RandomGenerator[clients.length + 1];
         int place = ofServer ? clients.length : row;
         if (generators[place] == null)
-            generators[place] = ofServer ? plan.streams().of("server choice", t, h) : plan.streams().of("choice", clients[row], steps[row]);
+            generators[place] = ofServer
+                    ? plan.streams().of("server choice", t, h)
+                    : plan.streams().of("choice", clients[row], steps[row]);
         return generators[place];
     }
 

@@ -30,7 +30,7 @@ public final class Requests {
     void gradients(long h, int count) {
         if (h < next || h + count > steps) requireNoOptimizer("several gradients per step");
         next = h + count;
-        
+
         gradients++;
     }
 
@@ -41,7 +41,7 @@ public final class Requests {
         requireNoOptimizer(does);
         if (plan.training().work() != null)
             throw refusal(plan.training().work(), "learns from the mini-batches", "computes " + does);
-        
+
         gradients++;
     }
 

@@ -24,7 +24,13 @@ public final class Broadcast {
      * @param known the neighbours' copies of what clients sent, call by call: one list for all clients, or one for each
      * @param shares empty in pairs and cohorts
      */
-    Broadcast(String name, Post now, Optional<Post> arriving, Optional<Post> before, List<List<NDList>> known, Optional<SharesInTransit> shares) {
+    Broadcast(
+            String name,
+            Post now,
+            Optional<Post> arriving,
+            Optional<Post> before,
+            List<List<NDList>> known,
+            Optional<SharesInTransit> shares) {
         this.name = name;
         this.now = now;
         this.arriving = arriving;

@@ -20,7 +20,8 @@ import java.util.function.IntFunction;
  * @param choice the rows that the client of a row chooses
  * @param message what a sender, the first argument, sends to a receiver
  */
-public record ChosenLinks(boolean push, IntFunction<List<Integer>> choice, BiFunction<Integer, Integer, NDList> message) {
+public record ChosenLinks(
+        boolean push, IntFunction<List<Integer>> choice, BiFunction<Integer, Integer, NDList> message) {
     /** The method that the algorithm has called. */
     public String call() {
         return push ? "send" : "pull";
@@ -36,12 +37,14 @@ public record ChosenLinks(boolean push, IntFunction<List<Integer>> choice, BiFun
             for (int other : chosen(exchange, row)) {
                 int sender = push ? row : other, receiver = push ? other : row;
                 if (links.links(receiver, sender)) {
-                    Envelope.of(id, sender, receiver, message.apply(sender, receiver), scope).ifPresent(all::add);
+                    Envelope.of(id, sender, receiver, message.apply(sender, receiver), scope)
+                            .ifPresent(all::add);
                     continue;
                 }
                 int from = exchange.clients[sender], to = exchange.clients[receiver], round = exchange.now.round();
                 if (from != to && whole.isEmpty())
-                    whole = Optional.of(exchange.plan.mixing().graph(exchange.plan.streams(), round, (int) exchange.now.path()[1]));
+                    whole = Optional.of(exchange.plan.mixing().graph(exchange.plan.streams(), round, (int)
+                            exchange.now.path()[1]));
                 if (from == to || !whole.orElseThrow().neighbors(to).contains(from))
                     throw new IllegalArgumentException(call() + " needs neighbours, got a message from client " + from
                             + " to client " + to + " in round " + (round + 1)

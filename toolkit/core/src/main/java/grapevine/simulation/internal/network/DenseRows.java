@@ -55,7 +55,9 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         for (int k = 0; k < blocks.length; k++)
             blocks[k] = plan().served() ? encoder.upload(id, parts, references, clients) : encode(encoder, id, k);
         NDList sent = blocks[0].rows();
-        if (blocks.length > 1) sent = ClientByClient.concat(Arrays.stream(blocks).map(MessageEncoder.Encoded::rows).toList());
+        if (blocks.length > 1)
+            sent = ClientByClient.concat(
+                    Arrays.stream(blocks).map(MessageEncoder.Encoded::rows).toList());
         if (plan().channel().compress() != null) sent.attach(parts.head().getManager());
         NDList from = new NDList();
         for (int part = 0; part < parts.size() && plan().forgesUpdates(); part++)
@@ -74,17 +76,22 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         NDList known = way.known(k, id.call()), copies = new NDList();
         for (int part = 0; part < Math.min(known.size(), parts.size()); part++) {
             NDArray A = parts.get(part); // a copy of the copy costs nothing unless the compressor changes it
-            boolean fits = MessageEncoder.copy(known, part, A.size(1), A.getDataType()).isPresent();
+            boolean fits =
+                    MessageEncoder.copy(known, part, A.size(1), A.getDataType()).isPresent();
             copies.add(Fusion.duplicate(fits ? Rows.lazyLike(A, known.get(part)) : known.get(part)));
             copies.get(part).attach(A.getManager());
         }
-        NDList own = all ? parts : new NDList(parts.stream().map(A -> A.get(Rows.at(k))).toList());
-        return encoder.toNeighbours(id, own, copies, all ? exchange.clients : new int[] {exchange.clients[k]}, MessageId.ALL);
+        NDList own = all
+                ? parts
+                : new NDList(parts.stream().map(A -> A.get(Rows.at(k))).toList());
+        return encoder.toNeighbours(
+                id, own, copies, all ? exchange.clients : new int[] {exchange.clients[k]}, MessageId.ALL);
     }
 
     private String look() {
         StringJoiner look = new StringJoiner(", ");
-        for (int part = 0; part < parts.size(); part++) look.add(rules.kind(part) + " " + parts.get(part).size(1));
+        for (int part = 0; part < parts.size(); part++)
+            look.add(rules.kind(part) + " " + parts.get(part).size(1));
         return look.toString();
     }
 
@@ -96,10 +103,14 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         MessageId id = encoded.id;
         NDList sent = encoded.message.parts();
         if (way.isCurrent(post)) return Optional.of(new Due(id, post, sent, forgedNow(encoded, sent)));
-        if (rules.merge() == MessageRules.Merge.INBOX ? post.lacks(id.call()) : !fits(post, id)) return Optional.empty();
+        if (rules.merge() == MessageRules.Merge.INBOX ? post.lacks(id.call()) : !fits(post, id))
+            return Optional.empty();
         NDManager scope = sent.head().getManager();
-        boolean onlyRead = rules.merge() != MessageRules.Merge.INBOX && rules.how().isEmpty();
-        NDList late = onlyRead ? Rows.shared(kept(post, id).parts(), scope) : Rows.copies(kept(post, id).parts(), scope);
+        boolean onlyRead =
+                rules.merge() != MessageRules.Merge.INBOX && rules.how().isEmpty();
+        NDList late = onlyRead
+                ? Rows.shared(kept(post, id).parts(), scope)
+                : Rows.copies(kept(post, id).parts(), scope);
         return Optional.of(new Due(id, post, late, forgedLate(id, post, late)));
     }
 
@@ -127,12 +138,13 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         if (post.lacks(id.call())) return false;
         NDList then = kept(post, id).parts();
         boolean same = then.size() == parts.size();
-        for (int part = 0; same && part < parts.size(); part++) same = then.get(part).size(1) == parts.get(part).size(1);
+        for (int part = 0; same && part < parts.size(); part++)
+            same = then.get(part).size(1) == parts.get(part).size(1);
         if (same || !id.named()) return same;
-        throw new IllegalArgumentException(
-                "named(\"" + Quoted.of(id.name()) + "\") needs the same shapes while earlier messages are in transit, got "
-                        + Arrays.toString(parts.getShapes()) + " after " + Arrays.toString(then.getShapes())
-                        + "; use two names, or send(message)");
+        throw new IllegalArgumentException("named(\"" + Quoted.of(id.name())
+                + "\") needs the same shapes while earlier messages are in transit, got "
+                + Arrays.toString(parts.getShapes()) + " after " + Arrays.toString(then.getShapes())
+                + "; use two names, or send(message)");
     }
 
     /** A server's answers are not compressed. */
@@ -142,12 +154,15 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         long[] bytes = encoded.bytes;
         boolean inFull = plan().served() && !plan().rules().countsAllAsCompressed();
         if (bytes.length == 1) exchange.traffic.toAll(links, bytes[0], inFull ? Traffic.bytes(parts) : bytes[0]);
-        else exchange.traffic.between(links, List.of(new Transfer.Size(0, 1, bytes[0]), new Transfer.Size(1, 0, bytes[1])));
+        else
+            exchange.traffic.between(
+                    links, List.of(new Transfer.Size(0, 1, bytes[0]), new Transfer.Size(1, 0, bytes[1])));
     }
 
     @Override
     public Optional<Arrival> deliver(Optional<Due> arriving) {
-        return arriving.map(due -> exchange.run.transport().rows(exchange, due.sent, due.forged, rows -> simulated(due, rows)));
+        return arriving.map(
+                due -> exchange.run.transport().rows(exchange, due.sent, due.forged, rows -> simulated(due, rows)));
     }
 
     private Arrival simulated(Due due, NDList rows) {
@@ -155,8 +170,16 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         Arrival arrival = new Arrival(due.sent, rows, damaged(due.id, post, way.before), post.links(rules.route()));
         if (exchange.log.isPresent()) {
             int earlier = way.before.orElse(post).round();
-            exchange.log.get().add(new MessageLog.Call(
-                    arrival.links().delivery(), exchange.clients, post.round(), earlier, rows, arrival.damaged(), way.name));
+            exchange.log
+                    .get()
+                    .add(new MessageLog.Call(
+                            arrival.links().delivery(),
+                            exchange.clients,
+                            post.round(),
+                            earlier,
+                            rows,
+                            arrival.damaged(),
+                            way.name));
         }
         return arrival;
     }
@@ -165,7 +188,11 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
     DamagedMessages damaged(MessageId id, Post post, Optional<Post> previous) {
         if (post.faults() == null) return DamagedMessages.NONE;
         Optional<NDList> old = previous.filter(before -> fits(before, id))
-                .map(before -> forgedLate(id, before, Rows.copies(kept(before, id).parts(), parts.head().getManager())));
-        return new DamagedMessages(post.faults(), id.number(), old.orElse(null), plan().channel().compress());
+                .map(before -> forgedLate(
+                        id,
+                        before,
+                        Rows.copies(kept(before, id).parts(), parts.head().getManager())));
+        return new DamagedMessages(
+                post.faults(), id.number(), old.orElse(null), plan().channel().compress());
     }
 }

@@ -29,7 +29,13 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
     private final Map<Integer, List<PartReference>> ofUploads = new HashMap<>(); // by sender
 
     /** @param scope owns what is computed for them */
-    Envelopes(Exchange exchange, MessageRules rules, MessageId id, Transfer.Leg leg, List<Envelope> made, NDManager scope) {
+    Envelopes(
+            Exchange exchange,
+            MessageRules rules,
+            MessageId id,
+            Transfer.Leg leg,
+            List<Envelope> made,
+            NDManager scope) {
         this.exchange = exchange;
         this.rules = rules;
         this.id = id;
@@ -41,12 +47,16 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
     /** A server's answers are sent in full. */
     @Override
     public List<Envelope> encode() {
-        if (leg == Transfer.Leg.FROM_SERVER || (leg == Transfer.Leg.BETWEEN_CLIENTS && exchange.plan.channel().compress() == null))
-            return made;
+        if (leg == Transfer.Leg.FROM_SERVER
+                || (leg == Transfer.Leg.BETWEEN_CLIENTS
+                        && exchange.plan.channel().compress() == null)) return made;
         MessageEncoder encoder = new MessageEncoder(exchange, rules);
-        if (leg == Transfer.Leg.TO_SERVER) return made.stream().map(one -> upload(one, encoder)).toList();
+        if (leg == Transfer.Leg.TO_SERVER)
+            return made.stream().map(one -> upload(one, encoder)).toList();
         boolean[] linked = exchange.now.links().linked();
-        return made.stream().map(one -> toNeighbour(one, encoder, linked[one.sender()])).toList();
+        return made.stream()
+                .map(one -> toNeighbour(one, encoder, linked[one.sender()]))
+                .toList();
     }
 
     private Envelope upload(Envelope one, MessageEncoder encoder) {
@@ -59,7 +69,8 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
         boolean remembers = exchange.plan.channel().remembers();
         NDList known = remembers ? known(one) : new NDList();
         int[] sender = {exchange.clients[one.sender()]};
-        Envelope sent = one.as(encoder.toNeighbours(one.id(), one.rows(), known, sender, exchange.clients[one.receiver()]));
+        Envelope sent =
+                one.as(encoder.toNeighbours(one.id(), one.rows(), known, sender, exchange.clients[one.receiver()]));
         boolean stays = !linked && !known.isEmpty() && exchange.plan.rules().keepsUnsentCopies();
         if (remembers) exchange.store.put(placeOfCopy(one), stays ? known : sent.rows());
         return sent;
@@ -82,9 +93,14 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
 
     /** The messages of an exchange, with those of attackers forged. */
     public List<Envelope> forged(List<Envelope> sent, Post post) {
-        return new Forgery(exchange, rules, post).ofEnvelopes(sent, (one, part) -> leg == Transfer.Leg.TO_SERVER
-                ? Objects.requireNonNull(ofUploads.get(one.sender())).get(part).rows()
-                : exchange.references.ofSender(one, part, rules));
+        return new Forgery(exchange, rules, post)
+                .ofEnvelopes(
+                        sent,
+                        (one, part) -> leg == Transfer.Leg.TO_SERVER
+                                ? Objects.requireNonNull(ofUploads.get(one.sender()))
+                                        .get(part)
+                                        .rows()
+                                : exchange.references.ofSender(one, part, rules));
     }
 
     /** A message for which there is no link is not sent. */
@@ -101,11 +117,12 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
 
     @Override
     public Collection<Kept> deliver(List<Envelope> sent) {
-        Collection<Kept> arrived = switch (leg) {
-            case BETWEEN_CLIENTS -> betweenClients(sent);
-            case TO_SERVER -> atServer(sent);
-            case FROM_SERVER -> atParticipants(sent);
-        };
+        Collection<Kept> arrived =
+                switch (leg) {
+                    case BETWEEN_CLIENTS -> betweenClients(sent);
+                    case TO_SERVER -> atServer(sent);
+                    case FROM_SERVER -> atParticipants(sent);
+                };
         exchange.log.ifPresent(log -> log.add(id.name(), arrived));
         return arrived;
     }
@@ -122,16 +139,25 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
     /** The weights of the uploads that arrive sum to 1. */
     private List<Kept> atServer(List<Envelope> sent) {
         Delivery links = exchange.now.links().delivery();
-        List<Envelope> arrived = sent.stream().filter(one -> !links.dropped(0, one.sender())).toList();
-        double sum = arrived.stream().mapToDouble(one -> links.weight(0, one.sender())).sum();
+        List<Envelope> arrived =
+                sent.stream().filter(one -> !links.dropped(0, one.sender())).toList();
+        double sum = arrived.stream()
+                .mapToDouble(one -> links.weight(0, one.sender()))
+                .sum();
         return arrived.stream()
-                .map(one -> inTime(exchange.clients[one.sender()], Message.SERVER, sum == 0 ? 0 : links.weight(0, one.sender()) / sum, one))
+                .map(one -> inTime(
+                        exchange.clients[one.sender()],
+                        Message.SERVER,
+                        sum == 0 ? 0 : links.weight(0, one.sender()) / sum,
+                        one))
                 .toList();
     }
 
     private List<Kept> atParticipants(List<Envelope> sent) {
         sent.forEach(exchange.references::answered);
-        return sent.stream().map(one -> inTime(Message.SERVER, exchange.clients[one.receiver()], 1, one)).toList();
+        return sent.stream()
+                .map(one -> inTime(Message.SERVER, exchange.clients[one.receiver()], 1, one))
+                .toList();
     }
 
     private Kept inTime(int sender, int receiver, double weight, Envelope one) {
@@ -141,12 +167,14 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
     /** The inbox of each row. */
     List<List<Message>> inboxes(Collection<Kept> arrived) {
         List<List<Message>> inboxes = emptyInboxes(exchange.clients.length);
-        for (Kept one : arrived) inboxes.get(Arrays.binarySearch(exchange.clients, one.receiver())).add(message(one));
+        for (Kept one : arrived)
+            inboxes.get(Arrays.binarySearch(exchange.clients, one.receiver())).add(message(one));
         return inboxes;
     }
 
     Message message(Kept one) {
-        int sender = one.sender() == Message.SERVER ? Message.SERVER : Arrays.binarySearch(exchange.clients, one.sender());
+        int sender =
+                one.sender() == Message.SERVER ? Message.SERVER : Arrays.binarySearch(exchange.clients, one.sender());
         return new Message(sender, one.parts(), one.weight());
     }
 

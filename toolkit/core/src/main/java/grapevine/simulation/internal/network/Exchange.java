@@ -6,7 +6,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.links.Post;
@@ -53,7 +53,13 @@ public final class Exchange implements Network {
      * @param now its links and faults; its manager lives until the exchange has ended
      * @param traffic counts what is sent, and knows the clients that exchange
      */
-    public Exchange(ExchangeContext run, NetworkMemory<?> memory, Post now, Traffic traffic, Start start, Optional<MessageLog.Page> log) {
+    public Exchange(
+            ExchangeContext run,
+            NetworkMemory<?> memory,
+            Post now,
+            Traffic traffic,
+            Start start,
+            Optional<MessageLog.Page> log) {
         this.run = run;
         this.memory = memory;
         this.now = now;
@@ -76,10 +82,14 @@ public final class Exchange implements Network {
 
     @Override
     public NDArray mixInPlace(NDArray A, MessageRules rules) {
-        boolean plain = run.transport().simulated() && now.faults() == null && plan.lateness() == 0
-                && plan.channel().compress() == null && plan.attackers() == null;
+        boolean plain = run.transport().simulated()
+                && now.faults() == null
+                && plan.lateness() == 0
+                && plan.channel().compress() == null
+                && plan.attackers() == null;
         if (!plain) return Network.super.mixInPlace(A, rules);
-        return Pipeline.pass(rows(new NDList(A), rules), (sent, arrival) -> now.links().averageInPlace(A));
+        return Pipeline.pass(
+                rows(new NDList(A), rules), (sent, arrival) -> now.links().averageInPlace(A));
     }
 
     @Override
@@ -93,7 +103,8 @@ public final class Exchange implements Network {
     }
 
     @Override
-    public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message, MessageRules rules, NDManager scope) {
+    public List<List<Message>> relay(
+            BiFunction<Integer, Integer, NDList> message, MessageRules rules, NDManager scope) {
         return inboxes(RelayedEnvelopes.of(this, rules, message, scope));
     }
 
@@ -102,13 +113,16 @@ public final class Exchange implements Network {
         if (!run.transport().simulated()) throw PeerRules.chosenMessages(plan, "calls " + links.call());
         MessageId id = id(rules);
         traffic.chosen = true;
-        return inboxes(new Envelopes(this, rules, id, Transfer.Leg.BETWEEN_CLIENTS, links.envelopes(this, id, scope), scope));
+        return inboxes(
+                new Envelopes(this, rules, id, Transfer.Leg.BETWEEN_CLIENTS, links.envelopes(this, id, scope), scope));
     }
 
     @Override
     public List<Message> toServer(IntFunction<NDList> upload, MessageRules rules, NDManager scope) {
         Envelopes uploads = ofParticipants(Transfer.Leg.TO_SERVER, upload, rules, scope);
-        return Pipeline.pass(uploads, (sent, arrived) -> arrived.stream().map(uploads::message).toList());
+        return Pipeline.pass(
+                uploads,
+                (sent, arrived) -> arrived.stream().map(uploads::message).toList());
     }
 
     @Override
@@ -116,12 +130,14 @@ public final class Exchange implements Network {
         return inboxes(ofParticipants(Transfer.Leg.FROM_SERVER, answer, rules, scope));
     }
 
-    private Envelopes ofParticipants(Transfer.Leg leg, IntFunction<NDList> message, MessageRules rules, NDManager scope) {
+    private Envelopes ofParticipants(
+            Transfer.Leg leg, IntFunction<NDList> message, MessageRules rules, NDManager scope) {
         MessageId id = id(rules);
         boolean[] taking = run.participating();
         List<Envelope> all = new ArrayList<>();
         for (int row = 0; row < clients.length; row++)
-            if (taking[clients[row]]) Envelope.of(id, row, row, message.apply(row), scope).ifPresent(all::add);
+            if (taking[clients[row]])
+                Envelope.of(id, row, row, message.apply(row), scope).ifPresent(all::add);
         return new Envelopes(this, rules, id, leg, all, scope);
     }
 
@@ -140,8 +156,10 @@ public final class Exchange implements Network {
     public void count(List<MessageShape> declared, DataType type) {
         for (int call = 0; call < declared.size(); call++) {
             MessageShape shape = declared.get(call);
-            MessageKind[] kinds = shape.parts().stream().map(MessageShape.Part::kind).toArray(MessageKind[]::new);
-            MessageEncoder encoder = new MessageEncoder(this, MessageRules.ofInbox(plan, MessageSpec.UNDECLARED.of(kinds)));
+            MessageKind[] kinds =
+                    shape.parts().stream().map(MessageShape.Part::kind).toArray(MessageKind[]::new);
+            MessageEncoder encoder =
+                    new MessageEncoder(this, MessageRules.ofInbox(plan, MessageSpec.UNDECLARED.of(kinds)));
             List<Transfer.Size> sizes = new ArrayList<>();
             for (int row = 0; row < 2; row++) {
                 MessageId id = new MessageId(MessageId.UNNAMED, call);
@@ -205,7 +223,9 @@ public final class Exchange implements Network {
 
     /** Whether each of all clients takes part in this round, and its upload arrives if there is a server. */
     boolean[] present() {
-        boolean[] taking = plan.pairwise() ? new boolean[plan.clients()] : plan.mixing().participating(plan.streams(), now.round());
+        boolean[] taking = plan.pairwise()
+                ? new boolean[plan.clients()]
+                : plan.mixing().participating(plan.streams(), now.round());
         if (plan.pairwise()) Arrays.fill(taking, true);
         return plan.served() && now.faults() != null ? now.faults().uploaded(taking) : taking;
     }

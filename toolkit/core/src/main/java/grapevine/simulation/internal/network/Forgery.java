@@ -34,7 +34,13 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
      * @param senders the exchange's row of each one's sender
      * @param start the models of the exchange's rows before the round, if the attack takes a context
      */
-    private record Block(MessageId id, int part, NDArray rows, Optional<NDArray> reference, int[] senders, Optional<NDArray> start) {}
+    private record Block(
+            MessageId id,
+            int part,
+            NDArray rows,
+            Optional<NDArray> reference,
+            int[] senders,
+            Optional<NDArray> start) {}
 
     private record Group(MessageId id, int part, long size, DataType type) {}
 
@@ -57,14 +63,22 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
         if (!active()) return message.parts();
         IntPredicate sends = exchange.senders(post.round()), attacks = attacks();
         int[] all = IntStream.range(0, exchange.clients.length).toArray(),
-                present = Arrays.stream(all).filter(row -> sends.test(exchange.clients[row])).toArray(),
+                present =
+                        Arrays.stream(all)
+                                .filter(row -> sends.test(exchange.clients[row]))
+                                .toArray(),
                 attacking = Arrays.stream(present).filter(attacks).toArray(),
                 honest = Arrays.stream(present).filter(attacks.negate()).toArray();
         if (attacking.length == 0) return message.parts();
         NDList forged = new NDList();
         for (int part = 0; part < message.parts().size(); part++) {
-            Optional<NDArray> reference = message.references().isEmpty() ? Optional.empty() : Optional.of(message.references().get(part));
-            forged.add(forged(new Block(id, part, message.parts().get(part), reference, all, message.start()), attacking, honest));
+            Optional<NDArray> reference = message.references().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(message.references().get(part));
+            forged.add(forged(
+                    new Block(id, part, message.parts().get(part), reference, all, message.start()),
+                    attacking,
+                    honest));
         }
         return forged;
     }
@@ -78,20 +92,32 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
     List<Envelope> ofEnvelopes(List<Envelope> sent, BiFunction<Envelope, Integer, Optional<NDArray>> reference) {
         if (!active()) return sent;
         IntPredicate attacks = attacks();
-        List<Envelope> forged = sent.stream().map(one -> one.with(new NDList(one.rows()))).toList();
+        List<Envelope> forged =
+                sent.stream().map(one -> one.with(new NDList(one.rows()))).toList();
         groups(forged, attacks).forEach((group, messages) -> {
             int part = group.part();
             NDList rows = new NDList(), references = new NDList();
             for (Envelope one : messages) {
                 rows.add(one.rows().get(part));
-                if (plan().forgesUpdates()) references.add(reference.apply(one, part).orElseGet(one.rows().get(part)::zerosLike));
+                if (plan().forgesUpdates())
+                    references.add(
+                            reference.apply(one, part).orElseGet(one.rows().get(part)::zerosLike));
             }
             int[] senders = messages.stream().mapToInt(Envelope::sender).toArray(),
-                    attacking = IntStream.range(0, senders.length).filter(k -> attacks.test(senders[k])).toArray(),
-                    honest = IntStream.range(0, senders.length).filter(k -> !attacks.test(senders[k])).toArray();
+                    attacking =
+                            IntStream.range(0, senders.length)
+                                    .filter(k -> attacks.test(senders[k]))
+                                    .toArray(),
+                    honest =
+                            IntStream.range(0, senders.length)
+                                    .filter(k -> !attacks.test(senders[k]))
+                                    .toArray();
             if (attacking.length == 0) return;
             Optional<NDArray> from = references.isEmpty() ? Optional.empty() : Optional.of(NDArrays.concat(references));
-            NDArray made = forged(new Block(group.id(), part, NDArrays.concat(rows), from, senders, exchange.startForAttack()), attacking, honest);
+            NDArray made = forged(
+                    new Block(group.id(), part, NDArrays.concat(rows), from, senders, exchange.startForAttack()),
+                    attacking,
+                    honest);
             for (int k : attacking) messages.get(k).rows().set(part, made.get(Rows.at(k)));
         });
         return forged;
@@ -99,24 +125,29 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
 
     private static Map<Group, List<Envelope>> groups(List<Envelope> all, IntPredicate attacks) {
         Map<Group, List<Envelope>> groups = new LinkedHashMap<>();
-        for (Envelope one : all.stream().sorted(Comparator.comparingInt(Envelope::sender)).toList())
+        for (Envelope one :
+                all.stream().sorted(Comparator.comparingInt(Envelope::sender)).toList())
             for (int part = 0; part < one.rows().size(); part++) {
                 NDArray row = one.rows().get(part);
                 if (row.isEmpty()) continue;
                 List<Envelope> group = groups.computeIfAbsent(
                         new Group(one.id(), part, row.size(), row.getDataType()), first -> new ArrayList<>());
-                if (group.isEmpty() || attacks.test(one.sender()) || group.get(group.size() - 1).sender() != one.sender())
-                    group.add(one);
+                if (group.isEmpty()
+                        || attacks.test(one.sender())
+                        || group.get(group.size() - 1).sender() != one.sender()) group.add(one);
             }
         return groups;
     }
 
     /** The rows of a block, of which some are the attackers' and some are seen by them. */
     private NDArray forged(Block block, int[] attacking, int[] honest) {
-        long[] path = LongStream.concat(Arrays.stream(post.path(block.id.number())), LongStream.of(block.part)).toArray();
+        long[] path = LongStream.concat(Arrays.stream(post.path(block.id.number())), LongStream.of(block.part))
+                .toArray();
         int[] senders = Arrays.stream(attacking).map(k -> block.senders[k]).toArray();
-        Optional<NDArray> start = block.start.map(X -> Rows.some(X, senders, block.rows.getManager()).duplicate());
-        Optional<NDArray> reference = block.reference.filter(x -> block.rows.getDataType().isFloating());
+        Optional<NDArray> start = block.start.map(
+                X -> Rows.some(X, senders, block.rows.getManager()).duplicate());
+        Optional<NDArray> reference =
+                block.reference.filter(x -> block.rows.getDataType().isFloating());
         RoundContext at = new RoundContext(
                 post.round(),
                 Arrays.stream(senders).map(row -> exchange.clients[row]).toArray(),

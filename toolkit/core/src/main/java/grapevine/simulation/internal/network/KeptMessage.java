@@ -17,7 +17,10 @@ public record KeptMessage(NDList parts, NDList references, Optional<NDArray> sta
     public static KeptMessage of(NDList kept, RunPlan plan) {
         boolean models = plan.attackSeesModels() && !kept.isEmpty();
         int end = kept.size() - (models ? 1 : 0), parts = plan.forgesUpdates() ? end / 2 : end;
-        return new KeptMessage(kept.subNDList(0, parts), kept.subNDList(parts, end), models ? Optional.of(kept.get(end)) : Optional.empty());
+        return new KeptMessage(
+                kept.subNDList(0, parts),
+                kept.subNDList(parts, end),
+                models ? Optional.of(kept.get(end)) : Optional.empty());
     }
 
     NDList joined() {
@@ -40,7 +43,9 @@ public record KeptMessage(NDList parts, NDList references, Optional<NDArray> sta
     private KeptMessage under(RunPlan plan) {
         NDList from = references.isEmpty() ? parts : references;
         Optional<NDArray> models = plan.attackSeesModels()
-                ? start.or(() -> Optional.of(parts.head().getManager().create(new int[(int) parts.head().size(0)][1])))
+                ? start.or(() -> Optional.of(parts.head()
+                        .getManager()
+                        .create(new int[(int) parts.head().size(0)][1])))
                 : Optional.empty();
         return new KeptMessage(parts, plan.forgesUpdates() ? from : new NDList(), models);
     }

@@ -5,7 +5,7 @@ import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
 import grapevine.checkpoint.internal.SavedNetwork.Use;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.cost.Traffic;
@@ -71,7 +71,8 @@ final class MessageEncoder {
     long bytes(MessageShape shape, DataType models, NDList known) {
         long bytes = 0;
         for (int k = 0; k < shape.parts().size(); k++) {
-            long width = exchange.run.localColumns().sharedWidth(shape.parts().get(k).width());
+            long width =
+                    exchange.run.localColumns().sharedWidth(shape.parts().get(k).width());
             DataType type = shape.parts().get(k).type().orElse(models);
             bytes += rules.bytes(k, width, type, copy(known, k, width, type).isEmpty());
         }
@@ -86,9 +87,12 @@ final class MessageEncoder {
 
     /** A copy of shares after their counter has changed. Several numbers or integers, such as positions, count nothing. */
     private static NDArray scaled(NDArray copy, NDArray counted, NDArray counter) {
-        if (counter.size(1) != 1 || counted.size(1) != 1 || !counter.getDataType().isFloating()) return copy;
+        if (counter.size(1) != 1
+                || counted.size(1) != 1
+                || !counter.getDataType().isFloating()) return copy;
         NDArray before = Fusion.read(counted), now = Fusion.read(counter);
-        return copy.mul(NDArrays.where(before.gt(0), now.div(before), now.onesLike()).toType(copy.getDataType(), false));
+        return copy.mul(
+                NDArrays.where(before.gt(0), now.div(before), now.onesLike()).toType(copy.getDataType(), false));
     }
 
     /** Encodes the uploads of these clients. A piece of a model is sent in full until the server has one to compare it with. */
@@ -108,7 +112,8 @@ final class MessageEncoder {
             Optional<NDArray> x = plan.compressesUpdates() ? reference.rows() : Optional.empty();
             NDArray U = x.map(A::sub).orElse(A);
             IntFunction<RandomGenerator> random = random(id, part, senders, MessageId.ALL);
-            NDArray Q = feedsBack && !reference.copied() // the difference from a compressed copy holds what was left out
+            NDArray Q = feedsBack
+                            && !reference.copied() // the difference from a compressed copy holds what was left out
                     ? withFeedback(id, part, U, senders, random)
                     : rules.compressed(part, U, feedsBack ? Optional.of(U.zerosLike()) : Optional.empty(), random);
             sent.add(x.map(Q::add).orElse(Q));
@@ -117,20 +122,30 @@ final class MessageEncoder {
         return new Encoded(sent, bytes);
     }
 
-    private NDArray withFeedback(MessageId id, int part, NDArray update, int[] senders, IntFunction<RandomGenerator> random) {
+    private NDArray withFeedback(
+            MessageId id, int part, NDArray update, int[] senders, IntFunction<RandomGenerator> random) {
         NDArray U = Fusion.read(update).duplicate();
-        int[] rows = IntStream.range(0, senders.length).filter(row -> arrives.orElseThrow()[senders[row]]).toArray();
+        int[] rows = IntStream.range(0, senders.length)
+                .filter(row -> arrives.orElseThrow()[senders[row]])
+                .toArray();
         for (int row : rows)
-            exchange.store.row(id.key(Use.RESIDUAL, senders[row], part), U)
+            exchange.store
+                    .row(id.key(Use.RESIDUAL, senders[row], part), U)
                     .ifPresent(e -> U.set(Rows.at(row), e.add(U.get(Rows.at(row)))));
         NDArray Q = rules.compressed(part, U, Optional.of(U.zerosLike()), random), E = U.sub(Q);
-        for (int row : rows) exchange.store.put(id.key(Use.RESIDUAL, senders[row], part), new NDList(E.get(Rows.at(row))));
+        for (int row : rows)
+            exchange.store.put(id.key(Use.RESIDUAL, senders[row], part), new NDList(E.get(Rows.at(row))));
         return Q;
     }
 
     /** The generators with which the rows of a part are compressed. */
     private IntFunction<RandomGenerator> random(MessageId id, int part, int[] senders, int receiver) {
-        return row -> plan.streams().of("compression",
-                LongStream.concat(Arrays.stream(exchange.now.path(id.number())), LongStream.of(part, senders[row], receiver)).toArray());
+        return row -> plan.streams()
+                .of(
+                        "compression",
+                        LongStream.concat(
+                                        Arrays.stream(exchange.now.path(id.number())),
+                                        LongStream.of(part, senders[row], receiver))
+                                .toArray());
     }
 }

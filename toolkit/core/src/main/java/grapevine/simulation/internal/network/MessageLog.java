@@ -61,43 +61,43 @@ public final class MessageLog {
         private final List<IntFunction<List<ReceivedMessage>>> arriving = new ArrayList<>();
         private final List<Batch> learning = new ArrayList<>();
 
-    /** Clients take gradients on these mini-batches. */
-    public void learned(Batch batch) {
-        learning.add(batch);
-    }
+        /** Clients take gradients on these mini-batches. */
+        public void learned(Batch batch) {
+            learning.add(batch);
+        }
 
-    void add(Call call) {
-        DamagedMessages damaged = call.damaged();
-        Call copy = new Call(
-                call.delivery(),
-                call.clients(),
-                call.round(),
-                call.before(),
-                copies(call.rows(), copying),
-                damaged.withBefore(copies(damaged.before(), copying)),
-                call.name());
-        arriving.add(client -> to(client, copy));
-    }
+        void add(Call call) {
+            DamagedMessages damaged = call.damaged();
+            Call copy = new Call(
+                    call.delivery(),
+                    call.clients(),
+                    call.round(),
+                    call.before(),
+                    copies(call.rows(), copying),
+                    damaged.withBefore(copies(damaged.before(), copying)),
+                    call.name());
+            arriving.add(client -> to(client, copy));
+        }
 
-    /** Messages for single receivers have arrived. */
-    void add(String name, Collection<Kept> arrived) {
-        List<Kept> copies = arrived.stream()
-                .map(one -> one.with(copies(one.parts(), copying)))
-                .toList();
-        arriving.add(client -> copies.stream()
-                .filter(one -> one.receiver() == client || one.receiver() == Message.SERVER)
-                .map(one -> new ReceivedMessage(
-                        one.sender(),
-                        one.round() + 1,
-                        0,
-                        one.weight(),
-                        one.fault(),
-                        one.parts().stream()
-                                .map(part -> part.isEmpty() ? new double[0] : Rows.doubles(part))
-                                .toList(),
-                        name))
-                .toList());
-    }
+        /** Messages for single receivers have arrived. */
+        void add(String name, Collection<Kept> arrived) {
+            List<Kept> copies = arrived.stream()
+                    .map(one -> one.with(copies(one.parts(), copying)))
+                    .toList();
+            arriving.add(client -> copies.stream()
+                    .filter(one -> one.receiver() == client || one.receiver() == Message.SERVER)
+                    .map(one -> new ReceivedMessage(
+                            one.sender(),
+                            one.round() + 1,
+                            0,
+                            one.weight(),
+                            one.fault(),
+                            one.parts().stream()
+                                    .map(part -> part.isEmpty() ? new double[0] : Rows.doubles(part))
+                                    .toList(),
+                            name))
+                    .toList());
+        }
 
         /** The round took place. */
         public void end() {
@@ -112,8 +112,6 @@ public final class MessageLog {
         }
     }
 
-
-
     /** The positions of the examples behind each gradient that a client took in the last round. */
     public List<int[]> batchesOf(int client) {
         return last.learning.stream()
@@ -123,14 +121,11 @@ public final class MessageLog {
                 .toList();
     }
 
-
-
     private static NDList copies(NDList parts, NDManager owner) {
         return parts == null
                 ? null
                 : Rows.copies(new NDList(parts.stream().map(Fusion::read).toList()), owner);
     }
-
 
     /** What a client received, by sender. With a server, that is what the server received. */
     public List<ReceivedMessage> to(int client) {

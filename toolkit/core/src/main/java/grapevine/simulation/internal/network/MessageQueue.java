@@ -49,9 +49,6 @@ public final class MessageQueue {
         pair = plan.pairwise();
     }
 
-
-
-
     /** Those that are not dropped in this exchange, as they will arrive. */
     public List<Kept> posted(List<Envelope> sent, Post post) {
         Delivery links = post.links().delivery();
@@ -125,9 +122,7 @@ public final class MessageQueue {
         return last.values();
     }
 
-
     private int row(int client) {
         return Arrays.binarySearch(clients, client);
     }
-
 }

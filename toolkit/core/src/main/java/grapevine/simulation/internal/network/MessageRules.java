@@ -42,15 +42,19 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
 
     /** Rejects parts with a row for each of so many clients that do not fit the declaration. */
     public void check(NDList parts, int rows) {
-        if (merge != Merge.INBOX && !kinds().isEmpty() && !kinds().contains(MessageKind.MODEL)
+        if (merge != Merge.INBOX
+                && !kinds().isEmpty()
+                && !kinds().contains(MessageKind.MODEL)
                 && kinds().stream().allMatch(MessageKind.COUNTER::equals))
             throw new IllegalArgumentException(
                     "mix needs a counter in one message with what it counts, got it alone; call"
                             + " mix(new NDList(sums, counter), new WeightedMean(), MessageKind.SHARES, MessageKind.COUNTER)");
         spec.check(parts, rows, true);
-        if (route() == Route.COUNTED_SHARES && counter(parts).size() != counter(parts).size(0))
+        if (route() == Route.COUNTED_SHARES
+                && counter(parts).size() != counter(parts).size(0))
             throw new IllegalArgumentException(
-                    "a message of shares needs a counter of one number per client, got the shape " + counter(parts).getShape());
+                    "a message of shares needs a counter of one number per client, got the shape "
+                            + counter(parts).getShape());
     }
 
     List<MessageKind> kinds() {
@@ -74,7 +78,9 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
 
     /** Whether a defence needs a centre from the server, which has no row of its own. */
     boolean needsCentre() {
-        return plan.served() && plan.consensus() != null && !how.orElseThrow().promises().contains(Promise.OWN_LIKE_OTHERS);
+        return plan.served()
+                && plan.consensus() != null
+                && !how.orElseThrow().promises().contains(Promise.OWN_LIKE_OTHERS);
     }
 
     /**
@@ -82,11 +88,15 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
      * ignores the kinds, except where reordering, compression or changing links would make push-sum lose its shares.
      */
     Route route() {
-        if (!kinds().contains(MessageKind.SHARES) || !linear() || plan.served() || !plan.rules().readsKinds())
-            return Route.MODELS;
+        if (!kinds().contains(MessageKind.SHARES)
+                || !linear()
+                || plan.served()
+                || !plan.rules().readsKinds()) return Route.MODELS;
         boolean counted = kinds().contains(MessageKind.COUNTER);
         if (channel().delay() == 0) return counted ? Route.COUNTED_SHARES : Route.SHARES;
-        boolean steady = plan.mixing().constant() && channel().reorder() == 0 && channel().compress() == null;
+        boolean steady = plan.mixing().constant()
+                && channel().reorder() == 0
+                && channel().compress() == null;
         return counted && !steady ? Route.COUNTED_SHARES : Route.MODELS;
     }
 
@@ -114,11 +124,6 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
         return compressed ? channel().compress().bytes(width, type, first) : width * type.getNumOfBytes();
     }
 
-
-
-
-
-
     private Channel channel() {
         return plan.channel();
     }
@@ -131,18 +136,10 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
         return parts.get(kinds().indexOf(MessageKind.COUNTER));
     }
 
-
-
-
-
-
-
-
     /** Whether a server that has no centre of its own takes each client's upload for it. */
     boolean centredOnUploads() {
         return needsCentre() && plan.rules().correctsMerges();
     }
-
 
     /** The consensus step size gamma. */
     double step() {
@@ -178,7 +175,6 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
         return correctsCompression() && kinds().contains(MessageKind.POSITIVE);
     }
 
-
     /**
      * Whether the neighbours scale their copy of shares by the change of the counter. Faults keep both moving while
      * their ratio settles, so an unscaled copy would never catch up.
@@ -186,7 +182,6 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
     boolean scalesCopies() {
         return route() == Route.COUNTED_SHARES;
     }
-
 
     /** The neighbours' copy of a part after its message; {@code known} is that before it. */
     NDArray compressed(int part, NDArray A, Optional<NDArray> known, IntFunction<RandomGenerator> random) {

@@ -5,6 +5,7 @@ import ai.djl.ndarray.NDList;
 import grapevine.core.MessageKind;
 import grapevine.core.MessageReference;
 import grapevine.core.Records;
+import grapevine.core.internal.NumberText;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,8 +60,10 @@ public record MessageSpec(String name, List<MessageKind> kinds, List<MessageRefe
     /** What a part is relative to, by the declaration or by its kind and type; empty if neither tells. */
     public Optional<MessageReference> reference(int part, NDArray A) {
         MessageKind kind = kind(part);
-        if (kind == MessageKind.COUNTER || kind == MessageKind.POSITIVE || !A.getDataType().isFloating() || A.isEmpty())
-            return Optional.of(MessageReference.ZERO);
+        if (kind == MessageKind.COUNTER
+                || kind == MessageKind.POSITIVE
+                || !A.getDataType().isFloating()
+                || A.isEmpty()) return Optional.of(MessageReference.ZERO);
         if (!references.isEmpty()) return Optional.of(references.get(references.size() == 1 ? 0 : part));
         return kind == MessageKind.SHARES && !countsShares() ? Optional.of(MessageReference.ZERO) : Optional.empty();
     }
@@ -76,19 +79,22 @@ public record MessageSpec(String name, List<MessageKind> kinds, List<MessageRefe
             throw new IllegalArgumentException(
                     "a message needs one kind for each of its " + parts.size() + " parts, got " + kinds);
         if (references.size() > 1 && references.size() != parts.size())
-            throw new IllegalArgumentException("relativeTo(references) needs one reference, or one for each of the "
-                    + parts.size() + " parts of its message, got " + references.size());
+            throw new IllegalArgumentException("relativeTo(references) needs one reference, or one for each part, got "
+                    + references.size() + " for a message of " + NumberText.count(parts.size(), "part"));
         for (int part = 0; part < parts.size() && !references.isEmpty(); part++) {
             NDArray A = parts.get(part);
-            if (A != null) reference(part, A).flatMap(MessageReference::array).ifPresent(R -> requireFit(R, A, rows, dense));
+            if (A != null)
+                reference(part, A).flatMap(MessageReference::array).ifPresent(R -> requireFit(R, A, rows, dense));
         }
     }
 
     private static void requireFit(NDArray R, NDArray A, int rows, boolean dense) {
         long width = dense ? A.size() / rows : A.size();
-        boolean one = R.size() == width && (!dense || R.isScalar() || R.getShape().tail() == width);
+        boolean one =
+                R.size() == width && (!dense || R.isScalar() || R.getShape().tail() == width);
         if (!one && (R.size() != rows * width || R.size(0) != rows))
             throw new IllegalArgumentException("relativeTo(array) needs " + width + " numbers for all clients, or "
-                    + rows + " rows of these, got the shape " + R.getShape() + " for a message of the shape " + A.getShape());
+                    + rows + " rows of these, got the shape " + R.getShape() + " for a message of the shape "
+                    + A.getShape());
     }
 }

@@ -58,7 +58,9 @@ public final class Mixer {
 
             @Override
             public Optional<NDArray> compressionError(int part) {
-                boolean made = plan.channel().compress() != null && !plan.channel().remembers() && plan.rules().compressesUpdates();
+                boolean made = plan.channel().compress() != null
+                        && !plan.channel().remembers()
+                        && plan.rules().compressesUpdates();
                 return made ? Optional.of(sent.get(part).sub(parts.get(part))) : Optional.empty();
             }
         };
@@ -79,7 +81,8 @@ public final class Mixer {
             NDArray rest = parts.get(part).sub(sent.get(part).mul(rules.step()));
             for (int i = 0; i < inboxes.size(); i++)
                 for (Message one : inboxes.get(i))
-                    one.parts().set(part, one.parts().get(part).mul(rules.step()).add(rest.get(Rows.at(i))));
+                    one.parts()
+                            .set(part, one.parts().get(part).mul(rules.step()).add(rest.get(Rows.at(i))));
         }
         return inboxes;
     }
@@ -94,24 +97,30 @@ public final class Mixer {
     private NDList withoutNews() {
         if (rules.how().isEmpty()) return parts;
         Consensus how = rules.how().get();
-        return Route.onlyShares(plan.mixing().usual()) ? payload.way().now.links().keep(parts, how) : alone(parts, how);
+        return Route.onlyShares(plan.mixing().usual())
+                ? payload.way().now.links().keep(parts, how)
+                : alone(parts, how);
     }
 
     private NDList merged(Arrival arrival) {
         int staleness = plan.channel().staleness();
         if (staleness > 0 && rules.linear())
-            balanced = Optional.of(() -> arrival.average(parts, arrival.sent(), rules.step() / (4.0 * staleness)).head());
+            balanced = Optional.of(() -> arrival.average(parts, arrival.sent(), rules.step() / (4.0 * staleness))
+                    .head());
         NDList own = rules.own(parts, rules.comparesSameAge() ? arrival.sent() : sent);
         if (rules.how().isEmpty() || (rules.linear() && plan.channel().compress() != null))
             return arrival.average(parts, own, rules.step());
-        if (rules.centredOnUploads()) return arrival.merge(arrival.received(), seeded()); // a server has only what arrives
+        if (rules.centredOnUploads())
+            return arrival.merge(arrival.received(), seeded()); // a server has only what arrives
         if (!rules.correctsCompression()) return arrival.merge(rules.relative() ? own : parts, seeded());
         return stepped(own, arrival.merge(own, seeded()));
     }
 
     private Consensus seeded() {
         long[] path = payload.way().arriving.orElseThrow().path();
-        return rules.how().orElseThrow().seeded(plan.streams().of("consensus", path).nextLong());
+        return rules.how()
+                .orElseThrow()
+                .seeded(plan.streams().of("consensus", path).nextLong());
     }
 
     /**
@@ -122,9 +131,12 @@ public final class Mixer {
         Consensus how = rules.how().orElseThrow();
         NDList A = alone(parts, how), S = alone(own, how), stepped = new NDList();
         for (int k = 0; k < merged.size(); k++)
-            stepped.add(merged.get(k).getDataType().isFloating()
-                    ? A.get(k).sub(S.get(k).mul(rules.step())).add(merged.get(k).mul(rules.step()))
-                    : merged.get(k));
+            stepped.add(
+                    merged.get(k).getDataType().isFloating()
+                            ? A.get(k)
+                                    .sub(S.get(k).mul(rules.step()))
+                                    .add(merged.get(k).mul(rules.step()))
+                            : merged.get(k));
         return stepped;
     }
 
@@ -188,7 +200,10 @@ public final class Mixer {
     }
 
     private NDList withArrivedShares(NDList rows) {
-        return payload.way().shares.orElseThrow().added(rows, encoded.id().call(), exchange.now.round(), exchange.present());
+        return payload.way()
+                .shares
+                .orElseThrow()
+                .added(rows, encoded.id().call(), exchange.now.round(), exchange.present());
     }
 
     /** Each client merges only its own rows. */
@@ -198,7 +213,8 @@ public final class Mixer {
         if (atOnce.isPresent()) return atOnce.get();
         long n = A.getShape().get(0);
         NDArray one = A.getManager().ones(new Shape(n, 1, 1), A.getDataType());
-        return how.merge(new NDList(parts.stream().map(part -> part.reshape(n, 1, -1)).toList()), one);
+        return how.merge(
+                new NDList(parts.stream().map(part -> part.reshape(n, 1, -1)).toList()), one);
     }
 
     /** The averages of clients without neighbours. */

@@ -80,7 +80,9 @@ final class ModelReferences {
     /** The reference of each part of a message to all neighbours. */
     List<PartReference> ofRows(MessageId id, NDList parts, MessageRules rules) {
         if (!measured && !looks()) return Collections.nCopies(parts.size(), PartReference.ZERO);
-        return IntStream.range(0, parts.size()).mapToObj(part -> ofRows(id, part, parts, rules)).toList();
+        return IntStream.range(0, parts.size())
+                .mapToObj(part -> ofRows(id, part, parts, rules))
+                .toList();
     }
 
     private PartReference ofRows(MessageId id, int part, NDList parts, MessageRules rules) {
@@ -88,9 +90,11 @@ final class ModelReferences {
         if (!measured || assumption == Assumption.NO_MODEL) return PartReference.ZERO;
         NDArray A = Fusion.read(parts.get(part));
         Optional<NDArray> given = givenRows(part, A, rules);
-        if (given.isPresent()) return PartReference.of(given.map(R -> R.size(0) == A.size(0) ? R : R.repeat(0, A.size(0))));
+        if (given.isPresent())
+            return PartReference.of(given.map(R -> R.size(0) == A.size(0) ? R : R.repeat(0, A.size(0))));
         boolean mixed = rules.merge() != MessageRules.Merge.INBOX && !rules.relative(); // so the result is known
-        if (!fits(start(), A)) return new PartReference(Optional.of(last(id, part, A, A)), true, !mixed, !knows(id, part));
+        if (!fits(start(), A))
+            return new PartReference(Optional.of(last(id, part, A, A)), true, !mixed, !knows(id, part));
         NDArray X = assumption == Assumption.SCALED_MODEL
                 ? nearestMultiple(Rows.view(start(), A.getManager()), A)
                 : counted(parts, part, rules);
@@ -109,24 +113,36 @@ final class ModelReferences {
 
     /** The array that the sender has given for a part: one row, or one for each client. */
     private Optional<NDArray> givenRows(int part, NDArray A, MessageRules rules) {
-        return given(part, A, rules).map(R -> exchange.run.localColumns().shared(R.getShape().dimension() == 2 ? R : R.reshape(R.size() == A.size(0) && A.size(1) == 1 ? A.size(0) : 1, -1)));
+        return given(part, A, rules).map(R -> exchange.run
+                .localColumns()
+                .shared(
+                        R.getShape().dimension() == 2
+                                ? R
+                                : R.reshape(R.size() == A.size(0) && A.size(1) == 1 ? A.size(0) : 1, -1)));
     }
 
     /** The row of that array for the sender of an envelope. */
     private Optional<NDArray> givenRow(Envelope one, int part, MessageRules rules) {
         NDArray A = one.rows().get(part);
-        return given(part, A, rules).map(R -> R.reshape(-1, A.size()).get(Rows.at(R.size() == A.size() ? 0 : one.sender())));
+        return given(part, A, rules)
+                .map(R -> R.reshape(-1, A.size()).get(Rows.at(R.size() == A.size() ? 0 : one.sender())));
     }
 
     private static Optional<NDArray> given(int part, NDArray A, MessageRules rules) {
-        return rules.spec().reference(part, A).flatMap(MessageReference::array)
-                .map(R -> Rows.copies(new NDList(Fusion.read(R)), A.getManager()).head().toType(A.getDataType(), false));
+        return rules.spec().reference(part, A).flatMap(MessageReference::array).map(R -> Rows.copies(
+                        new NDList(Fusion.read(R)), A.getManager())
+                .head()
+                .toType(A.getDataType(), false));
     }
 
     private boolean knows(MessageId id, int part) {
-        IntPredicate kept = client -> !exchange.store.queue(id.key(Use.REFERENCE, client, part)).isEmpty();
+        IntPredicate kept = client ->
+                !exchange.store.queue(id.key(Use.REFERENCE, client, part)).isEmpty();
         boolean[] present = exchange.present();
-        return kept.test(MessageId.ALL) || Arrays.stream(exchange.clients).filter(client -> present[client]).allMatch(kept);
+        return kept.test(MessageId.ALL)
+                || Arrays.stream(exchange.clients)
+                        .filter(client -> present[client])
+                        .allMatch(kept);
     }
 
     private boolean beganWithLastResult(NDArray A, NDArray X, boolean mixed) {
@@ -149,9 +165,11 @@ final class ModelReferences {
         if (given.isPresent()) return given.map(R -> R.get(Rows.at(0)));
         boolean alone = rules.merge() == MessageRules.Merge.AVERAGE;
         MessageKind kind = rules.spec().kind(part);
-        if (alone && (kind == MessageKind.POSITIVE || (kind == MessageKind.MODEL && centredModels))) return Optional.empty();
-        boolean models = (alone && kind == MessageKind.MODEL && exchange.run.rules().centresFirstArrayOnModel())
-                || assumed(id, part, A, () -> counted(parts, part, rules), rules) != Assumption.NO_MODEL;
+        if (alone && (kind == MessageKind.POSITIVE || (kind == MessageKind.MODEL && centredModels)))
+            return Optional.empty();
+        boolean models =
+                (alone && kind == MessageKind.MODEL && exchange.run.rules().centresFirstArrayOnModel())
+                        || assumed(id, part, A, () -> counted(parts, part, rules), rules) != Assumption.NO_MODEL;
         if (models) {
             centredModels |= alone;
             NDArray model = exchange.run.localColumns().shared(exchange.run.serverModel(A.getManager()));
@@ -171,7 +189,8 @@ final class ModelReferences {
             boolean mixed = part < results.size() && fits(results.get(part), sent.get(part));
             NDArray last = Fusion.read((mixed ? results : sent).get(part));
             if (mixed && part == 0 && fits(last, start()))
-                merged = Optional.of(Rows.copies(new NDList(last), start().getManager()).head());
+                merged = Optional.of(
+                        Rows.copies(new NDList(last), start().getManager()).head());
             if (references.get(part).kept()) keep(id, part, last, mixed && plan.served(), oneAnswer);
         }
     }
@@ -180,7 +199,9 @@ final class ModelReferences {
     private void keep(MessageId id, int part, NDArray rows, boolean answered, boolean oneAnswer) {
         boolean[] present = exchange.present();
         int[] clients = exchange.clients;
-        int[] senders = IntStream.range(0, clients.length).filter(row -> present[clients[row]]).toArray();
+        int[] senders = IntStream.range(0, clients.length)
+                .filter(row -> present[clients[row]])
+                .toArray();
         if (senders.length == 0) return;
         StoreKey ofAll = id.key(Use.REFERENCE, MessageId.ALL, part);
         if (answered && oneAnswer) {
@@ -209,23 +230,29 @@ final class ModelReferences {
     void answered(Envelope answer) {
         if (!measured) return;
         for (NDArray row : Rows.copies(answer.rows(), start().getManager()))
-            answers.computeIfAbsent(answerLike(row, answer.receiver()), first -> new NDList()).add(row);
-        answer.rows().stream().map(row -> answerLike(row, answer.receiver())).distinct()
+            answers.computeIfAbsent(answerLike(row, answer.receiver()), first -> new NDList())
+                    .add(row);
+        answer.rows().stream()
+                .map(row -> answerLike(row, answer.receiver()))
+                .distinct()
                 .forEach(key -> exchange.store.put(key, Objects.requireNonNull(answers.get(key))));
     }
 
     /** The reference of each part of one upload. */
     List<PartReference> ofUpload(Envelope upload, MessageRules rules) {
         return IntStream.range(0, upload.rows().size())
-                .mapToObj(part -> measured || looks() ? PartReference.of(ofUpload(upload, part, rules)) : PartReference.ZERO)
+                .mapToObj(part ->
+                        measured || looks() ? PartReference.of(ofUpload(upload, part, rules)) : PartReference.ZERO)
                 .toList();
     }
 
     /** A model is relative to the nearest of the arrays of its size that the server gave the client last. */
     private Optional<NDArray> ofUpload(Envelope upload, int part, MessageRules rules) {
         NDArray A = upload.rows().get(part);
-        if (rules.spec().reference(part, A).filter(declared -> declared != MessageReference.LAST_EXCHANGE).isPresent())
-            return givenRow(upload, part, rules);
+        if (rules.spec()
+                .reference(part, A)
+                .filter(declared -> declared != MessageReference.LAST_EXCHANGE)
+                .isPresent()) return givenRow(upload, part, rules);
         NDArray x = Rows.window(start(), upload.sender(), A.getManager());
         StoreKey key = answerLike(A, upload.sender());
         NDList given = new NDList(answers.getOrDefault(key, new NDList()));

@@ -72,15 +72,26 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
         byName.forEach((name, memory) -> named.put(name, memory.save()));
         SavedNetwork.Broadcasts unnamed = named.remove(MessageId.UNNAMED);
         return new RunState<>(
-                run.state(), run.draws(), unnamed.underWay(), run.time(), run.upcoming(),
+                run.state(),
+                run.draws(),
+                unnamed.underWay(),
+                run.time(),
+                run.upcoming(),
                 unnamed.overtaken().stream()
                         .map(pair -> new RunState.Met(pair.one(), pair.other(), pair.round()))
                         .toList(),
-                run.buffers(), run.privacy(),
+                run.buffers(),
+                run.privacy(),
                 unnamed.shares().stream()
                         .map(one -> new RunState.Shares(one.call(), one.round(), one.parts()))
                         .toList(),
-                new SavedNetwork(named, store.save(), pattern.last, run.network().clients(), run.network().irregular(), run.network().withoutTrials()));
+                new SavedNetwork(
+                        named,
+                        store.save(),
+                        pattern.last,
+                        run.network().clients(),
+                        run.network().irregular(),
+                        run.network().withoutTrials()));
     }
 
     private static Map<String, SavedNetwork.Broadcasts> broadcasts(RunState<?> saved) {

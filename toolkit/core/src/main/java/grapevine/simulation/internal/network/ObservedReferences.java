@@ -18,15 +18,19 @@ import java.util.stream.LongStream;
  */
 public record ObservedReferences(Layout layout) implements RunRules {
     private static final double NEGLIGIBLE = 1e-6; // the squared length of the models, relative to that of the message
-    private static final double PIECE = 0.8; // the ratio of the two squared distances must be below this, since a few numbers are near by chance
+    private static final double PIECE =
+            0.8; // the ratio of the two squared distances must be below this, since a few numbers are near by chance
     private static final double PARALLEL = 0.1; // of both squared distances, what a multiple of the model may leave
     private static final int FEW = 8; // numbers, which are parallel by chance
+    private static final double GROWTH = 2.5; // more than a round gives a model that started at 0
 
     /** Squared distances of a message from 0, from the models, and from the nearest multiple of each. */
     private record Distances(double zero, double model, double multiple, double factor, double size) {
         static Distances of(NDArray A, NDArray X) {
             double[] aa = products(A, A), ax = products(A, X), xx = products(X, X);
-            double zero = Arrays.stream(aa).sum(), along = Arrays.stream(ax).sum(), size = Arrays.stream(xx).sum();
+            double zero = Arrays.stream(aa).sum(),
+                    along = Arrays.stream(ax).sum(),
+                    size = Arrays.stream(xx).sum();
             double explained = IntStream.range(0, aa.length)
                     .mapToDouble(row -> xx[row] == 0 ? 0 : ax[row] * ax[row] / xx[row])
                     .sum();
@@ -48,8 +52,9 @@ public record ObservedReferences(Layout layout) implements RunRules {
 
     private static Guess ofWhole(Distances to, long width) {
         boolean parallel = to.multiple < PARALLEL * Math.min(to.zero, to.model);
-        if (parallel && width >= FEW && to.factor > 0 && Math.abs(to.factor - 1) > 0.1)
-            return new Guess(Assumption.SCALED_MODEL, true);
+        boolean scaled =
+                width >= FEW ? to.factor > 0 && Math.abs(to.factor - 1) > 0.1 : width > 2 && to.factor > GROWTH;
+        if (parallel && scaled) return new Guess(Assumption.SCALED_MODEL, true);
         return guess(to, to.model <= to.zero);
     }
 
@@ -66,7 +71,9 @@ public record ObservedReferences(Layout layout) implements RunRules {
     private LongStream offsets(long all, long width, boolean layers) {
         Set<Long> starts = new HashSet<>();
         if (layers) layout.slices().forEach(slice -> starts.add((long) slice.offset()));
-        LongStream within = starts.stream().filter(start -> start + width <= all && starts.contains(start + width)).mapToLong(start -> start);
+        LongStream within = starts.stream()
+                .filter(start -> start + width <= all && starts.contains(start + width))
+                .mapToLong(start -> start);
         return LongStream.concat(LongStream.of(0, all - width), within).distinct();
     }
 

@@ -85,7 +85,8 @@ public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
         Post now = name.isEmpty() ? post : post(pair, post.round(), post.manager());
         List<List<NDList>> theirs =
                 channel.remembers() ? List.of(known.get(pair[0]), known.get(pair[1])) : List.of(List.of());
-        return new Broadcast(name, now, Optional.of(now), Optional.ofNullable(late.get(key(pair))), theirs, Optional.empty());
+        return new Broadcast(
+                name, now, Optional.of(now), Optional.ofNullable(late.get(key(pair))), theirs, Optional.empty());
     }
 
     private Links reliable(int... pair) {
@@ -175,7 +176,8 @@ public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
         List<Met> overtaken = all.overtaken();
         int models = stood == null ? 0 : 1, before = models + known.size();
         boolean possible = channel.patience() > 0 || overtaken.isEmpty();
-        SavedRunChecks.requireFit(possible && saved.size() == before + overtaken.size(), "other messages that were sent");
+        SavedRunChecks.requireFit(
+                possible && saved.size() == before + overtaken.size(), "other messages that were sent");
         for (int k = 0; k < saved.size(); k++)
             SavedRunChecks.requireRows(saved.get(k), k < models ? clients : k < before ? 1 : 2);
         if (stood != null)

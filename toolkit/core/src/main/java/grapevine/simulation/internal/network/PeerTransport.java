@@ -46,17 +46,27 @@ public record PeerTransport(RealPeer peer) implements Transport {
         int me = peer.client();
         Links all = exchange.now.links();
         NDManager scope = forged.head().getManager();
-        NDList own = new NDList(forged.stream().map(part -> Rows.some(Fusion.read(part), new int[] {me}, scope)).toList());
-        List<Integer> senders = List.copyOf(all.delivery().heard.get(me)), receivers = List.copyOf(all.receivers().get(me));
-        Map<Integer, NDList> arrived = peer.exchange(exchange.now.round(), exchange.nextPeerCall(), own, receivers, senders);
+        NDList own = new NDList(forged.stream()
+                .map(part -> Rows.some(Fusion.read(part), new int[] {me}, scope))
+                .toList());
+        List<Integer> senders = List.copyOf(all.delivery().heard.get(me)),
+                receivers = List.copyOf(all.receivers().get(me));
+        Map<Integer, NDList> arrived =
+                peer.exchange(exchange.now.round(), exchange.nextPeerCall(), own, receivers, senders);
         NDList rows = new NDList();
         for (int k = 0; k < own.size(); k++) {
             NDArray part = own.get(k).repeat(0, all.delivery().clients);
-            for (var message : arrived.entrySet()) Rows.write(part, message.getValue().get(k), message.getKey());
+            for (var message : arrived.entrySet())
+                Rows.write(part, message.getValue().get(k), message.getKey());
             rows.add(part);
         }
-        List<Integer> missing = senders.stream().filter(j -> !arrived.containsKey(j)).toList();
-        return new Arrival(sent, rows, DamagedMessages.NONE, missing.isEmpty() ? all : all.without(me, missing, exchange.now.manager()));
+        List<Integer> missing =
+                senders.stream().filter(j -> !arrived.containsKey(j)).toList();
+        return new Arrival(
+                sent,
+                rows,
+                DamagedMessages.NONE,
+                missing.isEmpty() ? all : all.without(me, missing, exchange.now.manager()));
     }
 
     /** Sends those of these messages that are the peer's, and returns those that reach it. */
@@ -67,11 +77,29 @@ public record PeerTransport(RealPeer peer) implements Transport {
         Delivery links = exchange.now.links().delivery();
         Map<Integer, Kept> arrived = new TreeMap<>();
         for (List<Envelope> call : byCall(sent)) {
-            Optional<Envelope> own = call.stream().filter(one -> one.sender() == me).findFirst();
+            Optional<Envelope> own =
+                    call.stream().filter(one -> one.sender() == me).findFirst();
             Envelope like = own.orElse(call.get(0));
-            List<Integer> senders = call.stream().filter(one -> one.receiver() == me).map(Envelope::sender).toList();
-            peer.exchange(round, exchange.nextPeerCall(), like.rows(), own.stream().map(Envelope::receiver).toList(), senders)
-                    .forEach((j, rows) -> arrived.put(j, new Kept(j, me, round, false, links.linkWeight(me, j), "", like.with(rows).parts())));
+            List<Integer> senders = call.stream()
+                    .filter(one -> one.receiver() == me)
+                    .map(Envelope::sender)
+                    .toList();
+            peer.exchange(
+                            round,
+                            exchange.nextPeerCall(),
+                            like.rows(),
+                            own.stream().map(Envelope::receiver).toList(),
+                            senders)
+                    .forEach((j, rows) -> arrived.put(
+                            j,
+                            new Kept(
+                                    j,
+                                    me,
+                                    round,
+                                    false,
+                                    links.linkWeight(me, j),
+                                    "",
+                                    like.with(rows).parts())));
         }
         return arrived.values();
     }
@@ -91,6 +119,8 @@ public record PeerTransport(RealPeer peer) implements Transport {
     }
 
     private static Collection<List<Envelope>> byCall(List<Envelope> sent) {
-        return sent.stream().collect(Collectors.groupingBy(one -> one.id().call(), TreeMap::new, Collectors.toList())).values();
+        return sent.stream()
+                .collect(Collectors.groupingBy(one -> one.id().call(), TreeMap::new, Collectors.toList()))
+                .values();
     }
 }

@@ -32,44 +32,56 @@ public final class RelayedEnvelopes extends Envelopes {
     /** The place of one message. */
     public record Place(MessageId id, int sender, int receiver) {}
 
-    private RelayedEnvelopes(Exchange exchange, MessageRules rules, MessageId first, List<Envelope> made, NDManager scope) {
+    private RelayedEnvelopes(
+            Exchange exchange, MessageRules rules, MessageId first, List<Envelope> made, NDManager scope) {
         super(exchange, rules, first, Transfer.Leg.BETWEEN_CLIENTS, made, scope);
     }
 
     /** Asks for a message for each place. They may be drawn at random, so those for missing links are asked last. */
-    static RelayedEnvelopes of(Exchange exchange, MessageRules rules, BiFunction<Integer, Integer, NDList> message, NDManager scope) {
+    static RelayedEnvelopes of(
+            Exchange exchange, MessageRules rules, BiFunction<Integer, Integer, NDList> message, NDManager scope) {
         Post now = exchange.now;
         List<List<Integer>> receivers = receivers(exchange, now);
         int most = receivers.stream().mapToInt(List::size).max().orElseThrow();
         MessageId first = exchange.toAll(MessageId.UNNAMED).next(most);
         exchange.sending(first, () -> "relayed");
-        for (int k = 0; k < most && exchange.plan.keepsMessages() && !exchange.plan.served(); k++) now.sent().add(new NDList());
+        for (int k = 0; k < most && exchange.plan.keepsMessages() && !exchange.plan.served(); k++)
+            now.sent().add(new NDList());
         Delivery links = now.links().delivery();
         boolean missing = !receivers.equals(now.links().receivers());
         List<Place> places = places(first, receivers);
         places.sort(Comparator.comparingInt(at -> missing && links.links(at.receiver, at.sender) ? -1 : at.id.call()));
         List<Envelope> made = new ArrayList<>();
         for (Place at : places)
-            Envelope.of(at.id, at.sender, at.receiver, message.apply(at.sender, at.receiver), scope).ifPresent(made::add);
+            Envelope.of(at.id, at.sender, at.receiver, message.apply(at.sender, at.receiver), scope)
+                    .ifPresent(made::add);
         return new RelayedEnvelopes(exchange, rules, first, made, scope);
     }
 
     /** Each client's receivers. Where messages are remembered or forged, a missing link keeps its place. */
     private static List<List<Integer>> receivers(Exchange exchange, Post post) {
-        if (exchange.plan.pairwise() || exchange.clients.length < exchange.plan.clients()) return post.links().receivers();
+        if (exchange.plan.pairwise() || exchange.clients.length < exchange.plan.clients())
+            return post.links().receivers();
         RoundNetwork then = exchange.run.network(post.round());
         Channel used = then.channel();
         boolean remembered = used.remembers() || used.staleness() > 0 || used.delay() > 0 || used.patience() > 0;
         boolean ownLinks = then.mixing().graphs() == null || then.mixing().graphs() instanceof RandomEdges;
-        boolean keeps = (remembered || exchange.plan.attackers() != null) && ownLinks && then.rules().keepsUnsentCopies();
-        return keeps && !then.mixing().constant() ? Links.receivers(then.mixing().usual().senders()) : post.links().receivers();
+        boolean keeps = (remembered || exchange.plan.attackers() != null)
+                && ownLinks
+                && then.rules().keepsUnsentCopies();
+        return keeps && !then.mixing().constant()
+                ? Links.receivers(then.mixing().usual().senders())
+                : post.links().receivers();
     }
 
     private static List<Place> places(MessageId first, List<List<Integer>> receivers) {
         List<Place> all = new ArrayList<>();
         for (int i = 0; i < receivers.size(); i++)
             for (int k = 0; k < receivers.get(i).size(); k++)
-                all.add(new Place(new MessageId(MessageId.UNNAMED, first.call() + k), i, receivers.get(i).get(k)));
+                all.add(new Place(
+                        new MessageId(MessageId.UNNAMED, first.call() + k),
+                        i,
+                        receivers.get(i).get(k)));
         return all;
     }
 
@@ -111,15 +123,19 @@ public final class RelayedEnvelopes extends Envelopes {
         IntPredicate sends = exchange.senders(post.round());
         List<Envelope> all = new ArrayList<>(sent);
         if (!exchange.plan.forgesUpdates())
-            for (List<Envelope> position : sent.stream().collect(Collectors.groupingBy(Envelope::id)).values()) {
+            for (List<Envelope> position :
+                    sent.stream().collect(Collectors.groupingBy(Envelope::id)).values()) {
                 Envelope some = position.get(0);
-                NDList zeros = new NDList(some.rows().stream().map(NDArray::zerosLike).toList());
+                NDList zeros =
+                        new NDList(some.rows().stream().map(NDArray::zerosLike).toList());
                 Set<Integer> senders = position.stream().map(Envelope::sender).collect(Collectors.toSet());
                 for (int i = 0; i < exchange.clients.length; i++)
                     if (!senders.contains(i)) all.add(new Envelope(some.id(), i, i, zeros, some.shapes(), 0));
             }
         all.removeIf(one -> !sends.test(exchange.clients[one.sender()]));
-        return super.forged(all, post).stream().filter(one -> one.sender() != one.receiver()).toList();
+        return super.forged(all, post).stream()
+                .filter(one -> one.sender() != one.receiver())
+                .toList();
     }
 
     @Override
@@ -134,8 +150,13 @@ public final class RelayedEnvelopes extends Envelopes {
         List<Kept> posted = queue.posted(sent, exchange.now);
         arriving.ifPresent(post -> posted.addAll(exchange.run.rules().savedRelays(this, post)));
         boolean shares = Route.onlyShares(exchange.plan.mixing().usual());
-        return queue.delivered(id, posted, one -> arriving.isPresent()
-                && !(shares && one.overtaken())
-                && (exchange.plan.pairwise() || MessageQueue.travelsWith(one) == arriving.get().round()));
+        return queue.delivered(
+                id,
+                posted,
+                one -> arriving.isPresent()
+                        && !(shares && one.overtaken())
+                        && (exchange.plan.pairwise()
+                                || MessageQueue.travelsWith(one)
+                                        == arriving.get().round()));
     }
 }

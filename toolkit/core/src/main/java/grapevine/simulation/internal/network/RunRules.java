@@ -2,7 +2,7 @@ package grapevine.simulation.internal.network;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.checkpoint.internal.SavedNetwork.Kept;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.simulation.internal.links.Post;
 import java.util.List;
 import java.util.Optional;

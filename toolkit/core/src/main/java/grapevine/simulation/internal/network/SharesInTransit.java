@@ -52,7 +52,6 @@ public final class SharesInTransit {
                         .toList()));
     }
 
-
     /** The exchange took place. */
     @SuppressWarnings("ReferenceEquality") // equal numbers may be in transit twice
     void end() {

@@ -27,7 +27,8 @@ public class SilentNetwork implements Network {
 
     /** A server's defence gets each part by itself, as it does when something is sent. */
     private static NDList alone(NDList parts, MessageRules rules, Consensus how) {
-        boolean defended = rules.merge() == MessageRules.Merge.OPERATOR && rules.plan().consensus() != null;
+        boolean defended =
+                rules.merge() == MessageRules.Merge.OPERATOR && rules.plan().consensus() != null;
         if (!defended || !rules.plan().served()) return Mixer.alone(parts, how);
         NDList merged = new NDList(parts);
         for (int part = 0; part < parts.size(); part++)
@@ -42,7 +43,8 @@ public class SilentNetwork implements Network {
     }
 
     @Override
-    public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message, MessageRules rules, NDManager scope) {
+    public List<List<Message>> relay(
+            BiFunction<Integer, Integer, NDList> message, MessageRules rules, NDManager scope) {
         return Envelopes.emptyInboxes(rows);
     }
 

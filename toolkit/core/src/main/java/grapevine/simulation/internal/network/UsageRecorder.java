@@ -7,7 +7,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.MessageReference;
 import grapevine.core.Promise;
 import grapevine.core.Quoted;
-import grapevine.core.internal.SendsNothing;
+import grapevine.core.internal.messages.SendsNothing;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
 import grapevine.simulation.internal.plan.Route;
@@ -34,7 +34,8 @@ public final class UsageRecorder {
     private int changes;
 
     /** All on which the description of a message depends. */
-    private record Call(List<MessageKind> kinds, boolean dense, Optional<Class<?>> operator, boolean inbox, boolean compressed) {}
+    private record Call(
+            List<MessageKind> kinds, boolean dense, Optional<Class<?>> operator, boolean inbox, boolean compressed) {}
 
     private record Part(MessageId id, int part) {}
 
@@ -93,30 +94,37 @@ public final class UsageRecorder {
         // Messages show their weights, which none of the shipped algorithms looks at.
         weighted |= inbox ? !shipped : rules.how().map(Consensus::usesWeights).orElse(true);
         boolean stepped = dense && IntStream.range(0, rules.kinds().size()).anyMatch(rules::correctsReceived);
-        messages.put(call, inbox
-                ? new Sent(rules.kinds(), false, false, false, compressed, stepped, false)
-                : new Sent(
-                        rules.kinds(),
-                        true,
-                        rules.comparesSameAge() && !rules.keepsPositiveParts(),
-                        rules.relative(),
-                        compressed,
-                        !plan.served() && (rules.linear() || rules.correctsCompression()),
-                        rules.route() == Route.COUNTED_SHARES
-                                || (rules.route() == Route.MODELS && Route.onlyShares(plan.mixing().usual()))));
+        messages.put(
+                call,
+                inbox
+                        ? new Sent(rules.kinds(), false, false, false, compressed, stepped, false)
+                        : new Sent(
+                                rules.kinds(),
+                                true,
+                                rules.comparesSameAge() && !rules.keepsPositiveParts(),
+                                rules.relative(),
+                                compressed,
+                                !plan.served() && (rules.linear() || rules.correctsCompression()),
+                                rules.route() == Route.COUNTED_SHARES
+                                        || (rules.route() == Route.MODELS
+                                                && Route.onlyShares(
+                                                        plan.mixing().usual()))));
     }
 
     /** Notes which parts of a message may hold models. */
     public void carries(NDList parts, MessageRules rules, boolean dense) {
         for (int part = 0; part < parts.size(); part++) {
             NDArray A = parts.get(part);
-            Optional<MessageReference> declared = A == null ? Optional.of(MessageReference.ZERO) : rules.spec().reference(part, A);
+            Optional<MessageReference> declared = A == null
+                    ? Optional.of(MessageReference.ZERO)
+                    : rules.spec().reference(part, A);
             if (declared.isPresent() && declared.get() == MessageReference.ZERO) continue;
             declaredModels |= declared.isPresent();
             undeclared |= declared.isEmpty();
             if (declared.flatMap(MessageReference::array).isPresent()) continue;
             long width = dense ? A.getShape().tail() : A.size();
-            otherModels |= (dense && ++models > 1) || (width != modelWidth && width != plan.task().layout().size());
+            otherModels |= (dense && ++models > 1)
+                    || (width != modelWidth && width != plan.task().layout().size());
         }
     }
 
@@ -144,14 +152,27 @@ public final class UsageRecorder {
 
     public AlgorithmUsage usage() {
         List<AlgorithmUsage.Guessed> guessed = guesses.entrySet().stream()
-                .map(one -> new AlgorithmUsage.Guessed(words(one.getKey()), one.getValue().model, one.getValue().varies))
+                .map(one ->
+                        new AlgorithmUsage.Guessed(words(one.getKey()), one.getValue().model, one.getValue().varies))
                 .toList();
-        boolean sendsModels = declaredModels || (undeclared && guessed.isEmpty()) || guessed.stream().anyMatch(AlgorithmUsage.Guessed::model);
-        return new AlgorithmUsage(List.copyOf(messages.values()), ended, silent, scheduled, weighted, everyRound, perRound, sendsModels, guessed);
+        boolean sendsModels = declaredModels
+                || (undeclared && guessed.isEmpty())
+                || guessed.stream().anyMatch(AlgorithmUsage.Guessed::model);
+        return new AlgorithmUsage(
+                List.copyOf(messages.values()),
+                ended,
+                silent,
+                scheduled,
+                weighted,
+                everyRound,
+                perRound,
+                sendsModels,
+                guessed);
     }
 
     private static String words(Part key) {
-        String message = key.id.named() ? "the message \"" + Quoted.of(key.id.name()) + "\"" : "message " + (key.id.call() + 1);
+        String message =
+                key.id.named() ? "the message \"" + Quoted.of(key.id.name()) + "\"" : "message " + (key.id.call() + 1);
         return key.part == 0 ? message : "part " + (key.part + 1) + " of " + message;
     }
 }

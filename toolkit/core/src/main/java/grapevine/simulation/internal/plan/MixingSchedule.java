@@ -28,7 +28,6 @@ public record MixingSchedule(
     private static final String LINKED = "Topology.of(whole.clients(), edges)";
     private static final Topology PAIR = Topology.complete(2);
 
-
     public boolean constant() {
         return graphs == null && availability.full() && !byRound();
     }
@@ -167,8 +166,6 @@ public record MixingSchedule(
         for (int i : graph.participating()) taking[i] = availability.there(streams, i, round);
         return taking;
     }
-
-
 
     /** The weights of two clients in a pairwise exchange, the first of them being client 0. */
     public MixingMatrix pair(int one, int other, RandomStreams streams, int round) {

@@ -18,8 +18,17 @@ import grapevine.core.internal.TimedPoisoning;
  * @param rules those of the release whose messages the channel imitates
  */
 public record RunPlan(
-        Algorithm<?> algorithm, MixingSchedule mixing, Task task, Channel channel, Timing timing, Consensus consensus,
-        ByzantineClients attackers, TrainingSettings training, boolean keepsDraws, RandomStreams streams, String engine,
+        Algorithm<?> algorithm,
+        MixingSchedule mixing,
+        Task task,
+        Channel channel,
+        Timing timing,
+        Consensus consensus,
+        ByzantineClients attackers,
+        TrainingSettings training,
+        boolean keepsDraws,
+        RandomStreams streams,
+        String engine,
         ChannelRules rules) {
 
     /** Whether clients exchange in pairs, instead of in synchronous rounds. */
@@ -100,8 +109,12 @@ public record RunPlan(
      * @param repairable whether its author can make it fit
      */
     public IllegalArgumentException localLayersRefusal(String needed, String does, boolean repairable) {
-        return new IllegalArgumentException(training.localParameters().getClass().getSimpleName() + " needs an algorithm that " + needed
-                + ", got " + algorithm.getClass().getSimpleName() + ", which " + does + "; leave out one of the two"
-                + (repairable && !shipped() ? ", or let step put the local layers back with round.messages().keepLocalLayers(merged, own)" : ""));
+        return new IllegalArgumentException(
+                training.localParameters().getClass().getSimpleName() + " needs an algorithm that " + needed
+                        + ", got " + algorithm.getClass().getSimpleName() + ", which " + does
+                        + "; leave out one of the two"
+                        + (repairable && !shipped()
+                                ? ", or let step put the local layers back with round.messages().keepLocalLayers(merged, own)"
+                                : ""));
     }
 }

@@ -14,7 +14,7 @@ import grapevine.core.Quoted;
 import grapevine.core.Schedule;
 import grapevine.core.Task;
 import grapevine.core.TrainingOption;
-import grapevine.simulation.internal.local.Passes;
+import grapevine.core.internal.gradients.PassTask;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +22,12 @@ import java.util.stream.IntStream;
 
 /** Looks up a run's training options by their kind. The components are those of the public record {@code Training}. */
 public record TrainingSettings(
-        int batch, int localSteps, Schedule schedule, double gossipUntil, boolean differentStarts, List<TrainingOption> trainWith) {
+        int batch,
+        int localSteps,
+        Schedule schedule,
+        double gossipUntil,
+        boolean differentStarts,
+        List<TrainingOption> trainWith) {
 
     /** The options of one kind. */
     public <T> List<T> options(Class<T> kind) {
@@ -135,11 +140,17 @@ public record TrainingSettings(
     public void check(Task task) {
         classWeights(task);
         localColumns(task);
-        if (loss() != null) Passes.task(task, name(loss()));
+        if (loss() != null) withPasses(task, name(loss()));
         for (Augmentation augmentation : options(Augmentation.class))
             augmentation.check(task.imageShape()
                     .orElseThrow(() -> new IllegalArgumentException(name(augmentation)
                             + " needs images of shape (channels, height, width), got other examples; leave it out")));
+    }
+
+    /** Refuses a task without forward passes. */
+    public static PassTask withPasses(Task task, String user) {
+        if (task instanceof PassTask passes) return passes;
+        throw new IllegalArgumentException(user + " needs a task with examples and a model, got " + name(task));
     }
 
     private static String name(Object value) {

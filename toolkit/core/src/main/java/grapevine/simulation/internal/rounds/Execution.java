@@ -132,7 +132,8 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         traffic = new TrafficTotals(plan.clients());
         ledger = PrivacyLedger.of(plan);
         localColumns = plan.training().localColumns(plan.task());
-        usage = new UsageRecorder(plan, localColumns.sharedWidth(plan.task().layout().size()));
+        usage = new UsageRecorder(
+                plan, localColumns.sharedWidth(plan.task().layout().size()));
         today = new ObservedReferences(plan.task().layout());
         ofEarlierRelease = legacy.rules().apply(this);
         localLayersTrial = () -> legacy.localLayersTrial().accept(this);
@@ -275,9 +276,19 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
 
     /** The state of the run without its messages. */
     final RunState<S> saved(List<NDArray> draws, RunState.Upcoming upcoming, boolean irregular) {
-        SavedNetwork counts = new SavedNetwork(Map.of(), List.of(), List.of(), traffic.ofClients(), irregular, !earlierRelease);
-        return new RunState<>(state, draws, List.of(), time(), upcoming, List.of(), buffers.save(),
-                ledger == null ? List.of() : ledger.save(), List.of(), counts);
+        SavedNetwork counts =
+                new SavedNetwork(Map.of(), List.of(), List.of(), traffic.ofClients(), irregular, !earlierRelease);
+        return new RunState<>(
+                state,
+                draws,
+                List.of(),
+                time(),
+                upcoming,
+                List.of(),
+                buffers.save(),
+                ledger == null ? List.of() : ledger.save(),
+                List.of(),
+                counts);
     }
 
     /** Takes the rules of a saved run. One that has done rounds has passed the check of its options. */
@@ -304,12 +315,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         }
         optionsChecked = true;
     }
-
-
-
-
-
-
 
     @Override
     public final Activity activity() {
@@ -346,8 +351,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
      */
     abstract void continueFrom(Execution<?> other, boolean messages, Consumer<String> notes);
 
-
-
     /**
      * Begins the local steps of a round.
      *
@@ -375,7 +378,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         return working == null ? after : States.where(working, after, name -> true, now);
     }
 
-
     /** Does several local steps at once; empty if the algorithm does them one by one. */
     final Optional<S> localSteps(S now, Step round, int steps) {
         round.cover(steps);
@@ -401,12 +403,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
             round.end();
         }
     }
-
-
-
-
-
-
 
     private static Map<String, NDArray> copies(Record now, List<String> names) {
         Map<String, NDArray> copies = new LinkedHashMap<>();
@@ -496,8 +492,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
             throw new IllegalArgumentException(algorithmName + "." + by + " needs to return models of shape " + models
                     + ", got " + made.models().getShape());
     }
-
-
 
     /** Whether the models of the last step are a server's mean itself, so that all rows have the same bits. */
     final boolean averagedByServer() {

@@ -42,7 +42,8 @@ public final class Handover<S extends Record & Algorithm.State> {
         if (to.ledger != null) to.ledger.restore(from.ledger.save());
         boolean messages = kept && sameMessages();
         to.earlierRelease = kept && from.earlierRelease;
-        to.optionsChecked = messages && from.optionsChecked && from.plan.training().equals(to.plan.training());
+        to.optionsChecked =
+                messages && from.optionsChecked && from.plan.training().equals(to.plan.training());
         to.continueFrom(from, messages, notes::add);
         to.history().lacksReferences = messages
                 && to.round > to.algorithmStart
@@ -63,7 +64,6 @@ public final class Handover<S extends Record & Algorithm.State> {
                                 from.round)
                         .anyMatch(before::activeIn);
     }
-
 
     /** Whether the algorithm and the local layers are the same, and the hyperparameters give the state the same shape. */
     private boolean stateFits() {

@@ -52,7 +52,8 @@ record NamedCalls(StepMessages view) implements NamedMessage {
     }
 
     @Override
-    public List<List<Message>> send(IntFunction<List<Integer>> receivers, BiFunction<Integer, Integer, NDList> message) {
+    public List<List<Message>> send(
+            IntFunction<List<Integer>> receivers, BiFunction<Integer, Integer, NDList> message) {
         return between(true, receivers, message);
     }
 
@@ -61,12 +62,14 @@ record NamedCalls(StepMessages view) implements NamedMessage {
         return between(false, senders, message);
     }
 
-    private List<List<Message>> between(boolean push, IntFunction<List<Integer>> choice, BiFunction<Integer, Integer, NDList> message) {
+    private List<List<Message>> between(
+            boolean push, IntFunction<List<Integer>> choice, BiFunction<Integer, Integer, NDList> message) {
         MessageRules rules = once().addressing(view.spec);
         ChosenLinks links = new ChosenLinks(push, choice, (i, j) -> view.checked(i, message.apply(i, j), rules));
         if (rules.plan().served())
-            throw new IllegalArgumentException(links.call() + " needs clients with neighbours, got a server; call toServer(upload)"
-                    + " and fromServer(answer), or choose a graph such as Experiment.complete(clients)");
+            throw new IllegalArgumentException(
+                    links.call() + " needs clients with neighbours, got a server; call toServer(upload)"
+                            + " and fromServer(answer), or choose a graph such as Experiment.complete(clients)");
         return view.step.network.send(links, rules, view.step.scope);
     }
 
@@ -79,14 +82,17 @@ record NamedCalls(StepMessages view) implements NamedMessage {
     @Override
     public List<List<Message>> fromServer(IntFunction<NDList> answer) {
         view.requireFirstUse(true);
-        return view.step.network.fromServer(answer, withServer("fromServer", view.addressing(view.spec)), view.step.scope);
+        return view.step.network.fromServer(
+                answer, withServer("fromServer", view.addressing(view.spec)), view.step.scope);
     }
 
     private static MessageRules withServer(String call, MessageRules rules) {
         RunPlan plan = rules.plan();
         if (!plan.served() || plan.mixing().graphs() instanceof ProtocolRounds)
             throw new IllegalArgumentException(call + " needs a server, got "
-                    + (plan.served() ? "a sampling protocol" : plan.mixing().usual().topology())
+                    + (plan.served()
+                            ? "a sampling protocol"
+                            : plan.mixing().usual().topology())
                     + "; Experiment.federated(20, 5) has one");
         return rules;
     }

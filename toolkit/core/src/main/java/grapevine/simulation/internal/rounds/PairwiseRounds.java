@@ -7,8 +7,8 @@ import grapevine.core.Algorithm;
 import grapevine.core.MessageKind;
 import grapevine.core.Records;
 import grapevine.core.internal.Activity;
-import grapevine.core.internal.FixedMessages;
-import grapevine.core.internal.MessageShape;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.cost.Durations;
@@ -99,7 +99,9 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
             double added = durations.carrying();
             if (unequalSpeeds(pair)) // the slower message may be the one with the shorter latency
             for (int k = 0; k < links.length; k++)
-                added += links[k] - Durations.longerLatency(plan.timing(), plan.streams(), one, other, Durations.number(0, k));
+                    added += links[k]
+                            - Durations.longerLatency(
+                                    plan.timing(), plan.streams(), one, other, Durations.number(0, k));
             return added;
         }
 
@@ -115,15 +117,12 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
             irregular |= shapes().isEmpty() || (event.talk() && unequalSpeeds(clients));
             if (!irregular) return OptionalDouble.empty();
             Durations durations = new Durations(plan, clients);
-            if (!(algorithm instanceof FixedMessages)) return OptionalDouble.of(begun(event).duration(durations));
+            if (!(algorithm instanceof FixedMessages))
+                return OptionalDouble.of(begun(event).duration(durations));
             Traffic coming = event.talk() ? expectedTraffic(clients) : new Traffic(plan, clients);
             return OptionalDouble.of(duration(event, coming, new int[clients.length], durations));
         }
     }
-
-
-
-
 
     private boolean unequalSpeeds(int[] pair) {
         LinkSpeeds speeds = new LinkSpeeds(plan.channel());
@@ -141,13 +140,15 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
 
     /** The messages of an exchange that has not begun; one model if nothing else is known. */
     private List<MessageShape> expected() {
-        return shapes().orElseGet(() -> List.of(MessageShape.of(MessageKind.MODEL, plan.task().layout().size())));
+        return shapes().orElseGet(() ->
+                List.of(MessageShape.of(MessageKind.MODEL, plan.task().layout().size())));
     }
 
     private Traffic expectedTraffic(int[] pair) {
         try (NDManager scope = base.newSubManager()) {
             Traffic coming = new Traffic(plan, pair);
-            exchange(coming, () -> Rows.some(state.models(), pair, scope), scope, Optional.empty()).count(expected(), type);
+            exchange(coming, () -> Rows.some(state.models(), pair, scope), scope, Optional.empty())
+                    .count(expected(), type);
             return coming;
         }
     }
@@ -163,7 +164,10 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         double computing = 0;
         for (int row = 0; row < undeclared.length && learns(event); row++)
             computing = Math.max(computing, durations.computing(row, event.before()[row], undeclared[row]));
-        return computing + Arrays.stream(durations.links(sent.calls(), event.before()[0])).sum() + durations.carrying();
+        return computing
+                + Arrays.stream(durations.links(sent.calls(), event.before()[0]))
+                        .sum()
+                + durations.carrying();
     }
 
     /** The steps of one event, with all that they leave behind. Nothing of it has taken effect yet. */
@@ -219,9 +223,11 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
             for (int h = 0; h <= last; h++) {
                 long[] steps = event.before().clone();
                 for (int r = 0; r < steps.length; r++) steps[r] = counts.done(r, steps[r], h);
-                Network network = h < last || exchange.isEmpty() ? new SilentNetwork(clients.length, usage()) : exchange.get();
+                Network network =
+                        h < last || exchange.isEmpty() ? new SilentNetwork(clients.length, usage()) : exchange.get();
                 Step step = new Step(PairwiseRounds.this, after, time, local, h, steps, learning, network, search);
-                step.initiator = event.start() == null ? clients[0] : event.start().initiator();
+                step.initiator =
+                        event.start() == null ? clients[0] : event.start().initiator();
                 after = step(after, step);
             }
             checkRound(local, event.talk() || plan.clients() == 1);
@@ -236,9 +242,12 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         /** Whether it did what the algorithm declares. */
         boolean regular() {
             boolean timed = event.talk() && (plan.timing().link() != null || new LinkSpeeds(plan.channel()).limited());
-            boolean expected = !sent.chosen && sent.calls().size() == expected().size() && sent.messages == 2L * sent.calls().size();
+            boolean expected = !sent.chosen
+                    && sent.calls().size() == expected().size()
+                    && sent.messages == 2L * sent.calls().size();
             return (!timed || (expected && !unequalSpeeds(event.clients())))
-                    && Arrays.stream(local.requests().undeclared(event.clients())).allMatch(more -> more == 0);
+                    && Arrays.stream(local.requests().undeclared(event.clients()))
+                            .allMatch(more -> more == 0);
         }
 
         @Override
@@ -269,7 +278,6 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         forgetBegun();
     }
 
-
     private boolean learns(Events.Event event) {
         return event.clients().length == 1 || plan.timing().clocks().computing() == 0;
     }
@@ -278,7 +286,6 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
     IntFunction<Activity> activityByRound() {
         return PairwiseActivity.of(plan, new Pairs());
     }
-
 
     /** The synchronous round that corresponds to a virtual time. */
     private static int round(double time) {
@@ -364,8 +371,6 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
                     + (value instanceof NDArray is ? is.getShape() + " and " + is.getDataType() : value));
         });
     }
-
-
 
     /** These clients' rows of each component, copied. */
     private S rows(int[] clients, NDManager scope) {

@@ -27,8 +27,16 @@ public final class Step extends LocalStep implements Round, UploadEffects {
     private boolean averagedByServer;
 
     /** @param state the state before the step, which must not be changed; the others are those of {@link LocalStep} */
-    public Step(Execution<?> run, Algorithm.State state, double time, LocalRound local, int h, long[] steps, boolean learning,
-            Network network, DivergenceSearch search) {
+    public Step(
+            Execution<?> run,
+            Algorithm.State state,
+            double time,
+            LocalRound local,
+            int h,
+            long[] steps,
+            boolean learning,
+            Network network,
+            DivergenceSearch search) {
         super(run, state.models(), time, local, h, steps, learning, search);
         this.state = (Record) state;
         this.network = network;
@@ -51,7 +59,10 @@ public final class Step extends LocalStep implements Round, UploadEffects {
         averagedByServer = messages.isMean(models) && network.sharesMean(models);
         messages.endedWith(models);
         if (!fusion.records()) return made;
-        fusion.compute(Records.components(made).values().stream().filter(NDArray.class::isInstance).map(NDArray.class::cast).toList());
+        fusion.compute(Records.components(made).values().stream()
+                .filter(NDArray.class::isInstance)
+                .map(NDArray.class::cast)
+                .toList());
         return States.changed(made, (name, value) -> value instanceof NDArray A ? Fusion.read(A) : value);
     }
 

@@ -93,18 +93,22 @@ public final class StepMessages implements Messages {
         NDList parts = new NDList(A);
         MessageRules rules = sending(parts, declared, Merge.AVERAGE, Optional.ofNullable(plan.consensus()));
         NDArray made = splits(parts)
-                ? joined(mixed(new NDList(localColumns.shared(Fusion.read(A))), rules).singletonOrThrow(), localColumns.local(Fusion.read(A)))
+                ? joined(
+                        mixed(new NDList(localColumns.shared(Fusion.read(A))), rules)
+                                .singletonOrThrow(),
+                        localColumns.local(Fusion.read(A)))
                 : mixed(parts, rules).singletonOrThrow();
-        return result(made == A ? Fusion.duplicate(A) : made, true); // if nothing has arrived, either may be changed in place
+        return result(
+                made == A ? Fusion.duplicate(A) : made, true); // if nothing has arrived, either may be changed in place
     }
 
     @Override
     public NDArray mixInPlace(NDArray A) {
         Records.components(step.state).forEach((name, value) -> {
             if (value == A) // it is still needed if the round ends early
-                throw new IllegalArgumentException(plan.algorithm().getClass().getSimpleName()
-                        + ".step needs to leave the state before it as it was, got mixInPlace(A) of its " + name
-                        + "; mix(A) makes a new array");
+            throw new IllegalArgumentException(plan.algorithm().getClass().getSimpleName()
+                    + ".step needs to leave the state before it as it was, got mixInPlace(A) of its " + name
+                    + "; mix(A) makes a new array");
         });
         if (plan.consensus() != null || localColumns.any()) return mix(A);
         calls.last = Optional.empty();
@@ -139,10 +143,13 @@ public final class StepMessages implements Messages {
     }
 
     private NDList withLocalLayers(NDList whole, MessageRules rules, Consensus how) {
-        NDList shared = mixed(new NDList(whole.stream().map(localColumns::shared).toList()), rules);
-        NDList own = Mixer.alone(new NDList(whole.stream().map(localColumns::local).toList()), how);
+        NDList shared =
+                mixed(new NDList(whole.stream().map(localColumns::shared).toList()), rules);
+        NDList own =
+                Mixer.alone(new NDList(whole.stream().map(localColumns::local).toList()), how);
         return new NDList(IntStream.range(0, shared.size())
-                .mapToObj(k -> localColumns.fit(shared.get(k), own.get(k)) ? joined(shared.get(k), own.get(k)) : shared.get(k))
+                .mapToObj(k ->
+                        localColumns.fit(shared.get(k), own.get(k)) ? joined(shared.get(k), own.get(k)) : shared.get(k))
                 .toList());
     }
 
@@ -178,16 +185,24 @@ public final class StepMessages implements Messages {
 
     @Override
     public NDArray balanced(NDArray last) {
-        Records.require(isResult(last) && calls.average, "balanced(mixed) needs the result of the last mix(A), got another array");
-        return calls.last.flatMap(Network.Mixed::balanced)
+        Records.require(
+                isResult(last) && calls.average,
+                "balanced(mixed) needs the result of the last mix(A), got another array");
+        return calls.last
+                .flatMap(Network.Mixed::balanced)
                 .map(B -> localColumns.any() ? joined(Fusion.read(B), localColumns.local(Fusion.read(last))) : B)
                 .orElse(last);
     }
 
     Optional<NDArray> compressionError(int part) {
         NDArray X = ((Algorithm.State) step.state).models();
-        return calls.last.flatMap(mixed -> mixed.compressionError(part))
-                .map(E -> localColumns.any() ? joined(Fusion.read(E), localColumns.local(Fusion.read(X)).zerosLike()) : E);
+        return calls.last
+                .flatMap(mixed -> mixed.compressionError(part))
+                .map(E -> localColumns.any()
+                        ? joined(
+                                Fusion.read(E),
+                                localColumns.local(Fusion.read(X)).zerosLike())
+                        : E);
     }
 
     @Override
@@ -278,7 +293,9 @@ public final class StepMessages implements Messages {
     @Override
     public NDArray zeroLocalLayers(NDArray A) {
         if (!localColumns.any()) return A;
-        Records.require(localColumns.areIn(A), "zeroLocalLayers(A) needs an array as wide as the models, got the shape " + A.getShape());
+        Records.require(
+                localColumns.areIn(A),
+                "zeroLocalLayers(A) needs an array as wide as the models, got the shape " + A.getShape());
         calls.zeroedLocalLayers = true;
         NDArray numbers = Fusion.read(A);
         return joined(localColumns.shared(numbers), localColumns.local(numbers).zerosLike());
@@ -352,7 +369,12 @@ public final class StepMessages implements Messages {
         if (!plan.served() || plan.mixing().rule().equals(new ServerWeights()))
             return participating().mul(step.samples()).sum().div(step.totalSamples());
         MixingMatrix usual = plan.mixing().usual();
-        MixingMatrix ofAll = plan.mixing().byRound() ? plan.mixing().on(usual.topology(), plan.streams(), step.t, 0) : usual;
-        return participating().mul(step.column(Arrays.stream(step.clients).mapToDouble(i -> ofAll.weight(0, i)).toArray())).sum();
+        MixingMatrix ofAll =
+                plan.mixing().byRound() ? plan.mixing().on(usual.topology(), plan.streams(), step.t, 0) : usual;
+        return participating()
+                .mul(step.column(Arrays.stream(step.clients)
+                        .mapToDouble(i -> ofAll.weight(0, i))
+                        .toArray()))
+                .sum();
     }
 }

@@ -53,7 +53,8 @@ public final class Survivors {
     }
 
     /** The crashed clients with their positions in those values that have a number for each honest client, except for these others. */
-    public static CrashedClients locate(int[] honest, CrashedClients crashed, Map<String, double[]> values, Set<String> others) {
+    public static CrashedClients locate(
+            int[] honest, CrashedClients crashed, Map<String, double[]> values, Set<String> others) {
         int[] survivors = among(honest, crashed);
         List<Integer> rows = IntStream.range(0, honest.length)
                 .filter(row -> Arrays.binarySearch(survivors, honest[row]) < 0)

@@ -7,7 +7,7 @@ import grapevine.checkpoint.RunState;
 import grapevine.core.Algorithm;
 import grapevine.core.NotFinite;
 import grapevine.core.Records;
-import grapevine.core.internal.SendsNothing;
+import grapevine.core.internal.messages.SendsNothing;
 import grapevine.machine.Parallel;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.SavedRunChecks;
@@ -56,7 +56,8 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     private Traffic sent; // in the last round
     private LocalRound local; // of the last round
 
-    public SynchronousRounds(RunPlan plan, Algorithm<S> algorithm, NDManager base, float[] initialModel, Legacy legacy) {
+    public SynchronousRounds(
+            RunPlan plan, Algorithm<S> algorithm, NDManager base, float[] initialModel, Legacy legacy) {
         super(plan, algorithm, base, initialModel, legacy);
         requireMemoryless();
         clients = IntStream.range(0, plan.clients()).toArray();
@@ -102,7 +103,11 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
             Durations durations = new Durations(plan, sent.clients);
             double duration = protocol == null
                     ? new RoundDuration(plan, round, durations, trace)
-                            .of(participating(), local, sent, () -> !(algorithm instanceof SendsNothing) && !rules().foundSilent())
+                            .of(
+                                    participating(),
+                                    local,
+                                    sent,
+                                    () -> !(algorithm instanceof SendsNothing) && !rules().foundSilent())
                     : protocol.duration(round, sent);
             if (protocol != null) protocol.warnIfStopped(round);
             if (cohort == null) writable.clear();
@@ -150,9 +155,14 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         S start = cohort == null ? state : cohort.rows(state, here.newSubManager(), writable);
         local = local(active, StepCounts.of(plan, active, client -> participating()[client]), here);
         int last = plan.calls(local.counts().most()) - 1;
-        NDArray first = cohort == null ? state.models() : Rows.view(start.models(), here); // it outlives the local steps
+        NDArray first =
+                cohort == null ? state.models() : Rows.view(start.models(), here); // it outlives the local steps
         S now = last == 0 ? start : localSteps(start, last, search);
-        beginExchange(cohort == null ? links.post(round, 0) : links.post(round, active, cohort.weights(), cohort.taking()), first, first, now);
+        beginExchange(
+                cohort == null ? links.post(round, 0) : links.post(round, active, cohort.weights(), cohort.taking()),
+                first,
+                first,
+                now);
         now = ended(now, step(now, begin(now, last, exchange, search)));
         double V = spread(now);
         for (int gossip = 1; plan.training().gossipUntil() < V; gossip++) {

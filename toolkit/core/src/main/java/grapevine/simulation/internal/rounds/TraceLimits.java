@@ -70,10 +70,7 @@ public final class TraceLimits {
 
     /** Tells the user if this synchronous round is the first after the trace. */
     public void warnIfEndsAt(int round) {
-        if (trace != null
-                && !plan.pairwise()
-                && round > 0
-                && online.anyClient().end() == round)
+        if (trace != null && !plan.pairwise() && round > 0 && online.anyClient().end() == round)
             System.err.println(
                     "warning: " + trace + " has no client online from round " + round + " on, so training stops.");
     }

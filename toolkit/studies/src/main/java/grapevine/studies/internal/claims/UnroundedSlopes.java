@@ -1,6 +1,7 @@
 package grapevine.studies.internal.claims;
 
 import static grapevine.core.MessageReference.LAST_EXCHANGE;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.Shape;
@@ -50,6 +51,8 @@ record UnroundedSlopes(double learningRate, double distance, int directions, lon
                     local.losses(X.add(shift)).sub(local.losses(X.sub(shift))).div(2 * distance);
             G = G.add(z.mul(slopes));
         }
-        return new State(round.messages().relativeTo(LAST_EXCHANGE).mix(X.sub(G.mul(round.scheduled(learningRate) / directions))));
+        return new State(round.messages()
+                .relativeTo(LAST_EXCHANGE)
+                .mix(X.sub(G.mul(round.scheduled(learningRate) / directions))));
     }
 }

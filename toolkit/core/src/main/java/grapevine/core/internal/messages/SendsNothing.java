@@ -1,4 +1,4 @@
-package grapevine.core.internal;
+package grapevine.core.internal.messages;
 
 import grapevine.core.Layout;
 import java.util.List;

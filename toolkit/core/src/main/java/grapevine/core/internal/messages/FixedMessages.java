@@ -1,4 +1,4 @@
-package grapevine.core.internal;
+package grapevine.core.internal.messages;
 
 import grapevine.core.Layout;
 import grapevine.core.MessageKind;
@@ -14,5 +14,4 @@ public interface FixedMessages {
     default List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(MessageShape.of(MessageKind.MODEL, layout.size()));
     }
-
 }

@@ -1,4 +1,4 @@
-package grapevine.core.internal;
+package grapevine.core.internal.messages;
 
 import ai.djl.ndarray.types.DataType;
 import grapevine.core.MessageKind;
@@ -27,7 +27,9 @@ public record MessageShape(List<Part> parts, boolean relayed) {
     /** This message with a further part, which has the type of the models. */
     public MessageShape and(MessageKind kind, long width) {
         return new MessageShape(
-                Stream.concat(parts.stream(), Stream.of(new Part(kind, width, Optional.empty()))).toList(), relayed);
+                Stream.concat(parts.stream(), Stream.of(new Part(kind, width, Optional.empty())))
+                        .toList(),
+                relayed);
     }
 
     /** This message as {@code relay} sends it. */
