@@ -65,6 +65,8 @@ class Plan:
         """These stages, or all without a name. A module's name stands for its tests of both tiers."""
         java = [self._java(module, module, "" if self.long else "long", alone=list(names) == [module]) for module in MODULES]
         jobs = [*self._beside_java(java), self._format("checks"), self._quick_start("notebooks")]
+        if names or self.long:
+            jobs.append(Job("comparison", "comparison", [sys.executable, HERE / "comparison.py"], shows_output=True))
         if not names:
             return [jobs]
         whole = {job.stage for job in jobs}

@@ -1,7 +1,8 @@
-"""The release that the API check compares with, read from git's history."""
+"""The release that the API check and the generated experiments compare with, read from git's history."""
 
 from __future__ import annotations
 
+import fcntl
 import subprocess
 from dataclasses import dataclass
 from pathlib import Path
@@ -22,11 +23,17 @@ class Release:
         if not (folder / "built").exists():
             self._require()
             folder.mkdir(parents=True, exist_ok=True)
-            subprocess.run(["tar", "-xf", "-"], input=self._git("archive", self.commit), cwd=folder, check=True)
-            skipped = ["maven.test", "maven.source", "spotless.check", "forbiddenapis", "mdep"]
-            maven(folder, "package", "-pl", "!toolkit/benchmarks", *(f"-D{step}.skip=true" for step in skipped))
-            (folder / "built").touch()
+            with (folder / "lock").open("w") as lock:
+                fcntl.flock(lock, fcntl.LOCK_EX)  # two checks may need it at a time
+                if not (folder / "built").exists():
+                    self._package(folder)
         return folder
+
+    def _package(self, folder: Path) -> None:
+        subprocess.run(["tar", "-xf", "-"], input=self._git("archive", self.commit), cwd=folder, check=True)
+        skipped = ["maven.test", "maven.source", "spotless.check", "forbiddenapis", "mdep"]
+        maven(folder, "package", "-pl", "!toolkit/benchmarks", *(f"-D{step}.skip=true" for step in skipped))
+        (folder / "built").touch()
 
     def _require(self) -> None:
         if not (self.root / ".git").exists():

@@ -18,6 +18,15 @@ class LintersTest(ProjectTest):
         except Unavailable as reason:
             self.skipTest(str(reason))
 
+    def test_null_away_reads_the_packages_that_promise_no_nulls(self):
+        self.write("toolkit/core/target/classpath")
+        package = linters.WITHOUT_NULLS[0]
+        source = f"package {package}; class A {{ String name() {{ return null; }} }}"
+        try:
+            self.assert_finds("[NullAway]", linters.error_prone, f"toolkit/core/src/main/java/{package.replace('.', '/')}/A.java", source)
+        except Unavailable as reason:
+            self.skipTest(str(reason))
+
     def test_ruff_finds_an_unused_import(self):
         self.assert_finds("imported but unused", linters.ruff, "test/a.py", "import os\n")
 

@@ -20,6 +20,7 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.LooksAhead;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
 import grapevine.internal.stored.Added;
@@ -74,7 +75,7 @@ import java.util.stream.IntStream;
         unless = {Condition.NO_LAYERS})
 public record Bristle(
         double learningRate, int batches, @Added DistancePrioritiser prioritiser, @Added("false") boolean consolidated)
-        implements Algorithm<Bristle.State>, FixedMessages {
+        implements Algorithm<Bristle.State>, FixedMessages, LooksAhead {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}

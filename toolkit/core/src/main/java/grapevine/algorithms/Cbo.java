@@ -13,6 +13,7 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
 import grapevine.internal.stored.Added;
@@ -52,7 +53,7 @@ import java.util.Set;
         to = "search between the clients' models",
         unless = {Condition.EQUAL_STARTS})
 public record Cbo(double drift, double noise, double alpha, boolean hopping, @Added("false") boolean isotropic)
-        implements Algorithm<Cbo.State>, FixedMessages {
+        implements Algorithm<Cbo.State>, FixedMessages, NoAbsentLosses {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}

@@ -8,6 +8,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.internal.stored.Added;
 import java.util.Set;
@@ -35,7 +36,7 @@ import java.util.Set;
  * @param adam whether (2) is a step of Adam, whose moments start at zero in each round, as in the experiments of FZooS
  */
 public record FedZo(double learningRate, double distance, int directions, @Added("false") boolean adam)
-        implements Algorithm<FedZo.State>, FixedMessages {
+        implements Algorithm<FedZo.State>, FixedMessages, NoAbsentLosses {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}

@@ -15,6 +15,7 @@ import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Promise;
 import grapevine.core.Round;
+import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
 import grapevine.internal.stored.Added;
@@ -68,7 +69,7 @@ public record Fzoos(
         boolean corrected,
         @Added ActiveQueries queries,
         @Added("false") boolean adam)
-        implements Algorithm<Fzoos.State>, FixedMessages {
+        implements Algorithm<Fzoos.State>, FixedMessages, NoAbsentLosses {
     private static final double NEARBY = 0.3; // standard deviation of a nearby point
     private static final int FIRST_QUERIES = 10; // random ones, before active queries
 

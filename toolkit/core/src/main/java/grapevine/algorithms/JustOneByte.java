@@ -16,6 +16,7 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.RowBuffers;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
@@ -73,7 +74,7 @@ import java.util.Set;
             Condition.DIFFERENT_STARTS
         })
 public record JustOneByte(double learningRate, double distance, int directions, long seed)
-        implements Algorithm<JustOneByte.State>, FixedMessages {
+        implements Algorithm<JustOneByte.State>, FixedMessages, NoAbsentLosses {
     private static final int MIDDLE = 64; // the byte of a slope of 1
 
     /** @param models X, shape (n, d) */

@@ -62,7 +62,8 @@ record CompressionWarnings(Setup setup, ObservedRun run) {
 
     /** An error in an update is made once. In a model or a memory, it is compressed again and grows. */
     private Optional<String> growingError(Compression compression) {
-        if (!(compression.squaredError(run.weights()) >= 1)) return Optional.empty();
+        if (!run.usage().any(Sent::compressed) || !(compression.squaredError(run.weights()) >= 1))
+            return Optional.empty();
         String large = call() + " can make an error as large as what it compresses, so ";
         if (compression.remembers())
             return Optional.of(

@@ -16,6 +16,7 @@ import grapevine.core.TrainingPass;
 import grapevine.core.internal.Activity;
 import grapevine.core.internal.EffectiveSteps;
 import grapevine.core.internal.LooksAhead;
+import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.RowBuffers;
 import grapevine.core.internal.shift.Shiftable;
 import grapevine.machine.internal.fusion.Fusion;
@@ -505,8 +506,9 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     public NDArray losses(NDArray X) {
         local.requests().losses();
         NDArray L = nobodyLearns() ? scope.zeros(new Shape(clients.length, 1), type) : losses(X, computing);
-        if (computing.length == clients.length || !learning || run.peerClient().isPresent() || run.earlierRelease())
-            return L;
+        boolean unused =
+                run.peerClient().isPresent() || run.earlierRelease() || plan.algorithm() instanceof NoAbsentLosses;
+        if (computing.length == clients.length || !learning || unused) return L;
         return L.add(losses(
                 X,
                 Arrays.stream(every())

@@ -10,6 +10,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.RandomStreams;
 import grapevine.core.Round;
+import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.RowBuffers;
 import grapevine.internal.stored.Persistent;
 
@@ -19,7 +20,7 @@ import grapevine.internal.stored.Persistent;
  */
 @Persistent("the saved runs of claims")
 record UnroundedSlopes(double learningRate, double distance, int directions, long seed)
-        implements Algorithm<UnroundedSlopes.State> {
+        implements Algorithm<UnroundedSlopes.State>, NoAbsentLosses {
 
     record State(NDArray models) implements Algorithm.State {}
 

@@ -1,0 +1,123 @@
+"""Runs generated experiments on the last release and on this build, and fails on a difference that has no name.
+
+Usage: comparison.py [EXPERIMENTS]. After a release, empty CORRECTIONS and REWORDED.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from check import LAST_RELEASE, SKIPPED
+from release import Release
+from tools import HERE, SHORT_JVM, Unavailable, jdk, libraries
+
+EXPERIMENTS = 1800
+UNEXPLAINED = "not explained"
+
+
+@dataclass(frozen=True)
+class Case:
+    """One experiment, as GeneratedRuns wrote it down on the release and on this build."""
+
+    before: dict[str, Any]
+    now: dict[str, Any]
+
+    def has(self, *patterns: str) -> bool:
+        """Whether each pattern matches one of the experiment's traits."""
+        return all(any(re.fullmatch(pattern, trait) for trait in self.now["traits"]) for pattern in patterns)
+
+    def changes_only(self, *parts: str) -> bool:
+        before, now = self.before["result"], self.now["result"]
+        return all(before.get(part) == now.get(part) for part in {*before, *now} - set(parts))
+
+    def says(self, words: str) -> bool:
+        return any(words in line for line in self.now["warnings"])
+
+
+# What may change a result, and thereby its warnings. The changelog tells users of each.
+CORRECTIONS: dict[str, Callable[[Case], bool]] = {
+    "DpFedAvg refuses error feedback, and accepts empty rounds": lambda case: (
+        "DpFedAvg needs clients that keep nothing" in case.now["result"].get("refusal", "")
+        or "DpFedAvg needs a server, got Topology.served" in case.before["result"].get("refusal", "")
+    ),
+    "a normalised step keeps local layers apart": lambda case: (
+        case.has("typed NORMALISED") and case.before["result"].get("refusal", "").startswith("LocalLayers needs")
+    ),
+    "a longer loop has new mini-batches": lambda case: case.has("typed LONG_LOOP", "data") and case.changes_only("models"),
+    "a client that sits out has its true loss": lambda case: case.has("typed LOSSES", "server") and case.changes_only("models"),
+    "an exchange with durations is numbered when it begins": lambda case: case.has("typed .*", "pairs", "timed") and case.changes_only("models"),
+    "an undeclared message is judged by its numbers": lambda case: case.has("typed .*") and case.says("By its numbers") and case.changes_only("models"),
+}
+# Patterns, and what replaces them in both warnings before these are compared.
+REWORDED = {
+    r"has had no effect, since (\w+) has not called": r"has no effect, since \1 does not call",
+    r"has had no effect, since (\w+) has sent": r"has no effect, since \1 sends",
+    r".* does not say what .* is relative to, .*": "",
+    r".* seems to send updates; .*": "",
+    r"Spes\(8\) needs a model .*": "",  # said once in a process, also by a run that was then refused
+}
+
+
+def verdict(case: Case) -> str:
+    """The name of a correction, "equal" or UNEXPLAINED. A run that the release has saved goes on as it would have."""
+    before, now = case.before["result"], case.now["result"]
+    refused = "refusal" in now
+    if not refused and "refusal" not in before and case.now.get("resumed", before) != before:
+        return UNEXPLAINED
+    if before != now:
+        return next((name for name, explains in CORRECTIONS.items() if explains(case)), UNEXPLAINED)
+    return "equal" if refused or _warnings(case.before) == _warnings(case.now) else UNEXPLAINED
+
+
+def _warnings(outcome: dict[str, Any]) -> set[str]:
+    lines: list[str] = outcome["warnings"]
+    for pattern, replacement in REWORDED.items():
+        lines = [re.sub(pattern, replacement, line) for line in lines]
+    return set(lines) - {""}
+
+
+def report(cases: list[Case]) -> bool:
+    """Prints how many cases each verdict has, and those that are not explained."""
+    for name, count in Counter(verdict(case) for case in cases).most_common():
+        print(f"{count:6} {name}")
+    unexplained = [case for case in cases if verdict(case) == UNEXPLAINED]
+    for case in unexplained:
+        print(f"\nseed {case.now['seed']}: {case.now.get('call')}")
+        for name, outcome in (("before", case.before), ("now", case.now)):
+            print(f"  {name}: { {part: outcome.get(part) for part in ('result', 'resumed', 'warnings')} }")
+    return not unexplained
+
+
+def _outcomes(root: Path, classes: Path, folder: Path, count: int) -> list[dict[str, Any]]:
+    core, output = root / "toolkit/core", folder / "outcomes.jsonl"
+    class_path = os.pathsep.join([str(classes), str(core / "target/test-classes"), libraries(core)])
+    program = "grapevine.compatibility.generated.GeneratedRuns"
+    command = [jdk("java"), *SHORT_JVM, "-cp", class_path, program, str(output), str(folder), "0", str(count - 1)]
+    subprocess.run(command, stdout=subprocess.DEVNULL, check=True)
+    return [json.loads(line) for line in output.read_text(encoding="utf-8").splitlines()]
+
+
+def compare(root: Path, count: int) -> int:
+    """The exit status."""
+    try:
+        release = Release(root, LAST_RELEASE).build()
+    except Unavailable as reason:
+        print(f"it {reason}")
+        return SKIPPED
+    with tempfile.TemporaryDirectory() as folder:
+        before, now = (_outcomes(root, tree / "toolkit/core/target/classes", Path(folder), count) for tree in (release, root))
+    return 0 if report([Case(*pair) for pair in zip(before, now)]) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(compare(HERE.parents[1], int(sys.argv[1]) if sys.argv[1:] else EXPERIMENTS))
