@@ -11,8 +11,9 @@ import java.util.Optional;
  */
 public final class MessageReference {
     /**
-     * For a model or a piece of one: what the sender had from the last exchange. That is the model with which its round
-     * began or, if it steps after it has merged, the last result of the same message.
+     * For a model that is trained and then sent in every round: the model with which that round began. Give an array
+     * instead for a piece of a model, for one that is sent in some rounds only, and for one that is mixed before it is
+     * trained; a run warns where that matters.
      */
     public static final MessageReference LAST_EXCHANGE = new MessageReference("LAST_EXCHANGE", Optional.empty());
 

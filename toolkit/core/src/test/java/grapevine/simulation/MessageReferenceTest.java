@@ -15,6 +15,7 @@ import grapevine.channel.TopK;
 import grapevine.consensus.CentredClipping;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.MessageReference;
+import grapevine.core.Messages;
 import grapevine.core.Round;
 import grapevine.fixtures.StepAlgorithm;
 import grapevine.tasks.Quadratic;
@@ -131,5 +132,62 @@ class MessageReferenceTest {
         assertEquals(
                 "relativeTo(array) needs an array, got null; MessageReference.ZERO stands for none",
                 refusal(() -> MessageReference.of(null)));
+    }
+
+    private static List<String> doubts(Experiment experiment, BiFunction<NDArray, Round, NDArray> step) {
+        return warningsOf(() ->
+                        experiment.algorithm(new StepAlgorithm(step)).run(4).close())
+                .stream()
+                .filter(line -> line.contains("LAST_EXCHANGE"))
+                .toList();
+    }
+
+    private static List<String> doubt(String use, String option) {
+        return List.of("warning: StepAlgorithm " + use + ", so LAST_EXCHANGE may be the wrong reference for " + option
+                + "; give the model that the receivers know, as in messages().relativeTo(array).");
+    }
+
+    private static Messages sinceLastExchange(Round round) {
+        return round.messages().relativeTo(MessageReference.LAST_EXCHANGE);
+    }
+
+    @Test
+    void aRunWarnsWhereTheLastExchangeNeedsAnArray() {
+        Experiment attacked = SERVER.attack(1, new SignFlip().onUpdates()),
+                defended = SERVER.consensus(new CentredClipping(1));
+        BiFunction<NDArray, Round, NDArray>
+                rare =
+                        (X, round) -> round.local().t() % 2 == 0
+                                ? X.add(1)
+                                : sinceLastExchange(round).named("model").mix(X.add(1)),
+                piece =
+                        (X, round) -> sinceLastExchange(round)
+                                .mix(X.get(":, :1").add(1))
+                                .repeat(1, 2),
+                mixFirst = (X, round) -> sinceLastExchange(round).mix(X).add(1);
+        assertEquals(doubt("sends its model in some rounds only", "compressed uploads"), doubts(SPARSE, rare));
+        assertEquals(
+                doubt("sends an array that is not a whole model", "the attack on updates"), doubts(attacked, piece));
+        assertEquals(
+                doubt("changes its model after it has mixed it", "the centre of the defence"),
+                doubts(defended, mixFirst));
+        for (var step : List.of(rare, piece, mixFirst)) assertEquals(List.of(), doubts(SERVER, step));
+        for (Experiment experiment : List.of(SPARSE.localSteps(2), attacked, defended))
+            assertEquals(List.of(), doubts(experiment, (X, round) -> X.add(
+                            sinceLastExchange(round).mix(X.add(1)))
+                    .div(2)));
+    }
+
+    @Test
+    void aForkThatAddsAnAttackEqualsTheScheduledOneAlsoIfTheAlgorithmMixesFirst() {
+        Experiment honest = SERVER.task(Quadratic.of(ONES, new double[][] {{1, 2}, {3, 5}}))
+                .algorithm(new StepAlgorithm((X, round) ->
+                        round.local().descend(sinceLastExchange(round).mix(X), 0.3)));
+        var flip = new SignFlip().onUpdates().by(1);
+        try (Run scheduled = honest.attack(1, flip.fromRound(3)).run(6);
+                Run begun = honest.run(3);
+                Run fork = begun.fork(e -> e.attack(1, flip)).run(3)) {
+            assertArrayEquals(scheduled.models(), fork.models());
+        }
     }
 }

@@ -217,7 +217,7 @@ class RealRoundsTest {
                 assertEquals(45, run.value("perClass"));
                 int sum = clients * (clients - 1) / 2;
                 assertEquals(
-                        experiment == all ? (double) sum / clients : (sum - 15.0) / (clients - 2),
+                        experiment.equals(all) ? (double) sum / clients : (sum - 15.0) / (clients - 2),
                         run.value("number"),
                         1e-12);
                 assertFalse(run.clients().containsColumn("perClass"));

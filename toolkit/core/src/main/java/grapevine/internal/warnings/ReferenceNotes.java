@@ -11,14 +11,41 @@ import java.util.List;
 
 /** Says what undeclared messages were taken for, where the results depend on that. */
 record ReferenceNotes(Setup setup, AlgorithmUsage usage) {
+    private static final String UPLOADS = "compressed uploads", CENTRE = "the centre of the defence";
+
     /** A sentence for each message that has always looked the same. */
     List<String> notes() {
         return sentences(false);
     }
 
-    /** A sentence for each message that was taken for different things in different rounds. */
+    /** A sentence for each message that was taken for different things in different rounds, and for each doubt. */
     List<String> warnings() {
-        return sentences(true);
+        List<String> warnings = new ArrayList<>(sentences(true));
+        for (AlgorithmUsage.Doubt doubt : usage.doubts()) {
+            List<String> options = options();
+            options.removeIf(option -> !matters(doubt, option));
+            if (!options.isEmpty())
+                warnings.add(Text.name(setup.algorithm().getClass()) + " " + use(doubt)
+                        + ", so LAST_EXCHANGE may be the wrong reference for " + OptionWarnings.listed(options)
+                        + "; give the model that the receivers know, as in messages().relativeTo(array).");
+        }
+        return warnings;
+    }
+
+    private static boolean matters(AlgorithmUsage.Doubt doubt, String option) {
+        return switch (doubt) {
+            case PIECE -> !option.equals(UPLOADS); // the first one is sent in full
+            case RARE -> true;
+            case STEPS_AFTER -> option.equals(CENTRE);
+        };
+    }
+
+    private static String use(AlgorithmUsage.Doubt doubt) {
+        return switch (doubt) {
+            case PIECE -> "sends an array that is not a whole model";
+            case RARE -> "sends its model in some rounds only";
+            case STEPS_AFTER -> "changes its model after it has mixed it";
+        };
     }
 
     private List<String> sentences(boolean varying) {
@@ -47,13 +74,12 @@ record ReferenceNotes(Setup setup, AlgorithmUsage usage) {
         List<String> options = new ArrayList<>();
         Channel channel = setup.channel();
         if (setup.served() && channel.compress() != null && !channel.legacy() && !channel.legacyUploads())
-            options.add("compressed uploads");
+            options.add(UPLOADS);
         if (setup.attack() != null && setup.attack().attack() instanceof OnUpdates)
             options.add("the attack on updates");
         if (setup.served()
                 && setup.consensus() != null
-                && !setup.consensus().promises().contains(Promise.OWN_LIKE_OTHERS))
-            options.add("the centre of the defence");
+                && !setup.consensus().promises().contains(Promise.OWN_LIKE_OTHERS)) options.add(CENTRE);
         return options;
     }
 }

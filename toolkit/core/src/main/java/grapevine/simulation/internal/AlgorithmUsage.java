@@ -18,6 +18,7 @@ import java.util.function.Predicate;
  * @param perRound the most messages of one exchange
  * @param sendsModels false if attackers have got only updates to forge
  * @param guesses what undeclared messages were taken for
+ * @param doubts where the last exchange, which it has declared as a reference, may not be what the run takes for it
  */
 @Persistent("saved sweeps and claims, and the answers of jobs")
 public record AlgorithmUsage(
@@ -29,7 +30,18 @@ public record AlgorithmUsage(
         boolean everyRound,
         int perRound,
         boolean sendsModels,
-        List<Guessed> guesses) {
+        List<Guessed> guesses,
+        List<Doubt> doubts) {
+
+    /** A use of a model for which the beginning of the round need not be the last exchange. */
+    public enum Doubt {
+        /** The model is sent in pieces, or together with other numbers. */
+        PIECE,
+        /** It is not sent in every round. */
+        RARE,
+        /** It is mixed first, and then changed. */
+        STEPS_AFTER
+    }
 
     /**
      * One message.
@@ -66,7 +78,7 @@ public record AlgorithmUsage(
 
     /** What is known of an algorithm before its first round. */
     public static AlgorithmUsage unknown(boolean silent) {
-        return new AlgorithmUsage(List.of(), false, silent, false, false, true, 0, true, List.of());
+        return new AlgorithmUsage(List.of(), false, silent, false, false, true, 0, true, List.of(), List.of());
     }
 
     /** What is known in the middle of a call, whose later rounds may use more. */

@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import grapevine.core.Records;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
@@ -20,7 +21,7 @@ public final class States {
                                 && value instanceof NDArray is
                                 && is.getShape().dimension() > 0
                                 && is.getShape().get(0) == mask.length
-                        ? Rows.where(mask, is, (NDArray) earlier.get(name))
+                        ? Rows.where(mask, is, (NDArray) Objects.requireNonNull(earlier.get(name)))
                         : value);
     }
 

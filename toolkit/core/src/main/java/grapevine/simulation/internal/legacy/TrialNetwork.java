@@ -54,7 +54,15 @@ final class TrialNetwork extends SilentNetwork {
             LocalRound local = run.local(
                     clients, StepCounts.equal(rows, localSteps), now.models().getManager());
             Step step = new Step(
-                    run, now, run.time(), local, plan.calls(localSteps) - 1, new long[rows], false, this, null);
+                    run,
+                    now,
+                    run.time(),
+                    local,
+                    plan.calls(localSteps) - 1,
+                    new long[rows],
+                    false,
+                    this,
+                    Optional.empty());
             try {
                 return step.computed(run.algorithm.step(step.recording(now), step));
             } finally {

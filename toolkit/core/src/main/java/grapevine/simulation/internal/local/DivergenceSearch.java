@@ -115,7 +115,8 @@ public final class DivergenceSearch {
         }
         if (channel.delay() > 0) suspects.add("delay " + channel.delay());
         if (channel.staleness() > 0) suspects.add("staleness " + channel.staleness());
-        if (channel.remembers())
+        if (channel.remembers() && plan.compressesUpdates()) suspects.add("the error feedback");
+        else if (channel.remembers())
             suspects.add("the compression's gamma " + channel.compress().step());
         boolean shares = Route.onlyShares(plan.mixing().usual());
         if (shares && channel.drop() > 0) suspects.add("drop " + channel.drop());

@@ -639,8 +639,8 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
                 && !(run.earlierRelease() && divides);
         Records.require(
                 ofServer || divides,
-                "gaussian(A) needs a row for each of the " + clients.length
-                        + " clients, or the single row of a server, got the shape " + shape);
+                "gaussian(A) needs a row for each of the " + clients.length + " clients"
+                        + (plan.served() ? ", or the single row of the server" : "") + ", got the shape " + shape);
         int count = ofServer ? 1 : clients.length, draw = ofServer ? serverDraws++ : draws++;
         Shape rows = new Shape(count, shape.size() / count);
         NDArray z = RowBuffers.gaussian(

@@ -27,7 +27,11 @@ public final class PrivacyRules {
         training = plan.training();
     }
 
-    /** @param start the models before the first round */
+    /**
+     * Rejects what privacy does not cover.
+     *
+     * @param start the models before the first round
+     */
     public static void check(RunPlan plan, NDArray start) {
         GradientPrivacy option = plan.training().privacy();
         boolean server = plan.algorithm() instanceof NoisyAggregation;

@@ -9,13 +9,17 @@ import grapevine.core.Promise;
 import grapevine.core.Quoted;
 import grapevine.core.internal.messages.SendsNothing;
 import grapevine.simulation.internal.AlgorithmUsage;
+import grapevine.simulation.internal.AlgorithmUsage.Doubt;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
 import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Notes what an algorithm uses in its real rounds, from which a run tells which options had no effect. */
@@ -31,6 +35,10 @@ public final class UsageRecorder {
     private int perRound, calls; // the latter in this step
     private boolean declaredModels, undeclared, otherModels; // other than one whole model in a step
     private int models; // parts of this step that may hold some
+    private final Set<String> names = new HashSet<>(), always = new HashSet<>(); // sent in this step, and in all rounds
+    private final Set<String> sinceLastExchange = new HashSet<>(); // the names that have declared that reference
+    private final Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
+    private boolean stepsAfter;
     private int changes;
 
     /** All on which the description of a message depends. */
@@ -52,14 +60,28 @@ public final class UsageRecorder {
     public void beginStep() {
         calls = 0;
         models = 0;
+        names.clear();
     }
 
     /** The last step was that of a round or exchange that has succeeded. */
     public void endRound() {
         if (!ended || calls > perRound || (everyRound && calls == 0)) changes++;
+        if (ended) always.retainAll(names);
+        else always.addAll(names);
+        if (!always.containsAll(sinceLastExchange)) doubt(Doubt.RARE);
         ended = true;
         everyRound &= calls > 0;
         perRound = Math.max(perRound, calls);
+    }
+
+    /** The step has mixed its models as they were, and changed the result. */
+    public void steppedAfterMixing() {
+        stepsAfter = true;
+        if (!sinceLastExchange.isEmpty()) doubt(Doubt.STEPS_AFTER);
+    }
+
+    private void doubt(Doubt doubt) {
+        if (doubts.add(doubt)) changes++;
     }
 
     public void scheduled() {
@@ -87,6 +109,7 @@ public final class UsageRecorder {
 
     private void sent(MessageRules rules, boolean dense, boolean compressed) {
         calls++;
+        names.add(rules.spec().name());
         boolean inbox = rules.merge() == MessageRules.Merge.INBOX;
         Call call = new Call(rules.kinds(), dense, rules.how().map(Object::getClass), inbox, compressed);
         if (messages.containsKey(call)) return;
@@ -123,8 +146,11 @@ public final class UsageRecorder {
             undeclared |= declared.isEmpty();
             if (declared.flatMap(MessageReference::array).isPresent()) continue;
             long width = dense ? A.getShape().tail() : A.size();
-            otherModels |= (dense && ++models > 1)
-                    || (width != modelWidth && width != plan.task().layout().size());
+            boolean piece = width != modelWidth && width != plan.task().layout().size();
+            otherModels |= (dense && ++models > 1) || piece;
+            if (declared.isEmpty() || shipped) continue;
+            sinceLastExchange.add(rules.spec().name());
+            if (piece) doubt(Doubt.PIECE);
         }
     }
 
@@ -142,7 +168,7 @@ public final class UsageRecorder {
     public boolean mayNeedEarlierMessages() {
         if (!ended) return true;
         boolean ends = plan.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE);
-        return (declaredModels || undeclared) && (otherModels || !ends);
+        return (declaredModels || undeclared) && (otherModels || !ends || stepsAfter);
     }
 
     /** A number that grows when something new is noted. */
@@ -167,7 +193,8 @@ public final class UsageRecorder {
                 everyRound,
                 perRound,
                 sendsModels,
-                guessed);
+                guessed,
+                List.copyOf(doubts));
     }
 
     private static String words(Part key) {

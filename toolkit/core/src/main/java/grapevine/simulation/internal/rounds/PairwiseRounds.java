@@ -225,7 +225,16 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
                 for (int r = 0; r < steps.length; r++) steps[r] = counts.done(r, steps[r], h);
                 Network network =
                         h < last || exchange.isEmpty() ? new SilentNetwork(clients.length, usage()) : exchange.get();
-                Step step = new Step(PairwiseRounds.this, after, time, local, h, steps, learning, network, search);
+                Step step = new Step(
+                        PairwiseRounds.this,
+                        after,
+                        time,
+                        local,
+                        h,
+                        steps,
+                        learning,
+                        network,
+                        Optional.ofNullable(search));
                 step.initiator =
                         event.start() == null ? clients[0] : event.start().initiator();
                 after = step(after, step);

@@ -36,8 +36,8 @@ public final class Step extends LocalStep implements Round, UploadEffects {
             long[] steps,
             boolean learning,
             Network network,
-            DivergenceSearch search) {
-        super(run, state.models(), time, local, h, steps, learning, search);
+            Optional<DivergenceSearch> search) {
+        super(run, state.models(), time, local, h, steps, learning, search.orElse(null));
         this.state = (Record) state;
         this.network = network;
         execution = run;

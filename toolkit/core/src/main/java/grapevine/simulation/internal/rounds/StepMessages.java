@@ -51,6 +51,7 @@ public final class StepMessages implements Messages {
         Optional<NDArray> result = Optional.empty(); // the first array of the last mix, with the local layers
         boolean average; // whether that was a mix(A)
         boolean sentOthers; // arrays that have not the width of the models
+        boolean sentState; // the models with which the step began
         boolean keptLocalLayers, zeroedLocalLayers, endedWithResult;
     }
 
@@ -158,6 +159,7 @@ public final class StepMessages implements Messages {
         MessageRules rules = new MessageRules(plan, declared, merge, how);
         rules.check(parts, step.clients.length);
         network.usage().sentRows(parts, rules);
+        calls.sentState |= !parts.isEmpty() && parts.head() == ((Algorithm.State) step.state).models();
         for (int part = 0; step.search != null && part < parts.size(); part++)
             step.search.sent(Fusion.read(parts.get(part)), part == 0 ? "model" : "message");
         return rules;
@@ -303,6 +305,8 @@ public final class StepMessages implements Messages {
 
     void endedWith(NDArray models) {
         calls.endedWithResult = isResult(models);
+        if (calls.sentState && calls.result.isPresent() && !calls.endedWithResult)
+            network.usage().steppedAfterMixing();
     }
 
     /**

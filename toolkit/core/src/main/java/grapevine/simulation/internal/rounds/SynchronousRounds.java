@@ -238,7 +238,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     private Step begin(S now, int h, Network network, DivergenceSearch search) {
         long[] steps = new long[local.clients().length];
         for (int row = 0; row < steps.length; row++) steps[row] = local.counts().done(row, round, h);
-        return new Step(this, now, time, local, h, steps, true, network, search);
+        return new Step(this, now, time, local, h, steps, true, network, Optional.ofNullable(search));
     }
 
     /** A further exchange of this round. Steps without gradients have their own numbers, below the others. */
@@ -247,7 +247,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         Arrays.fill(steps, -exchange(round, gossip));
         LocalRound idle =
                 local(clients, StepCounts.equal(clients.length, plan.training().localSteps()), here);
-        return new Step(this, now, time, idle, 0, steps, false, exchange, search);
+        return new Step(this, now, time, idle, 0, steps, false, exchange, Optional.ofNullable(search));
     }
 
     /** Frees all of a step but its result. */
