@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tech.tablesaw.api.Table;
@@ -22,7 +23,9 @@ class ColumnNamesTest {
     private static final double MARK = 4711;
 
     private static Metric perClient(String name) {
-        return now -> Map.of(name, new double[] {MARK, MARK, MARK, MARK});
+        return now -> Map.of(
+                name,
+                DoubleStream.generate(() -> MARK).limit(now.models().size(0)).toArray());
     }
 
     private static Sweep sweep(Experiment experiment) {

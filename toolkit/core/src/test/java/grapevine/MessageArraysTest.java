@@ -213,11 +213,15 @@ class MessageArraysTest {
     @Tag("slow")
     void theNumberOfArraysDoesNotGrow() {
         forEach(talkers(3), e -> {
-            try (Run run = e.run(30)) {
-                int before = arrays(run);
-                for (int t = 0; t < 60; t++)
-                    run.run(1).untilBytes((double) run.history().last().bytes());
-                assertTrue(arrays(run) < before + 20, before + " arrays became " + arrays(run));
+            try (Run run = e.run(20)) {
+                // A pairwise exchange holds its arrays while it lasts, so the fewest count.
+                int[] fewest = {Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE};
+                for (int t = 0; t < 80; t++) {
+                    run.run(1);
+                    fewest[t / 20] = Math.min(fewest[t / 20], arrays(run));
+                    run.untilBytes((double) run.history().last().bytes());
+                }
+                assertTrue(fewest[3] < fewest[0] + 20, fewest[0] + " arrays became " + fewest[3]);
             }
         });
     }

@@ -11,9 +11,8 @@ import java.util.Optional;
  */
 public final class MessageReference {
     /**
-     * For a model that is trained and then sent in every round: the model with which that round began. Give an array
-     * instead for a piece of a model, for one that is sent in some rounds only, and for one that is mixed before it is
-     * trained; a run warns where that matters.
+     * For a model that is sent once in every round, after all its training: the model with which the round began, which
+     * the last exchange gave. For any other use of a model or a piece of one, give an array.
      */
     public static final MessageReference LAST_EXCHANGE = new MessageReference("LAST_EXCHANGE", Optional.empty());
 

@@ -16,6 +16,7 @@ import grapevine.core.Consensus;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.Task;
+import grapevine.core.internal.LooksAhead;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.fixtures.SmallTasks;
@@ -62,8 +63,8 @@ class LargeModelLawsTest {
         System.clearProperty(RawMemory.DEVICE_NEUTRAL);
     }
 
-    /** An algorithm that gets all rows and takes its local steps one by one. */
-    record Whole<S extends Record & Algorithm.State>(Algorithm<S> inner) implements Algorithm<S> {
+    /** An algorithm that gets all rows and takes its local steps one by one, on the mini-batches of the shipped ones. */
+    record Whole<S extends Record & Algorithm.State>(Algorithm<S> inner) implements Algorithm<S>, LooksAhead {
         @Override
         public Set<Promise> promises() {
             return inner.promises();

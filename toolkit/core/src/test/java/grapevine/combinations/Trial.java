@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * The first rounds of a case.
  *
- * @param warnings what it printed before the first round
+ * @param warnings those about its settings
  * @param outcome null if it was refused before it had done a round, with a message that says what it needs
  */
 record Trial(List<String> warnings, Outcome outcome) {
@@ -29,9 +29,16 @@ record Trial(List<String> warnings, Outcome outcome) {
     private static Trial run(Case c) {
         Run[] run = {null};
         try {
-            List<String> warnings =
-                    StandardError.warningsOf(() -> run[0] = c.experiment().run(0));
-            return new Trial(warnings, Outcome.of(run[0].run(c.rounds())));
+            List<String> warnings = StandardError.warningsOf(() -> {
+                run[0] = c.experiment().run(0);
+                run[0].run(c.rounds());
+            });
+            // What is said of the results, such as that they are at chance level, is no warning about the settings.
+            return new Trial(
+                    warnings.stream()
+                            .filter(line -> line.startsWith("warning: "))
+                            .toList(),
+                    Outcome.of(run[0]));
         } catch (IllegalArgumentException e) {
             boolean early = run[0] == null || run[0].rounds() == 0;
             if (early && String.valueOf(e.getMessage()).matches("(?s).* needs? .*, got .*"))

@@ -144,11 +144,16 @@ class MessageReferenceTest {
 
     private static List<String> doubt(String use, String option) {
         return List.of("warning: StepAlgorithm " + use + ", so LAST_EXCHANGE may be the wrong reference for " + option
-                + "; give the model that the receivers know, as in messages().relativeTo(array).");
+                + "; give what the receivers know of it, as in messages().relativeTo(array).");
     }
 
     private static Messages sinceLastExchange(Round round) {
         return round.messages().relativeTo(MessageReference.LAST_EXCHANGE);
+    }
+
+    /** Trains before and after the exchange. */
+    private static NDArray around(NDArray X, Round round) {
+        return round.local().descend(sinceLastExchange(round).mix(round.local().descend(X, 0.3)), 0.3);
     }
 
     @Test
@@ -171,6 +176,13 @@ class MessageReferenceTest {
         assertEquals(
                 doubt("changes its model after it has mixed it", "the centre of the defence"),
                 doubts(defended, mixFirst));
+        assertEquals(
+                doubt("changes its model after it has mixed it", "the attack on updates"),
+                doubts(attacked, MessageReferenceTest::around));
+        assertEquals(
+                doubt("sends several models in one step", "compressed uploads"),
+                doubts(SPARSE, (X, round) -> sinceLastExchange(round)
+                        .mix(sinceLastExchange(round).mix(X.add(1)).add(1))));
         for (var step : List.of(rare, piece, mixFirst)) assertEquals(List.of(), doubts(SERVER, step));
         for (Experiment experiment : List.of(SPARSE.localSteps(2), attacked, defended))
             assertEquals(List.of(), doubts(experiment, (X, round) -> X.add(
@@ -178,11 +190,13 @@ class MessageReferenceTest {
                     .div(2)));
     }
 
-    @Test
-    void aForkThatAddsAnAttackEqualsTheScheduledOneAlsoIfTheAlgorithmMixesFirst() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aForkThatAddsAnAttackEqualsTheScheduledOneAlsoIfTheAlgorithmTrainsAfterItMixes(boolean alsoBefore) {
         Experiment honest = SERVER.task(Quadratic.of(ONES, new double[][] {{1, 2}, {3, 5}}))
-                .algorithm(new StepAlgorithm((X, round) ->
-                        round.local().descend(sinceLastExchange(round).mix(X), 0.3)));
+                .algorithm(new StepAlgorithm((X, round) -> alsoBefore
+                        ? around(X, round)
+                        : round.local().descend(sinceLastExchange(round).mix(X), 0.3)));
         var flip = new SignFlip().onUpdates().by(1);
         try (Run scheduled = honest.attack(1, flip.fromRound(3)).run(6);
                 Run begun = honest.run(3);

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Says what undeclared messages were taken for, where the results depend on that. */
 record ReferenceNotes(Setup setup, AlgorithmUsage usage) {
-    private static final String UPLOADS = "compressed uploads", CENTRE = "the centre of the defence";
+    private static final String UPLOADS = "compressed uploads";
 
     /** A sentence for each message that has always looked the same. */
     List<String> notes() {
@@ -23,27 +23,20 @@ record ReferenceNotes(Setup setup, AlgorithmUsage usage) {
         List<String> warnings = new ArrayList<>(sentences(true));
         for (AlgorithmUsage.Doubt doubt : usage.doubts()) {
             List<String> options = options();
-            options.removeIf(option -> !matters(doubt, option));
+            if (doubt == AlgorithmUsage.Doubt.PIECE) options.remove(UPLOADS); // the first one is sent in full
             if (!options.isEmpty())
                 warnings.add(Text.name(setup.algorithm().getClass()) + " " + use(doubt)
                         + ", so LAST_EXCHANGE may be the wrong reference for " + OptionWarnings.listed(options)
-                        + "; give the model that the receivers know, as in messages().relativeTo(array).");
+                        + "; give what the receivers know of it, as in messages().relativeTo(array).");
         }
         return warnings;
-    }
-
-    private static boolean matters(AlgorithmUsage.Doubt doubt, String option) {
-        return switch (doubt) {
-            case PIECE -> !option.equals(UPLOADS); // the first one is sent in full
-            case RARE -> true;
-            case STEPS_AFTER -> option.equals(CENTRE);
-        };
     }
 
     private static String use(AlgorithmUsage.Doubt doubt) {
         return switch (doubt) {
             case PIECE -> "sends an array that is not a whole model";
             case RARE -> "sends its model in some rounds only";
+            case REPEATED -> "sends several models in one step";
             case STEPS_AFTER -> "changes its model after it has mixed it";
         };
     }
@@ -79,7 +72,8 @@ record ReferenceNotes(Setup setup, AlgorithmUsage usage) {
             options.add("the attack on updates");
         if (setup.served()
                 && setup.consensus() != null
-                && !setup.consensus().promises().contains(Promise.OWN_LIKE_OTHERS)) options.add(CENTRE);
+                && !setup.consensus().promises().contains(Promise.OWN_LIKE_OTHERS))
+            options.add("the centre of the defence");
         return options;
     }
 }

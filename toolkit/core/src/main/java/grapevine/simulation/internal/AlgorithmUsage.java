@@ -39,7 +39,9 @@ public record AlgorithmUsage(
         PIECE,
         /** It is not sent in every round. */
         RARE,
-        /** It is mixed first, and then changed. */
+        /** It is sent more than once in a step. */
+        REPEATED,
+        /** It is trained after it was mixed. */
         STEPS_AFTER
     }
 

@@ -672,6 +672,11 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
                     + row + "; messages().active() has the client of each row");
     }
 
+    /** How often the algorithm has asked for gradients in this round. */
+    public final int gradientCalls() {
+        return local.requests().gradientCalls();
+    }
+
     @Override
     public Layout layout() {
         return plan.task().layout();

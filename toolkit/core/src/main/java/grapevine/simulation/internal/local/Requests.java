@@ -51,6 +51,11 @@ public final class Requests {
         losses = true;
     }
 
+    /** How often the algorithm has asked for gradients in this round. */
+    public int gradientCalls() {
+        return gradients;
+    }
+
     /** The algorithm learns something about a client's examples other than the gradient of a mini-batch. */
     void readsData(String does) {
         if (plan.training().privacy() != null)

@@ -248,4 +248,17 @@ public final class Exchange implements Network {
         memory.pattern.named(names);
         memory.pattern.ended(unnamed, now.round());
     }
+
+    @Override
+    public boolean judgesMessages() {
+        return usage().mayGuess()
+                && (memory.history.keepsReferences()
+                        || plan.attackers() != null
+                        || (plan.served() && plan.consensus() != null));
+    }
+
+    @Override
+    public void moved(NDArray from, NDArray direction) {
+        references.move = Optional.of(new LocalMove(from, direction));
+    }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -45,6 +46,7 @@ final class ModelReferences {
     private Optional<NDArray> start = Optional.empty();
     private final boolean common; // whether a server gave all clients that start
     private Optional<NDArray> merged = Optional.empty(); // the last models that this exchange gave
+    Optional<LocalMove> move = Optional.empty();
     private boolean sentModels, centredModels;
 
     /** @param before gives the shared columns of the models before the steps that lead to the exchange */
@@ -63,11 +65,15 @@ final class ModelReferences {
     }
 
     /** What a part is taken for, if its senders had the models X. Only an undeclared one needs these. */
-    private Assumption assumed(MessageId id, int part, NDArray A, Supplier<NDArray> X, MessageRules rules) {
+    private Assumption assumed(
+            MessageId id, int part, NDArray A, Supplier<NDArray> X, OptionalInt row, MessageRules rules) {
         Optional<MessageReference> declared = rules.spec().reference(part, A);
         if (declared.isPresent())
             return declared.get() == MessageReference.ZERO ? Assumption.NO_MODEL : Assumption.MODEL;
-        RunRules.Guess guess = exchange.run.rules().guess(id, part, Fusion.read(A), X.get());
+        RunRules.Guess rough = exchange.run.rules().guess(id, part, Fusion.read(A), X.get());
+        RunRules.Guess guess = move.flatMap(last -> last.shows(Fusion.read(A), row))
+                .map(shown -> new RunRules.Guess(shown, rough.matters()))
+                .orElse(rough);
         exchange.usage().guessed(id, part, guess);
         return guess.assumption();
     }
@@ -86,7 +92,8 @@ final class ModelReferences {
     }
 
     private PartReference ofRows(MessageId id, int part, NDList parts, MessageRules rules) {
-        Assumption assumption = assumed(id, part, parts.get(part), () -> counted(parts, part, rules), rules);
+        Assumption assumption =
+                assumed(id, part, parts.get(part), () -> counted(parts, part, rules), OptionalInt.empty(), rules);
         if (!measured || assumption == Assumption.NO_MODEL) return PartReference.ZERO;
         NDArray A = Fusion.read(parts.get(part));
         Optional<NDArray> given = givenRows(part, A, rules);
@@ -169,7 +176,8 @@ final class ModelReferences {
             return Optional.empty();
         boolean models =
                 (alone && kind == MessageKind.MODEL && exchange.run.rules().centresFirstArrayOnModel())
-                        || assumed(id, part, A, () -> counted(parts, part, rules), rules) != Assumption.NO_MODEL;
+                        || assumed(id, part, A, () -> counted(parts, part, rules), OptionalInt.empty(), rules)
+                                != Assumption.NO_MODEL;
         if (models) {
             centredModels |= alone;
             NDArray model = exchange.run.localColumns().shared(exchange.run.serverModel(A.getManager()));
@@ -218,7 +226,8 @@ final class ModelReferences {
         Optional<NDArray> given = givenRow(message, part, rules);
         NDArray A = message.rows().get(part), x = Rows.window(start(), message.sender(), A.getManager());
         if (given.isPresent() || !fits(A, x)) return given;
-        if (assumed(message.id(), part, A, () -> x, rules) == Assumption.NO_MODEL) return Optional.empty();
+        if (assumed(message.id(), part, A, () -> x, OptionalInt.of(message.sender()), rules) == Assumption.NO_MODEL)
+            return Optional.empty();
         if (!A.contentEquals(x)) return Optional.of(x);
         StoreKey key = START.key(Use.REFERENCE, exchange.clients[message.sender()], 0);
         if (!startsKept.get(message.sender())) exchange.store.put(key, new NDList(x));
@@ -261,7 +270,7 @@ final class ModelReferences {
         if (given.isEmpty() && fits(A, x)) given.add(x);
         if (given.isEmpty()) return Optional.empty();
         NDArray nearest = Collections.min(given, Comparator.comparingDouble(one -> distance(A, one)));
-        return switch (assumed(upload.id(), part, A, () -> nearest, rules)) {
+        return switch (assumed(upload.id(), part, A, () -> nearest, OptionalInt.of(upload.sender()), rules)) {
             case NO_MODEL -> Optional.empty();
             case MODEL -> Optional.of(nearest);
             case SCALED_MODEL -> Optional.of(nearestMultiple(nearest, A));

@@ -65,4 +65,12 @@ public interface Network {
 
     /** Where the step notes what it uses. */
     UsageRecorder usage();
+
+    /** Whether an undeclared message has to be judged, for which {@link #moved} gives the evidence. */
+    default boolean judgesMessages() {
+        return false;
+    }
+
+    /** The step, which began at these models, has computed gradients or a local loop that point in this direction. */
+    default void moved(NDArray from, NDArray direction) {}
 }

@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 /**
  * Judges an undeclared part of a message by the numbers of the real round: it is a model if it is nearer to its sender's
  * model than to 0. That is right wherever models are larger than their steps, which those that start at 0 are not at first.
+ * So a {@link LocalMove} goes first.
  */
 public record ObservedReferences(Layout layout) implements RunRules {
     private static final double NEGLIGIBLE = 1e-6; // the squared length of the models, relative to that of the message
@@ -35,10 +36,6 @@ public record ObservedReferences(Layout layout) implements RunRules {
                     .mapToDouble(row -> xx[row] == 0 ? 0 : ax[row] * ax[row] / xx[row])
                     .sum();
             return new Distances(zero, zero - 2 * along + size, zero - explained, size == 0 ? 1 : along / size, size);
-        }
-
-        private static double[] products(NDArray A, NDArray B) {
-            return Rows.doubles(A.mul(B).sum(new int[] {1}));
         }
     }
 
@@ -83,5 +80,10 @@ public record ObservedReferences(Layout layout) implements RunRules {
 
     private static Guess guess(Distances to, boolean model) {
         return new Guess(model ? Assumption.MODEL : Assumption.NO_MODEL, to.size > NEGLIGIBLE * to.zero);
+    }
+
+    /** The inner product of each row of A with that of B. */
+    static double[] products(NDArray A, NDArray B) {
+        return Rows.doubles(A.mul(B).sum(new int[] {1}));
     }
 }

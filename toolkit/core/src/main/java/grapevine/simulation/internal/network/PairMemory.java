@@ -33,6 +33,8 @@ import java.util.stream.Stream;
  * <p>As in synchronous rounds, all neighbours share one copy, even those that did not receive it.
  */
 public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
+    private static final int MOST_PAIRS = 100_000; // whose links are looked up without their weights
+
     private final RunPlan plan;
     private final String name;
     private final Channel channel;
@@ -40,6 +42,7 @@ public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
     private final DataType type;
     private final int clients;
     private final Map<String, Links> links = new HashMap<>(); // by their weights, if messages have no faults
+    private final Map<Long, Links> byPair = new HashMap<>();
     private final List<List<NDList>> known = new ArrayList<>(); // client by client, call by call, its row of each part
     private final Map<Long, Post> late = new TreeMap<>(); // of each pair that did not receive everything
     private NDArray stood; // the models as they were last sent; null if every pair exchanges
@@ -90,9 +93,13 @@ public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
     }
 
     private Links reliable(int... pair) {
+        Links found = byPair.get(key(pair));
+        if (found != null) return found;
         MixingMatrix W = weights(pair, 0);
-        return links.computeIfAbsent(
+        Links shared = links.computeIfAbsent(
                 Arrays.deepToString(W.weights()), same -> new Links(new Delivery(W, null, null), base, type));
+        if (byPair.size() < MOST_PAIRS) byPair.put(key(pair), shared);
+        return shared;
     }
 
     private MixingMatrix weights(int[] pair, int round) {

@@ -38,6 +38,7 @@ public final class UsageRecorder {
     private final Set<String> names = new HashSet<>(), always = new HashSet<>(); // sent in this step, and in all rounds
     private final Set<String> sinceLastExchange = new HashSet<>(); // the names that have declared that reference
     private final Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
+    private int declaredInStep; // whole models with that reference
     private boolean stepsAfter;
     private int changes;
 
@@ -60,6 +61,7 @@ public final class UsageRecorder {
     public void beginStep() {
         calls = 0;
         models = 0;
+        declaredInStep = 0;
         names.clear();
     }
 
@@ -74,9 +76,9 @@ public final class UsageRecorder {
         perRound = Math.max(perRound, calls);
     }
 
-    /** The step has mixed its models as they were, and changed the result. */
+    /** The step has mixed its models, and has then gone on to train them. */
     public void steppedAfterMixing() {
-        stepsAfter = true;
+        stepsAfter = !shipped; // those say so by their promises
         if (!sinceLastExchange.isEmpty()) doubt(Doubt.STEPS_AFTER);
     }
 
@@ -151,6 +153,7 @@ public final class UsageRecorder {
             if (declared.isEmpty() || shipped) continue;
             sinceLastExchange.add(rules.spec().name());
             if (piece) doubt(Doubt.PIECE);
+            else if (dense && ++declaredInStep > 1) doubt(Doubt.REPEATED);
         }
     }
 
@@ -174,6 +177,11 @@ public final class UsageRecorder {
     /** A number that grows when something new is noted. */
     public int changes() {
         return changes;
+    }
+
+    /** False once the algorithm has shown that it declares its messages. */
+    boolean mayGuess() {
+        return !shipped && (undeclared || !declaredModels);
     }
 
     public AlgorithmUsage usage() {

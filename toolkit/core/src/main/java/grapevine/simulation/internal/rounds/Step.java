@@ -8,13 +8,17 @@ import grapevine.core.Records;
 import grapevine.core.Round;
 import grapevine.core.internal.UploadEffects;
 import grapevine.machine.internal.fusion.Fusion;
+import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.LocalRound;
 import grapevine.simulation.internal.local.LocalStep;
 import grapevine.simulation.internal.network.MessageId;
 import grapevine.simulation.internal.network.Network;
+import grapevine.simulation.internal.plan.LocalColumns;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /** One step of the clients that are active in it, all at once: the {@link Round} that an algorithm gets. */
 @SuppressWarnings("deprecation") // Round has deprecated copies of methods of Local
@@ -100,6 +104,37 @@ public final class Step extends LocalStep implements Round, UploadEffects {
     @Override
     public NDArray gradients(NDArray X) {
         return gradients(X, 0);
+    }
+
+    @Override
+    public NDArray gradients(NDArray X, int k) {
+        return moving(super.gradients(X, k), G -> G.duplicate());
+    }
+
+    @Override
+    public NDArray descend(NDArray X, double learningRate, int steps) {
+        return movingFromStart(super.descend(X, learningRate, steps));
+    }
+
+    @Override
+    public NDArray iterate(NDArray X, int steps, BiFunction<NDArray, Integer, NDArray> step) {
+        return movingFromStart(super.iterate(X, steps, step));
+    }
+
+    private NDArray movingFromStart(NDArray Y) {
+        return moving(Y, end -> end.sub(Fusion.read(((Algorithm.State) state).models())));
+    }
+
+    /** Tells the network the direction that follows from a result of local work, in a new array. */
+    private NDArray moving(NDArray result, UnaryOperator<NDArray> direction) {
+        if (!network.judgesMessages() || execution.earlierRelease()) return result;
+        NDArray X = Fusion.read(((Algorithm.State) state).models());
+        if (X.getShape().equals(result.getShape()) && X.getDataType() == result.getDataType()) {
+            LocalColumns columns = execution.localColumns();
+            NDArray D = direction.apply(Fusion.read(result));
+            network.moved(columns.shared(Rows.view(X, D.getManager())), columns.shared(D));
+        }
+        return result;
     }
 
     @Override

@@ -24,7 +24,9 @@ import grapevine.simulation.internal.network.Network;
 import grapevine.simulation.internal.plan.LocalColumns;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,6 +51,8 @@ public final class StepMessages implements Messages {
         final Set<List<Object>> names = new HashSet<>(); // with their direction
         Optional<Network.Mixed> last = Optional.empty();
         Optional<NDArray> result = Optional.empty(); // the first array of the last mix, with the local layers
+        final Set<NDArray> results = Collections.newSetFromMap(new IdentityHashMap<>(2)); // of all mixes
+        int gradientsAtResult; // calls of the round, at the last mix
         boolean average; // whether that was a mix(A)
         boolean sentOthers; // arrays that have not the width of the models
         boolean sentState; // the models with which the step began
@@ -172,6 +176,8 @@ public final class StepMessages implements Messages {
 
     private NDArray result(NDArray made, boolean average) {
         calls.result = Optional.of(made);
+        calls.results.add(made);
+        calls.gradientsAtResult = step.gradientCalls();
         calls.average = average;
         return made;
     }
@@ -305,7 +311,8 @@ public final class StepMessages implements Messages {
 
     void endedWith(NDArray models) {
         calls.endedWithResult = isResult(models);
-        if (calls.sentState && calls.result.isPresent() && !calls.endedWithResult)
+        boolean changed = calls.result.isPresent() && !calls.results.contains(models);
+        if (changed && (calls.sentState || step.gradientCalls() > calls.gradientsAtResult))
             network.usage().steppedAfterMixing();
     }
 
