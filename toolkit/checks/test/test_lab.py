@@ -56,6 +56,7 @@ class LabTest(ProjectTest):
         for script in HERE.glob("*.py"):
             self.write(f"toolkit/checks/{script.name}", script.read_text("utf-8"))
         self.write("toolkit/checks/check.py", CHECK)
+        self.write("toolkit/checks/comparison.py")
         self.write("toolkit/checks/test/__init__.py")
         self.write("toolkit/checks/test/test_tool.py", PYTHON_TEST)
         teaching = "test_grading", "test_class", "homework", "exercises", "assignments", "test_student_copy"
@@ -137,7 +138,9 @@ class LabTest(ProjectTest):
         self.assertEqual(3, self.calls.count(".ipynb"))
 
     def test_the_long_run_has_all_notebooks_and_tags(self):
-        self.assertRegex(self.lab("test", "--long"), r"ok +peers .* 1 passed")
+        output = self.lab("test", "--long")
+        self.assertRegex(output, r"ok +peers .* 1 passed")
+        self.assertRegex(output, r"ok +comparison ")
         self.assertEqual((6, 7), (self.calls.count(".ipynb"), self.calls.count("-DexcludedGroups= LAB_LONG=yes")))
 
     def test_options_choose_the_tests(self):
