@@ -175,7 +175,7 @@ class MeetingFaultsLawsTest {
                 loop.run(N, t -> {});
                 interrupt[0] = false;
                 assertTrue(Thread.interrupted());
-                // Without FixedMessages, the exchanges that are under way were computed before, and may still end.
+                // Without FixedMessages, exchanges in progress are already computed, and may still finish.
                 assertEquals(stopped, loop.round(), algorithm instanceof FixedMessages ? 0 : N / 2.0);
             }
             loop.run(40 - loop.round(), t -> {});

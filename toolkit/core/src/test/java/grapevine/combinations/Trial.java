@@ -33,7 +33,7 @@ record Trial(List<String> warnings, Outcome outcome) {
                 run[0] = c.experiment().run(0);
                 run[0].run(c.rounds());
             });
-            // What is said of the results, such as that they are at chance level, is no warning about the settings.
+            // Notes on the results, such as accuracy at chance level, are not warnings about the settings.
             return new Trial(
                     warnings.stream()
                             .filter(line -> line.startsWith("warning: "))

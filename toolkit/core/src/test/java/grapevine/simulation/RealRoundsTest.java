@@ -89,7 +89,7 @@ class RealRoundsTest {
             calls.incrementAndGet();
             return round.mix(X.sub(round.gradients(X).mul(round.scheduled(0.1))));
         });
-        // Among three clients, no second exchange is under way when one ends.
+        // With three clients, only one pair can exchange at a time.
         try (Run run = experiment.algorithm(counted).run(10)) {
             assertEquals(10, calls.get());
             run.run(10);
