@@ -24,7 +24,7 @@ WITH_NULLS = {
     "local.": "Directions LocalStep OptimizerBuffers PrivacyLedger PrivateGradients StepCounts",
     "network.": "MessageLog",
     "plan.": "TrainingSettings",
-    "rounds.": "Cohort ProtocolRounds ServerActivity ServerModel Survivors TraceLimits",
+    "rounds.": "ProtocolRounds ServerActivity Survivors TraceLimits",
 }
 
 

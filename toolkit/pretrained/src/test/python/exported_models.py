@@ -42,11 +42,11 @@ def cnn(channels: int = 2, pool: int = 6, batch: int = 3) -> Case:
     return nn.Sequential(*layers, *head), torch.randn(batch, 1, 28, 28)
 
 
-def lstm(steps: int = 6, width: int = 3, batch: int = 5) -> Case:
+def lstm(steps: int = 6, width: int = 3, batch: int = 5, dropout: float = 0.2) -> Case:
     net = Net(
         lambda m, x: m.head(m.rnn(m.embedding(x))[0][:, -1]),
         embedding=nn.Embedding(7, width, padding_idx=0),
-        rnn=nn.LSTM(width, width, 2, batch_first=True, dropout=0.2),
+        rnn=nn.LSTM(width, width, 2, batch_first=True, dropout=dropout),
         head=nn.Linear(width, 3),
     )
     return net, torch.randint(7, (batch, steps))
@@ -282,6 +282,7 @@ def torchvision(name: str, side: int = 32, batch: int = 32) -> Case:
 
 TINY: dict[str, Callable[[], Case]] = {
     **{case.__name__: case for case in (cnn, lstm, transformer, gru, regression, unet, tied, operators, ordinary)},
+    "recurrent": lambda: lstm(dropout=0),
     "crossing": nearly_ordinary(crossing),
     "reused": nearly_ordinary(lambda m, h: m.square(m.square(h.flatten(1)).tanh())),
     "overwritten": nearly_ordinary(overwritten),

@@ -16,7 +16,9 @@ import grapevine.internal.saving.StoredKey;
 import grapevine.internal.saving.StoredRun;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.Setup;
+import grapevine.internal.warnings.WarningLog;
 import grapevine.simulation.internal.AlgorithmUsage;
+import grapevine.simulation.internal.rounds.Execution;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -31,6 +33,8 @@ import java.util.function.BiConsumer;
  */
 record Job(String name, Experiment experiment, String data, int rounds, long budget) implements StoredRun {
     static final long UNLIMITED = Long.MAX_VALUE;
+
+    private static final WarningLog NOTES = new WarningLog(); // each once, however many jobs there are
 
     /** A job of any kind that a cluster can do. */
     interface Portable extends ReuseCheck.Repeatable {
@@ -91,6 +95,7 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
             });
             if (run.rounds() < rounds
                     && (budget == UNLIMITED || Thread.currentThread().isInterrupted())) return null;
+            Execution.of(run.simulation()).absentTime.note().ifPresent(NOTES::note);
             usage[0] = run.simulation().usage();
             history = TestSample.withFinal(run.history(), run.simulation()::latestFull);
         } catch (CancellationException interrupted) {

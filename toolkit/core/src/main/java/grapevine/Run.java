@@ -273,10 +273,15 @@ public final class Run implements AutoCloseable, Drawable {
         Runnable discountSkipped = () -> {
             if (skipped() > 0) live.expect(start + skipped(), end > 0 ? end : RoundText.UNKNOWN);
         };
+        String[] note = {""}; // formatting it takes as long as a small round
+        int[] noted = {-1}; // the round of its measurement
         try {
             running.accept(done -> {
                 discountSkipped.run();
-                live.update(done, note(loop.recorded()) + hint.text(), () -> chart(loop.recorded(), end));
+                History recorded = loop.recorded();
+                if (recorded.last().round() != noted[0]) note[0] = note(recorded);
+                noted[0] = recorded.last().round();
+                live.update(done, note[0] + hint.text(), () -> chart(loop.recorded(), end));
             });
         } catch (NotFinite diverged) {
             String where = "; Run.failed() is the run at round " + rounds();
@@ -337,6 +342,7 @@ public final class Run implements AutoCloseable, Drawable {
             IntConsumer warning = round -> {
                 if (first[0]) runner.warnOfOptions(false);
                 first[0] = false;
+                runner.noteAbsentTime();
                 afterRound.accept(round);
             };
             runner.checkpointer.run(limit, () -> RunFile.experiment(runner), warning, rounds);

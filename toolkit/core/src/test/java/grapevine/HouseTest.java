@@ -107,10 +107,11 @@ class HouseTest {
     }
 
     @Test
-    void checkpointsKnowOnlyCore() {
+    void checkpointsKnowOnlyCoreAndSparseRows() {
         room(
                         "checkpoint",
                         "grapevine.core..",
+                        "grapevine.machine.internal.fusion",
                         "ai.djl..",
                         "com.google.gson..",
                         "org.apache.commons.codec..",

@@ -56,11 +56,11 @@ class MemoryCheckTest {
     @Test
     void aModelThatIsTooLargeByItselfIsRefusedBeforeItsLargeLayerIsMade() {
         limit(1000);
-        // 785 * 1,000 weights in the first layer, and 1,000 * 40,000 in the second; 8 rows and two copies of one
+        // 785 * 1,000 weights in the first layer, and 1,000 * 80,000 in the second; four copies of them
         refused(
-                "a run needs at least 1.6 GB of memory for 8 clients with 40,785,000 or more weights each, got 1.0 GB by"
-                        + " grapevine.memory; choose fewer clients or a smaller model",
-                () -> large(Experiment.ring(8)).model("mlp(1000, 40000)").run(1));
+                "a run needs at least 1.3 GB of memory for a model with 80,785,000 or more weights, got 1.0 GB by"
+                        + " grapevine.memory; choose a smaller model",
+                () -> large(Experiment.ring(8)).model("mlp(1000, 80000)").run(1));
     }
 
     @Test

@@ -9,12 +9,15 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;
 import grapevine.checkpoint.internal.Format3;
 import grapevine.checkpoint.internal.SavedNetwork;
+import grapevine.checkpoint.internal.StoredNeighbors;
+import grapevine.checkpoint.internal.StoredRows;
 import grapevine.core.Algorithm;
 import grapevine.core.Measurement;
 import grapevine.core.Records;
 import grapevine.internal.files.LfsPointer;
 import grapevine.internal.stored.Persistent;
 import grapevine.internal.stored.StoredComponents;
+import grapevine.machine.internal.fusion.SparseRows;
 import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -61,7 +64,7 @@ public record Checkpoint(
         List<Measurement> history,
         Map<String, JsonElement> numbers) {
 
-    static final int VERSION = 4;
+    static final int VERSION = 4, WITH_ROWS = 5; // the latter only if it has StoredRows
     private static final int OLDEST = 3;
     static final int SEAL = 64; // hexadecimal digits of a SHA-256
     static final long MOST = Integer.MAX_VALUE - 8; // bytes that a Java array holds
@@ -90,13 +93,15 @@ public record Checkpoint(
             byte[] json = zip.readNBytes((int) Math.min(MOST, Files.size(file))); // packed data may claim far more
             Head head = GSON.fromJson(new String(json, StandardCharsets.UTF_8), Head.class);
             if (head == null || head.grapevineRun() == 0) throw damaged(file, null);
-            if (head.grapevineRun() < OLDEST || head.grapevineRun() > VERSION)
-                throw new IllegalArgumentException("resume needs a run of format " + OLDEST + " or " + VERSION
+            if (head.grapevineRun() < OLDEST || head.grapevineRun() > WITH_ROWS)
+                throw new IllegalArgumentException("resume needs a run of format " + OLDEST + " to " + WITH_ROWS
                         + ", got " + file
                         + " of format " + head.grapevineRun() + "; run the experiment again, or use the Grapevine"
                         + " that saved it");
             if (head.body() == null || !head.body().possible()) throw damaged(file, null);
             Checkpoint saved = Records.with(head.body(), "file", file);
+            if (head.grapevineRun() == WITH_ROWS)
+                return Records.with(saved, "experiment", StoredNeighbors.unpacked(saved.experiment()));
             return head.grapevineRun() == VERSION
                     ? saved
                     : Records.with(saved, "experiment", Format3.migrate(saved.experiment(), file));
@@ -159,10 +164,14 @@ public record Checkpoint(
      */
     public <S extends Record & Algorithm.State> RunState<S> state(S start, int mostDraws, NDManager manager) {
         Map<String, NDArray> arrays = arrays(manager);
+        if (numbers.containsKey(StoredRows.PREFIX))
+            for (String name : GSON.fromJson(numbers.get(StoredRows.PREFIX), String[].class))
+                StoredRows.join(arrays, name, start.models().size(0));
         Map<String, Object> values = new LinkedHashMap<>();
         Records.components(start).forEach((name, value) -> {
             if (value instanceof NDArray first && StoredComponents.isAdded(start.getClass(), name))
-                arrays.computeIfAbsent(name, absent -> copy(first, manager)); // an earlier release did not have it
+                arrays.computeIfAbsent(
+                        name, absent -> SparseRows.copy(first, manager)); // an earlier release did not have it
             values.put(name, value(name, value, arrays));
         });
         List<NDArray> draws = new ArrayList<>();
@@ -199,12 +208,6 @@ public record Checkpoint(
             all.add(new RunState.Shares((int) entries[k][0], entries[k][1], parts));
         }
         return all;
-    }
-
-    private static NDArray copy(NDArray array, NDManager manager) {
-        NDArray copy = array.duplicate();
-        copy.attach(manager);
-        return copy;
     }
 
     private Map<String, NDArray> arrays(NDManager manager) {

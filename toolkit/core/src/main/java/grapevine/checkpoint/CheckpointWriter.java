@@ -3,6 +3,8 @@ package grapevine.checkpoint;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import com.google.gson.JsonElement;
+import grapevine.checkpoint.internal.StoredNeighbors;
+import grapevine.checkpoint.internal.StoredRows;
 import grapevine.core.Measurement;
 import grapevine.core.Records;
 import grapevine.core.WholeFile;
@@ -56,7 +58,7 @@ public record CheckpointWriter(
     public void write(String call, Path path) throws IOException {
         if (path.toAbsolutePath().getFileName() == null)
             throw new IllegalArgumentException(call + " needs a file to be written, got " + path);
-        Map<String, NDArray> arrays = arrays();
+        Map<String, NDArray> arrays = StoredRows.split(arrays());
         requireSavable(call, arrays);
         byte[] json = json().getBytes(StandardCharsets.UTF_8);
         WholeFile.write(path, beside -> {
@@ -100,15 +102,18 @@ public record CheckpointWriter(
 
     private String json() {
         Map<String, Object> body = new LinkedHashMap<>();
-        body.put("experiment", experiment);
+        List<String> byRows = StoredRows.names(arrays());
+        body.put("experiment", byRows.isEmpty() ? experiment : StoredNeighbors.packed(experiment));
         body.put("round", round);
         body.put("messages", messages);
         body.put("bytes", bytes);
         body.put("seconds", seconds);
         body.put("history", history.stream().map(CheckpointWriter::stored).toList());
-        body.put("numbers", numbers());
+        Map<String, Object> numbers = numbers();
+        if (!byRows.isEmpty()) numbers.put(StoredRows.PREFIX, byRows);
+        body.put("numbers", numbers);
         Map<String, Object> head = new LinkedHashMap<>();
-        head.put("grapevineRun", Checkpoint.VERSION);
+        head.put("grapevineRun", byRows.isEmpty() ? Checkpoint.VERSION : Checkpoint.WITH_ROWS);
         head.put("body", body);
         return Checkpoint.GSON.toJson(head);
     }
@@ -177,7 +182,7 @@ public record CheckpointWriter(
 
     /** Rejects a state that can never be saved; called before runs that will save themselves. */
     public static void requireSavable(String call, Record state) {
-        requireSavable(call, arrays(state));
+        requireSavable(call, StoredRows.split(arrays(state)));
     }
 
     private static void requireSavable(String call, Map<String, NDArray> arrays) {

@@ -35,9 +35,23 @@ final class ServedNeighbors extends AbstractList<List<Integer>> implements Rando
         return senders.clone();
     }
 
-    /** Jobs for other machines hold the plain lists of any other graph. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ServedNeighbors that
+                ? clients == that.clients && Arrays.equals(senders, that.senders)
+                : super.equals(other);
+    }
+
+    @Override
+    public int hashCode() {
+        return super.hashCode();
+    }
+
+    /** Jobs for other machines hold the plain lists of any other graph, as far as these fit. */
     private Object writeReplace() {
-        return stream().map(heard -> heard.stream().toList()).toList();
+        return clients > MixingMatrix.MOST_DENSE
+                ? this
+                : stream().map(heard -> heard.stream().toList()).toList();
     }
 
     /** The senders without the one in a position, if there is one. */

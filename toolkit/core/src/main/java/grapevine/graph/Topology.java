@@ -98,7 +98,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
      */
     public static Topology federated(int n, int participants) {
         requireSize("federated(clients, participants)", n, 2);
-        requireDense("federated(clients, participants)", n);
+
         require(
                 participants >= 1 && participants <= n,
                 "federated(clients, participants) needs from 1 to " + n + " participants, got " + participants);
@@ -109,7 +109,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
     /** One round with a server, in which these clients take part. */
     public static Topology served(int n, int... participants) {
         requireSize("served(clients, participants)", n, 2);
-        requireDense("served(clients, participants)", n);
+
         require(participants != null, "served(clients, participants) needs participants, got null");
         int[] senders = participants.clone();
         Arrays.sort(senders);
@@ -551,7 +551,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
 
     @Override
     public int hashCode() {
-        return Objects.hash(name, neighbors, participants);
+        return Objects.hash(name, participants > 0 ? clients() : neighbors, participants);
     }
 
     @Override

@@ -22,6 +22,7 @@ import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.ReceivedMessage;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.machine.Parallel;
+import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
@@ -111,7 +112,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
                 : new PairwiseRounds<>(plan, algorithm, base, initialModel, LEGACY);
         draws = new Draws(chosen.observation().draws(), base);
         checkMetrics();
-        memory.allocated(execution.state, execution.state.models());
+        memory.allocated(execution);
     }
 
     void checkMetrics() {
@@ -294,7 +295,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     /** Does one round; if the thread is interrupted before its end, changes nothing and returns false. */
     private boolean step() {
         PrivacyRules.checkRounds(plan);
-        memory.beforeRound();
+        memory.beforeRound(execution);
         long start = System.nanoTime();
         boolean whole = false;
         try {
@@ -472,7 +473,11 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     /** X, shape (n, d), as numbers. */
     public double[][] models() {
         requireOpen();
-        return rows(execution.state.models());
+        Rows.requireOnHeap(
+                "models()", execution.state.models(), "model(client) gives one client's, and model() the mean");
+        try (NDManager scope = base.newSubManager()) {
+            return rows(Rows.view(execution.state.models(), scope));
+        }
     }
 
     /** The rows of an array that is computed from the honest clients, as numbers. */
@@ -527,7 +532,8 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         try (NDManager scope = base.newSubManager()) {
             parts.replaceAll((name, value) -> {
                 if (!(value instanceof NDArray array)) return value;
-                NDArray view = array.reshape(array.getShape());
+                NDArray view =
+                        SparseRows.of(array).isPresent() ? Rows.view(array, scope) : array.reshape(array.getShape());
                 view.attach(scope);
                 return view;
             });

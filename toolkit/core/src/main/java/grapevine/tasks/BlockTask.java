@@ -16,6 +16,7 @@ import grapevine.core.Layout;
 import grapevine.core.ParameterSubsets;
 import grapevine.core.Records;
 import grapevine.core.Statistics;
+import grapevine.core.internal.CommonStart;
 import grapevine.core.internal.SiteTests;
 import grapevine.core.internal.gradients.ClippedGradients;
 import grapevine.core.internal.gradients.PassTask;
@@ -53,7 +54,7 @@ import java.util.stream.IntStream;
  * Trains a DJL block on examples. Each client has its own training examples; all share the test examples and start at
  * the same random model. Subclasses define targets and scores.
  */
-abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
+abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask, CommonStart
         permits Autoencoder,
                 Classification,
                 LanguageModelling,
@@ -103,7 +104,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
         tests = allTests;
         this.shares = List.copyOf(shares);
         base = Engines.manager(engine);
-        WeightLimit limit = new WeightLimit(block, shares.size());
+        WeightLimit limit = new WeightLimit(block);
         try (limit) {
             network = new Network(base, block, input, needed, loss, seed);
             fresh = network.row(base).toFloatArray();
@@ -473,11 +474,16 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     @Override
     public NDArray start(NDManager manager, RandomGenerator random) {
+        return commonStart(manager).repeat(0, clients());
+    }
+
+    @Override
+    public final NDArray commonStart(NDManager manager) {
         String own = engine(), other = manager.getEngine().getEngineName();
         if (!own.equals(other))
             throw new IllegalArgumentException("task(task) needs a run on the engine of the task, " + own + ", got "
                     + other + "; call engine(\"" + own + "\")");
-        return manager.create(fresh, new Shape(1, fresh.length)).repeat(0, clients());
+        return manager.create(fresh, new Shape(1, fresh.length));
     }
 
     @Override
@@ -507,8 +513,8 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     @Override
     public Optional<NDArray> clippedSums(NDArray X, Batch batch, double clip) {
-        return network.direct(X)
-                .map(direct -> direct.weighted(batch.classWeights()).clippedSums(X, r -> examples(batch, r), clip));
+        return network.direct(X).filter(DirectNetwork::clips).map(direct -> direct.weighted(batch.classWeights())
+                .clippedSums(X, r -> examples(batch, r), clip));
     }
 
     /** Empty unless the model is a {@link DirectNetwork}. */

@@ -7,6 +7,8 @@ import ai.djl.nn.AbstractBlock;
 import ai.djl.nn.norm.Dropout;
 import ai.djl.training.ParameterStore;
 import ai.djl.util.PairList;
+import grapevine.tasks.internal.GivenMasks;
+import java.util.Optional;
 
 /** Dropout of whole channels of images, like PyTorch's {@code Dropout2d}. DJL has none. */
 final class ChannelDropout extends AbstractBlock {
@@ -25,6 +27,8 @@ final class ChannelDropout extends AbstractBlock {
     protected NDList forwardInternal(
             ParameterStore store, NDList inputs, boolean training, PairList<String, Object> parameters) {
         if (!training) return inputs;
+        Optional<GivenMasks> given = GivenMasks.of(store);
+        if (given.isPresent()) return given.get().drop(inputs);
         NDArray x = inputs.singletonOrThrow(), ones = x.getManager().ones(new Shape(x.size(0), x.size(1), 1, 1));
         return new NDList(x.mul(Dropout.dropout(ones, rate, true).singletonOrThrow()));
     }

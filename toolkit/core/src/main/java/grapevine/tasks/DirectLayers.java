@@ -13,6 +13,7 @@ import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.core.Linear;
 import ai.djl.nn.norm.Dropout;
+import ai.djl.nn.recurrent.LSTM;
 import ai.djl.training.loss.Loss;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Quoted;
@@ -108,6 +109,7 @@ final class DirectLayers {
         if (type == ParallelBlock.class) return sum((ParallelBlock) block, place);
         if (type == Linear.class) return builder.dense(parameter(block, "weight"), parameter(block, "bias"));
         if (type == Conv2d.class) return convolution((Conv2d) block);
+        if (type == LSTM.class) return lstm((LSTM) block);
         if (block instanceof GroupNorm norm)
             return builder.groupNorm(
                     norm.groups(), GroupNorm.EPSILON, parameter(block, "gamma"), parameter(block, "beta"));
@@ -145,6 +147,16 @@ final class DirectLayers {
                 block.getStride(),
                 block.getPadding(),
                 block.getDilation());
+    }
+
+    private Layer lstm(LSTM block) {
+        Predicate<String> has = name -> readable(BlockFields.setting(block, name, Boolean.class));
+        unless(
+                has.test("batchFirst") && !has.test("bidirectional") && !has.test("returnState"),
+                "runs in both directions, returns its state, or has not the batch first");
+        unless(readable(BlockFields.setting(block, "dropRate", Float.class)) == 0, "has dropout");
+        return builder.lstm(
+                block.getDirectParameters().values(), readable(BlockFields.setting(block, "numLayers", Integer.class)));
     }
 
     /** Whether an initialised block is a function, or joins branches by one, that is DJL's own or can be traced. */

@@ -11,9 +11,13 @@ import ai.djl.training.ParameterStore;
 import ai.djl.training.initializer.NormalInitializer;
 import ai.djl.util.PairList;
 import grapevine.tasks.internal.BlockAdapter;
+import grapevine.tasks.internal.layers.DirectBlock;
+import grapevine.tasks.internal.layers.Layer;
+import grapevine.tasks.internal.layers.LayerBuilder;
 
 /** A learned vector for each whole number. Unlike DJL's embeddings, it rejects numbers that its table does not have. */
-final class EmbeddingLayer extends AbstractBlock {
+final class EmbeddingLayer extends AbstractBlock implements DirectBlock {
+    private static final String CALL = "Models.embedding(size, dimensions)";
     private final int size;
     private final int dimensions;
     private final Parameter weight;
@@ -34,9 +38,14 @@ final class EmbeddingLayer extends AbstractBlock {
             ParameterStore store, NDList inputs, boolean training, PairList<String, Object> parameters) {
         NDArray numbers = inputs.singletonOrThrow();
         return Embedding.embedding(
-                BlockAdapter.indices(numbers, size, "Models.embedding(size, dimensions)"),
+                BlockAdapter.indices(numbers, size, CALL),
                 store.getValue(weight, numbers.getDevice(), training),
                 SparseFormat.DENSE);
+    }
+
+    @Override
+    public Layer layers(LayerBuilder builder) {
+        return builder.embedding(weight, -1, number -> BlockAdapter.noIndex(CALL, size, number));
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
 
 /**
  * Computes gradients. PyTorch has one gradient collector for all threads, so it is opened once and several threads use it;
@@ -75,8 +76,8 @@ final class Learning implements AutoCloseable {
 
     /**
      * The gradients of the mean loss of each client over its batch, or the models after a step of gradient descent; shape
-     * (n, d), in X's manager. PyTorch computes several lessons at a time, unless a layer draws random numbers: all threads
-     * share one generator.
+     * (n, d), in X's manager. PyTorch computes several lessons at a time. If a layer draws random numbers, their forward
+     * passes wait for each other, since all threads share one generator.
      *
      * @param X the clients' models, shape (n, d)
      * @param together the number of clients in each lesson
@@ -142,7 +143,7 @@ final class Learning implements AutoCloseable {
             open.remove(lesson.scope());
             lesson.scope().close();
         };
-        if (draws(lessons)) Parallel.inOrder(name, jobs, job);
+        if (draws(lessons) && atOnce < Integer.MAX_VALUE) Parallel.inOrder(name, jobs, job);
         else Parallel.each(name, jobs, job);
     }
 
@@ -223,14 +224,25 @@ final class Learning implements AutoCloseable {
     }
 
     private void backward(Map<Parameter, NDArray> leaves, Lesson lesson) {
-        if (network.draws()) network.seed(lesson.seed());
+        boolean[] seeded = {false}; // later parts go on with the numbers of the first
         lesson.inParts(
                 atOnce,
                 (part, share) -> recorded(collector -> {
-                    NDArray loss = network.loss(leaves, part, ownLoss == null ? network::loss : ownLoss);
+                    NDArray loss = withGenerator(() -> {
+                        if (network.draws() && !seeded[0]) network.seed(lesson.seed());
+                        seeded[0] = true;
+                        return network.loss(leaves, part, ownLoss == null ? network::loss : ownLoss);
+                    });
                     collector.backward(share == 1 ? loss : loss.mul(share));
                     return null;
                 }));
+    }
+
+    private NDArray withGenerator(Supplier<NDArray> forward) {
+        if (!network.draws()) return forward.get();
+        synchronized (this) {
+            return forward.get();
+        }
     }
 
     /** The gradient of a parameter after the backward pass, with a row for each client. */

@@ -89,7 +89,7 @@ public final class Models {
 
     /**
      * The model with this name: {@code softmax}, {@code linear}, {@code mlp(h, ...)}, {@code convNet}, {@code leNet},
-     * {@code patchResNet}, {@code resNet8}, {@code resNet20}, {@code resNet20BatchNorm}, {@code resNet18}, {@code resNet50}, {@code uNet(w, ...)}, {@code vae(h, ..., latent)} or {@code
+     * {@code fedAvgCnn}, {@code dropoutCnn}, {@code patchResNet}, {@code resNet8}, {@code resNet20}, {@code resNet20BatchNorm}, {@code resNet18}, {@code resNet50}, {@code uNet(w, ...)}, {@code vae(h, ..., latent)} or {@code
      * convVae(w, ..., latent)}. Without sizes, {@code uNet} is {@code uNet(8, 16, 32)}, {@code vae} is {@code vae(512,
      * 256, 2)} and {@code convVae} is {@code convVae(32, 64, 32)}.
      *
@@ -114,6 +114,10 @@ public final class Models {
                     return convNet(shape, classes);
                 case "lenet":
                     return leNet(shape, classes);
+                case "fedavgcnn":
+                    return fedAvgCnn(shape, classes);
+                case "dropoutcnn":
+                    return dropoutCnn(shape, classes);
                 case "patchresnet":
                     return patchResNet(shape, classes);
                 case "resnet8":
@@ -181,10 +185,7 @@ public final class Models {
     public static Block convNet(List<Integer> shape, int classes) {
         requireImages("convNet", shape);
         requireOutputs("convNet(shape, classes)", classes);
-        if (Math.min(shape.get(1), shape.get(2)) < CONV_NET_SIDE)
-            throw new IllegalArgumentException(
-                    "model(\"convNet\") needs images of at least 16 x 16 pixels, got examples" + " of shape " + shape
-                            + "; use model(\"mlp(64)\")");
+        requireSide("convNet", shape, CONV_NET_SIDE);
         return new SequentialBlock()
                 .add(pooled(10).add(new ChannelDropout(0.5f)))
                 .add(pooled(20))
@@ -226,6 +227,63 @@ public final class Models {
                 .add(Activation.reluBlock())
                 .add(linear(84))
                 .add(Activation.reluBlock())
+                .add(linear(classes));
+    }
+
+    /**
+     * The convolutional network of the FedAvg paper, 1,663,370 parameters for 28x28 images and ten classes:
+     *
+     * <pre>
+     *   5x5 convolution with padding to 32 channels, ReLU, maximum of 2x2 pixels
+     *   5x5 convolution with padding to 64 channels, ReLU, maximum of 2x2 pixels
+     *   linear to 512, ReLU
+     *   linear to the classes
+     * </pre>
+     *
+     * <p>McMahan et al., <a href="https://arxiv.org/abs/1602.05629">Communication-Efficient Learning of Deep Networks from
+     * Decentralized Data</a>, AISTATS 2017, section 3.
+     */
+    public static Block fedAvgCnn(List<Integer> shape, int classes) {
+        requireImages("fedAvgCnn", shape);
+        requireOutputs("fedAvgCnn(shape, classes)", classes);
+        requireSide("fedAvgCnn", shape, 4);
+        SequentialBlock block = new SequentialBlock();
+        for (int channels : new int[] {32, 64})
+            block.add(conv(channels, 5, 1, 2, true)).add(Activation.reluBlock()).add(new MaxPool(2));
+        return block.add(Blocks.batchFlattenBlock())
+                .add(linear(512))
+                .add(Activation.reluBlock())
+                .add(linear(classes));
+    }
+
+    /**
+     * The network of the usual benchmark of federated simulators, 1,626,442 parameters for CIFAR-10:
+     *
+     * <pre>
+     *   3x3 convolution to 32 channels, ReLU
+     *   3x3 convolution to 64 channels, ReLU, maximum of 2x2 pixels, dropout of a quarter of the units
+     *   linear to 128, ReLU, dropout of half the units
+     *   linear to the classes
+     * </pre>
+     *
+     * <p>Granqvist et al., <a href="https://arxiv.org/abs/2404.06430">pfl-research: simulation framework for accelerating
+     * research in Private Federated Learning</a>, 2024.
+     */
+    public static Block dropoutCnn(List<Integer> shape, int classes) {
+        requireImages("dropoutCnn", shape);
+        requireOutputs("dropoutCnn(shape, classes)", classes);
+        requireSide("dropoutCnn", shape, 6);
+        return new SequentialBlock()
+                .add(conv(32, 3, 1, 0, true))
+                .add(Activation.reluBlock())
+                .add(conv(64, 3, 1, 0, true))
+                .add(Activation.reluBlock())
+                .add(new MaxPool(2))
+                .add(Dropout.builder().optRate(0.25f).build())
+                .add(Blocks.batchFlattenBlock())
+                .add(linear(128))
+                .add(Activation.reluBlock())
+                .add(Dropout.builder().optRate(0.5f).build())
                 .add(linear(classes));
     }
 
@@ -345,6 +403,12 @@ public final class Models {
             throw new IllegalArgumentException(
                     "model(\"" + model + "\") needs images of shape (channels, height, width),"
                             + " got examples of shape " + shape + "; for tables use model(\"mlp(64)\")");
+    }
+
+    private static void requireSide(String model, List<Integer> shape, int side) {
+        if (Math.min(shape.get(1), shape.get(2)) < side)
+            throw new IllegalArgumentException("model(\"" + model + "\") needs images of at least " + side + " x "
+                    + side + " pixels, got examples of shape " + shape + "; use model(\"mlp(64)\")");
     }
 
     static Block conv(int channels, int kernel, int stride, int padding, boolean bias) {

@@ -34,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BinaryOperator;
@@ -106,7 +107,7 @@ final class Network implements AutoCloseable {
     private DirectNetwork translated() {
         DirectNetwork layers = DirectLayers.of(block, trained(), input.slice(1), adapter.oneLogit(), loss, manager);
         if (!untrained.isEmpty()) throw UnsupportedLayer.because("the model has frozen parameters");
-        if (!givesTheOutputs((row, examples) -> layers.outputs(row, examples, outputs)))
+        if (!givesTheOutputs((row, examples) -> layers.outputs(row, examples, outputs), layers.vocabulary()))
             throw UnsupportedLayer.because("its outputs would differ from the engine's");
         return layers;
     }
@@ -166,13 +167,16 @@ final class Network implements AutoCloseable {
      * was not written.
      *
      * @param faster from a model and the examples
+     * @param vocabulary the features are whole numbers below it; empty: any numbers
      */
-    private boolean givesTheOutputs(BinaryOperator<NDArray> faster) {
+    private boolean givesTheOutputs(BinaryOperator<NDArray> faster, OptionalInt vocabulary) {
         try (NDManager scope = manager.newSubManager()) {
             SplittableRandom noise = new SplittableRandom(0);
             Shape two = new Shape(2).addAll(input.slice(1));
             float[] numbers = new float[(int) two.size()];
-            for (int k = 0; k < numbers.length; k++) numbers[k] = (float) noise.nextDouble(-1, 1);
+            for (int k = 0; k < numbers.length; k++)
+                numbers[k] =
+                        vocabulary.isPresent() ? noise.nextInt(vocabulary.getAsInt()) : (float) noise.nextDouble(-1, 1);
             NDArray examples = scope.create(numbers, two), row = row(scope);
             float[] said =
                     adapter.forward(parameters(row, scope), examples, false).toFloatArray();
@@ -302,11 +306,19 @@ final class Network implements AutoCloseable {
         return Optional.ofNullable(direct).filter(layers -> layers.takes(X));
     }
 
+    /** The masks of dropout that the task's own loss gets in a lesson of one client; none if they are the engine's. */
+    List<NDArray> masks(Lesson lesson) {
+        return direct(lesson.rows())
+                .filter(layers -> !layers.engineMasks())
+                .map(layers -> layers.masks((int) lesson.examples().size(0), lesson.seed(), lesson.scope()))
+                .orElse(List.of());
+    }
+
     /** The compiled program that replaces the block; null if there is none. */
     synchronized Program program() {
         if (!programTried && untrained.isEmpty() && adapter.isPlain()) {
             Program written = Program.of(Stack.layers(block), stack != null, layout, loss, manager);
-            if (written != null && givesTheOutputs(written::answer)) program = written;
+            if (written != null && givesTheOutputs(written::answer, OptionalInt.empty())) program = written;
         }
         programTried = true;
         return program;

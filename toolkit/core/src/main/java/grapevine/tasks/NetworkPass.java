@@ -39,6 +39,7 @@ final class NetworkPass implements TrainingPass {
         this.request = request;
         this.client = client;
         store = network.store(leaves, null, lesson.scope());
+        if (training && !request.engineMasks()) store.useMasks(network.masks(lesson));
         outputs = network.withFeatures(store, lesson.examples(), training, features);
     }
 

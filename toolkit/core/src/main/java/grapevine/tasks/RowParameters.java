@@ -5,16 +5,19 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.nn.Parameter;
 import ai.djl.training.ParameterStore;
+import grapevine.tasks.internal.GivenMasks;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The parameters of one or several clients, taken from their rows of X, for one pass of a block. */
-final class RowParameters extends ParameterStore {
+final class RowParameters extends ParameterStore implements GivenMasks {
     private final Map<Parameter, NDArray> arrays;
     private final Map<Parameter, NDArray> unasked;
     private final List<NDArray> losses = new ArrayList<>();
+    private List<NDArray> masks = List.of();
+    private int usedMasks;
 
     /** @param arrays the value of each parameter in this pass */
     RowParameters(NDManager scope, Map<Parameter, NDArray> arrays) {
@@ -30,6 +33,21 @@ final class RowParameters extends ParameterStore {
         if (array == null) throw new IllegalStateException("Bug: nobody lent " + parameter.getName());
         unasked.remove(parameter);
         return array;
+    }
+
+    /** Lets the dropout layers of this pass use these masks, in their order. */
+    void useMasks(List<NDArray> given) {
+        masks = given;
+    }
+
+    @Override
+    public boolean hasMasks() {
+        return !masks.isEmpty();
+    }
+
+    @Override
+    public NDArray nextMask() {
+        return masks.get(usedMasks++);
     }
 
     /** Adds a layer's own term to the training loss of this pass. */

@@ -9,20 +9,19 @@ import java.util.IdentityHashMap;
 import java.util.Locale;
 
 /**
- * Stops the initialisation of a block at the first layer with which the clients' models cannot fit into memory. A block
+ * Stops the initialisation of a block at the first layer with which no run can fit into memory. A block
  * tells its size only when it is initialised, which is too late for one that is huge.
  */
 final class WeightLimit implements AutoCloseable {
     private static final long SMALL = 1 << 24; // weights; such a model is made, and its run is estimated more closely
-    private static final int COPIES = 2; // of the initial model, beside the clients' rows
+    private static final int COPIES = 4; // the block's, the initial model, and a client's before and after a step
 
     private final IdentityHashMap<Parameter, Initializer> original = new IdentityHashMap<>();
-    private final int clients;
+
     private long weights;
 
     /** Watches the block's trained parameters until it is closed; the block may be null. */
-    WeightLimit(Block block, int clients) {
-        this.clients = clients;
+    WeightLimit(Block block) {
         if (block == null) return;
         for (Parameter parameter : block.getParameters().values())
             if (parameter.requiresGradient() && parameter.getInitializer() != null)
@@ -37,14 +36,13 @@ final class WeightLimit implements AutoCloseable {
         weights += more;
         if (weights <= SMALL) return;
         MemoryLimit limit = MemoryLimit.of(manager);
-        double bytes = (double) weights * Float.BYTES * (clients + COPIES);
+        double bytes = (double) weights * Float.BYTES * COPIES;
         if (limit.strict() && bytes > limit.bytes())
             throw new IllegalArgumentException(String.format(
                     Locale.ROOT,
-                    "a run needs at least %s of memory for %,d clients with %,d or more weights each, got %s;"
-                            + " choose fewer clients or a smaller model",
+                    "a run needs at least %s of memory for a model with %,d or more weights, got %s;"
+                            + " choose a smaller model",
                     MemoryLimit.text(bytes),
-                    clients,
                     weights,
                     limit));
     }

@@ -144,11 +144,11 @@ class SavedFileTest {
     @Test
     void olderAndNewerFilesSaySo() throws IOException {
         Path file = folder.resolve("run");
-        for (int format : new int[] {2, 5}) {
+        for (int format : new int[] {2, 6}) {
             String json = "{\"grapevineRun\":" + format + ",\"body\":{},\"more\":1}";
             Files.write(file, ForgedRuns.sealed(ForgedRuns.zip(parts(json), true)));
             assertEquals(
-                    "resume needs a run of format 3 or 4, got " + file + " of format " + format
+                    "resume needs a run of format 3 to 5, got " + file + " of format " + format
                             + "; run the experiment again, or use the Grapevine that saved it",
                     refusal(file));
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
@@ -20,6 +21,7 @@ import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.norm.Dropout;
 import ai.djl.nn.pooling.Pool;
+import ai.djl.nn.recurrent.LSTM;
 import com.sun.jna.Platform;
 import grapevine.core.Batch;
 import grapevine.core.Engines;
@@ -44,6 +46,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -214,6 +217,107 @@ class DirectNetworkTest {
         try (Task task = task(block.get());
                 Task reference = task(new Hidden().add(block.get()))) {
             assertLikeTheEngine(task, reference, 1 + 3 * seed);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    void aConvolutionOfManyChannelsHasTheGradientsOfTheEngine(int seed) {
+        Supplier<Block> block = () -> {
+            Random random = new Random(seed * 7919L);
+            Conv2d any = Conv2d.builder()
+                    .setKernelShape(new Shape(random.longs(2, 2, 6).toArray()))
+                    .optStride(new Shape(1 + seed % 2, 1))
+                    .optPadding(new Shape(random.longs(2, 0, 7).toArray()))
+                    .optDilation(new Shape(1, 1 + seed / 2 % 2))
+                    .optBias(seed != 3)
+                    .setFilters(32 + random.nextInt(9))
+                    .build();
+            return classifier(Models.conv(33, 1, 1, 0, true), any, Pool.avgPool2dBlock(new Shape(4, 4)));
+        };
+        try (Task task = task(block.get());
+                Task reference = task(new Hidden().add(block.get()))) {
+            assertLikeTheEngine(task, reference, 1 + 4 * seed);
+        }
+    }
+
+    /** Batches of 16 and 32 fill whole vectors, and the others do not. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aMaximumAfterAReluGivesItsDerivativeToTheFirstOfEqualPixels(int side) {
+        Supplier<Block> block =
+                () -> classifier(Models.conv(5, 2, 1, 1, true), Activation.reluBlock(), new MaxPool(side));
+        try (Task task = task(block.get());
+                Task reference = task(new Hidden().add(block.get()))) {
+            assertLikeTheEngine(task, reference, 1, 10, 16, 32);
+        }
+    }
+
+    /** Its windows have 33 * 25 * 14 * 17 = 196,350 numbers, and the batch of 20 takes two passes. */
+    @Test
+    void aLargeNetworkWithDropoutHasTheMasksOfTheEngine() {
+        Supplier<Block> block = () -> classifier(
+                Models.conv(33, 1, 1, 0, true),
+                new ChannelDropout(0.3f),
+                Models.conv(32, 5, 1, 2, true),
+                Dropout.builder().optRate(0).build(),
+                Pool.avgPool2dBlock(new Shape(4, 4)),
+                Dropout.builder().optRate(0.25f).build());
+        try (Task task = task(block.get());
+                Task reference = task(new Hidden().add(block.get()))) {
+            assertLikeTheEngine(task, reference, 3, 20);
+        }
+    }
+
+    @Test
+    void aDenseLayerOfAMillionWeightsIsThatOfTheEngine() {
+        try (Task task = task(Models.mlp(CLASSES, 1100, 1000));
+                Task reference = task(new Hidden().add(Models.mlp(CLASSES, 1100, 1000)))) {
+            assertLikeTheEngine(task, reference, 3);
+        }
+    }
+
+    private static Task texts(Block block, float last) {
+        Random random = new Random(3);
+        float[] tokens = new float[EXAMPLES * 6];
+        for (int k = 0; k < tokens.length; k++) tokens[k] = k % 6 == 5 ? last : random.nextInt(11);
+        Samples samples = new Samples(tokens, random.ints(EXAMPLES, 0, CLASSES).toArray());
+        return new Classification(
+                new Dataset("texts", List.of(6), DATA.classes(), samples, samples), SHARES, block, "PyTorch", 0);
+    }
+
+    private static Block recurrent(int units, int layers, boolean biases) {
+        return new SequentialBlock()
+                .add(Models.embedding(11, 5))
+                .add(LSTM.builder()
+                        .setStateSize(units)
+                        .setNumLayers(layers)
+                        .optHasBiases(biases)
+                        .optBatchFirst(true)
+                        .optReturnState(false)
+                        .build())
+                .addSingleton(states -> states.get(":, -2"))
+                .add(Dropout.builder().optRate(0.25f).build())
+                .add(Models.linear(CLASSES));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 1, true", "70, 2, true", "20, 3, false"})
+    void anLstmAfterAnEmbeddingIsThatOfTheEngine(int units, int layers, boolean biases) {
+        try (Task task = texts(recurrent(units, layers, biases), 10);
+                Task reference = texts(new Hidden().add(recurrent(units, layers, biases)), 10)) {
+            assertLikeTheEngine(task, reference, 1, 70);
+            assertScoresOfTheEngine(task, reference);
+        }
+    }
+
+    @Test
+    void anEmbeddingRefusesWhatItsTableDoesNotHave() {
+        try (Task task = texts(recurrent(7, 1, true), 11)) {
+            assertEquals(
+                    "Models.embedding(size, dimensions) needs whole numbers in 0 .. 10 as features, got 11.0",
+                    assertThrows(IllegalArgumentException.class, () -> task.gradients(models(task), batch(2, 0)))
+                            .getMessage());
         }
     }
 

@@ -20,9 +20,11 @@ import grapevine.channel.Quantized;
 import grapevine.channel.TopK;
 import grapevine.consensus.TrimmedMean;
 import grapevine.core.Algorithm;
+import grapevine.core.MessageReference;
 import grapevine.core.Round;
 import grapevine.data.Csv;
 import grapevine.data.Digits;
+import grapevine.fixtures.StepAlgorithm;
 import grapevine.fixtures.WrappedTask;
 import grapevine.graph.GraphSequence;
 import grapevine.graph.Topology;
@@ -123,6 +125,27 @@ class LocalLayersTest {
         try (Run run = served.algorithm(new Server(0.5, true)).run(2)) {
             assertArrayEquals(new double[][] {{3, 3}, {3, -6}}, run.models());
         }
+    }
+
+    @Test
+    void anAlgorithmThatDeclaresItsMessagesGetsNoTrialStep() {
+        int[] steps = {0};
+        StepAlgorithm descendingAfterMixing = new StepAlgorithm((X, round) -> {
+            steps[0]++;
+            return round.messages()
+                    .relativeTo(MessageReference.LAST_EXCHANGE)
+                    .mix(X)
+                    .sub(round.gradients(X).mul(0.5));
+        });
+        bowls(Experiment.complete(2)).algorithm(descendingAfterMixing).run(3).close();
+        assertEquals(3, steps[0]);
+        refused(
+                "LocalLayers needs an algorithm that says where they are kept, got StepAlgorithm, which builds its models"
+                        + " itself; leave out one of the two, or let step put the local layers back with"
+                        + " round.messages().keepLocalLayers(merged, own)",
+                () -> bowls(Experiment.federated(2, 2))
+                        .algorithm(descendingAfterMixing)
+                        .run(1));
     }
 
     /** The models are large enough for fused steps, and for rounds of only the participants. */

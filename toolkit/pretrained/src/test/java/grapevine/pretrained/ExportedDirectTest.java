@@ -12,7 +12,9 @@ import grapevine.Run;
 import grapevine.core.Batch;
 import grapevine.core.Engines;
 import grapevine.core.Layout.Slice;
+import grapevine.core.LossFunction;
 import grapevine.core.Task;
+import grapevine.core.TrainingPass;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Samples;
@@ -48,6 +50,7 @@ class ExportedDirectTest {
     @ParameterizedTest
     @CsvSource({
         "ordinary, ''",
+        "recurrent, ''",
         "crossing, the exported model has branches that cross",
         "reused, layer square (linear) of the exported model shares its parameters with another layer",
         "overwritten, the operator relu_ of the exported model changes a value that others read",
@@ -114,6 +117,26 @@ class ExportedDirectTest {
             assertEquals("computed directly", resumed.gradientPath());
             assertArrayEquals(whole.models(), resumed.models());
             assertNotEquals(first.value("loss"), whole.value("loss"));
+        }
+    }
+
+    record SameLoss() implements LossFunction {
+        @Override
+        public NDArray of(TrainingPass pass) {
+            return pass.loss();
+        }
+    }
+
+    @Test
+    void aLossOfOnesOwnGetsTheSameMasks() {
+        Experiment ring = Experiment.ring(3)
+                .data(new Digits(60, 20, 0))
+                .model(new Exported(ExportedFixtures.file("dropping")))
+                .batch(4)
+                .gossipSgd();
+        try (Run plain = ring.run(3);
+                Run own = ring.trainWith(new SameLoss()).run(3)) {
+            assertArrayEquals(plain.models()[0], own.models()[0], 1e-5);
         }
     }
 

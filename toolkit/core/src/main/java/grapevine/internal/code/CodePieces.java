@@ -1,5 +1,6 @@
 package grapevine.internal.code;
 
+import grapevine.graph.Topology;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
@@ -17,6 +18,7 @@ public final class CodePieces {
     public static Stream<String> in(Object value) {
         if (value == null || value instanceof Class<?>) return Stream.empty();
         if (value instanceof Object[] array) return Arrays.stream(array).flatMap(CodePieces::in);
+        if (value instanceof Topology) return Stream.empty(); // it has only numbers, but may have billions
         if (value instanceof Collection<?> all) return all.stream().flatMap(CodePieces::in);
         Class<?> type = value.getClass();
         if (type.isArray() || type.getClassLoader() == null) return Stream.empty();

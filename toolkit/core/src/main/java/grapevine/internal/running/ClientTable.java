@@ -11,7 +11,9 @@ import grapevine.data.ByClient;
 import grapevine.graph.Topology;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
+import grapevine.machine.Windows;
 import grapevine.simulation.Simulation;
+import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.rounds.Execution;
 import grapevine.simulation.internal.rounds.MetricValues;
 import java.util.ArrayList;
@@ -122,6 +124,8 @@ public final class ClientTable {
 
     /** Of each honest client's model from their mean. */
     public static double[] distances(Snapshot now) {
+        if (now.models().size(1) >= Rows.WIDE && Windows.equalRows(now.models()))
+            return new double[(int) now.models().size(0)]; // they may be kept as one
         NDArray apart = now.models().sub(now.meanModel());
         return apart.square()
                 .sum(new int[] {1})

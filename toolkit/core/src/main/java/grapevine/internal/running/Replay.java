@@ -1,11 +1,13 @@
 package grapevine.internal.running;
 
+import ai.djl.ndarray.NDArray;
 import grapevine.charts.Live;
 import grapevine.core.NotFinite;
 import grapevine.core.OnUpdates;
 import grapevine.core.Quoted;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
+import grapevine.machine.Windows;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
@@ -160,7 +162,10 @@ public record Replay(
     }
 
     private static List<Double> summary(Simulation<?> loop) {
-        double[] summary = loop.state(parts -> RunTables.summary(parts.get("models")));
+        double[] summary = loop.state(parts -> {
+            NDArray X = (NDArray) parts.get("models"); // equal rows may be kept once in only one of two equal runs
+            return RunTables.summary(Windows.equalRows(X) ? X.get("0:1") : X);
+        });
         return Arrays.stream(summary).boxed().toList();
     }
 

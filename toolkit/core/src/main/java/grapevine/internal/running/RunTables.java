@@ -1,12 +1,15 @@
 package grapevine.internal.running;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import grapevine.charts.internal.csv.NumberFormats;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.internal.ReceivedMessage;
 import grapevine.internal.settings.Setup;
+import grapevine.machine.internal.fusion.SparseRows;
+import grapevine.simulation.internal.Rows;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
@@ -60,12 +63,28 @@ public final class RunTables {
         if (!(value instanceof NDArray array))
             return new double[] {number(value), number(value), Math.abs(number(value))};
         if (array.size() == 0) return new double[] {Double.NaN, Double.NaN, Double.NaN};
+        if (SparseRows.of(array).isPresent()) return ofRows((SparseRows) array);
         NDArray A = array.getDataType().isFloating() ? array : array.toType(DataType.FLOAT64, false);
         double min = doubles(A.min())[0], max = doubles(A.max())[0], size = Math.max(-min, max);
         if (size == 0 || !Double.isFinite(size)) return new double[] {min, max, size};
         return new double[] {
             min, max, size * Math.sqrt(doubles(A.div(size).square().mean())[0])
         };
+    }
+
+    private static double[] ofRows(SparseRows array) {
+        int[] written = array.writtenRows();
+        long rows = array.size(0);
+        double min = Double.POSITIVE_INFINITY, max = Double.NEGATIVE_INFINITY, squares = 0;
+        List<NDArray> distinct = array.distinctRows();
+        for (int k = written.length == rows ? 1 : 0; k < distinct.size(); k++)
+            try (NDManager scope = ((NDArray) array).getManager().newSubManager()) {
+                double[] one = summary(Rows.view(distinct.get(k), scope));
+                min = Math.min(min, one[0]);
+                max = Math.max(max, one[1]);
+                squares += one[2] * one[2] * (k == 0 ? rows - written.length : 1) / rows;
+            }
+        return new double[] {min, max, Math.sqrt(squares)};
     }
 
     private static double number(Object value) {
@@ -86,6 +105,7 @@ public final class RunTables {
                 parts.containsKey(name),
                 "state(name) needs one of " + String.join(", ", parts.keySet()) + ", got " + Quoted.of(name));
         if (!(parts.get(name) instanceof NDArray A)) return new double[][] {{number(parts.get(name))}};
+        Rows.requireOnHeap("state(name)", A, "a metric can read single rows, with snapshot.state(name).get(client)");
         int rows = A.isScalar() ? 1 : (int) A.size(0);
         double[] flat = A.size() == 0 ? new double[0] : doubles(A);
         int width = rows == 0 ? 0 : flat.length / rows;

@@ -200,6 +200,11 @@ public final class Runner implements AutoCloseable {
         if (examined.add(usage)) optionWarnings.print(OptionWarnings.find(setup, new ObservedRun(() -> loop, usage)));
     }
 
+    /** Says once if clients that do not take part have taken most of the time so far. */
+    public void noteAbsentTime() {
+        if (optionWarnings != null) Execution.of(loop).absentTime.note().ifPresent(optionWarnings::note);
+    }
+
     /** A sentence if the loss has exploded or the models are at chance level; only once while that lasts. */
     public Optional<String> warning() {
         if (Thread.currentThread().isInterrupted()) return Optional.empty();

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import grapevine.checkpoint.CheckpointWriter;
+import grapevine.checkpoint.internal.StoredRows;
 import grapevine.core.Measurement;
 import grapevine.data.Source;
 import grapevine.internal.code.CodeHash;
@@ -180,7 +181,7 @@ public record RunIdentity(String settings, String code, String data, int revisio
             MessageDigest digest = DigestUtils.getSha256Digest();
             DigestUtils.updateDigest(
                     digest, now.round() + " " + now.bytes() + " " + now.state().time());
-            now.arrays().values().stream().filter(A -> !A.isEmpty()).forEach(A -> digest.update(A.toByteBuffer()));
+            now.arrays().values().stream().filter(A -> !A.isEmpty()).forEach(A -> StoredRows.digest(A, digest));
             for (Measurement row : now.history())
                 DigestUtils.updateDigest(digest, SettingsJson.GSON.toJson(new TreeMap<>(row.values())));
             return HexFormat.of().formatHex(digest.digest());

@@ -7,8 +7,10 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.reflect.TypeToken;
+import grapevine.checkpoint.internal.StoredNeighbors;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.graph.Topology;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.Text;
 import grapevine.internal.names.StoredPaths;
@@ -89,7 +91,10 @@ public final class SettingsJson {
                 json.addProperty(TYPED, true);
                 CodeHash.of(made.getClass()).ifPresent(hash -> json.addProperty(HASH, hash));
             }
-            StoredComponents.withoutDefaults(made.getClass(), Records.components(made))
+            Map<String, Object> parts = Records.components(made);
+            if (made instanceof Topology graph && graph.clients() > StoredNeighbors.MOST_LISTED && isFederated(graph))
+                parts.put(StoredNeighbors.NAME, graph.clients());
+            StoredComponents.withoutDefaults(made.getClass(), parts)
                     .forEach((name, part) -> json.add(name, element(part)));
             return json;
         }
@@ -111,6 +116,10 @@ public final class SettingsJson {
         json.addProperty(UNNAMED, Text.isLambda(value) ? "a lambda" : Text.name(value.getClass()));
         if (value instanceof Given given) json.addProperty("data", given.load().checksum());
         return json;
+    }
+
+    private static boolean isFederated(Topology graph) {
+        return graph.participants() > 0 && graph.participating().length == graph.clients();
     }
 
     /** Whether some part is no record, and so cannot be read back. */
@@ -170,7 +179,11 @@ public final class SettingsJson {
         for (RecordComponent component : type.getRecordComponents()) {
             String name = component.getName();
             if (!json.has(name) && StoredComponents.isAdded(type, name)) continue;
-            Object part = value(json.get(name), component.getGenericType(), name, known.get(name));
+            Object part = type == Topology.class
+                            && name.equals(StoredNeighbors.NAME)
+                            && json.get(name) instanceof JsonPrimitive clients
+                    ? Topology.federated(clients.getAsInt(), 1).neighbors()
+                    : value(json.get(name), component.getGenericType(), name, known.get(name));
             boolean fits = part == null
                     ? !component.getType().isPrimitive()
                     : MethodType.methodType(component.getType())

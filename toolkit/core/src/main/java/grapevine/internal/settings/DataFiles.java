@@ -1,6 +1,7 @@
 package grapevine.internal.settings;
 
 import grapevine.core.Records;
+import grapevine.graph.Topology;
 import grapevine.internal.names.FileLabels;
 import grapevine.internal.names.StoredPaths;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ public final class DataFiles {
         if (value instanceof Optional<?> perhaps) return perhaps.map(part -> moved(part, move));
         if (value instanceof List<?> list)
             return list.stream().map(part -> moved(part, move)).toList();
-        if (!(value instanceof Record made) || value instanceof Given) return value;
+        if (!(value instanceof Record made) || value instanceof Given || value instanceof Topology) return value;
         Map<String, Object> parts = Records.components(made);
         boolean same = true;
         for (Map.Entry<String, Object> part : parts.entrySet()) {

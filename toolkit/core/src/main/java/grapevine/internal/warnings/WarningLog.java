@@ -39,10 +39,15 @@ public final class WarningLog {
         for (String warning : warnings) if (known.add(warning)) lines.accept("warning: " + warning);
     }
 
+    /** Prints a note, unless it is known. */
+    public synchronized void note(String note) {
+        if (known.add(note)) notes.accept(note);
+    }
+
     /** Prints what is new, and checks the run's attack against those of the others. */
     public synchronized void print(OptionWarnings.Findings findings) {
         print(findings.warnings());
-        findings.notes().stream().filter(known::add).forEach(notes);
+        findings.notes().forEach(this::note);
         findings.target().filter(target -> !targets.contains(target)).ifPresent(targets::add);
         if (comparedAttacks) return;
         List<String> different = AttackTarget.warning(targets).toList();

@@ -7,8 +7,12 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
 import grapevine.machine.internal.fusion.Fusion;
+import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.machine.internal.rows.FloatRows;
+import grapevine.machine.internal.rows.RowCopies;
 import java.util.Arrays;
+import java.util.Locale;
+import java.util.function.IntPredicate;
 
 /** Reads and writes the rows of some clients in an array with a row for each. */
 public final class Rows {
@@ -31,6 +35,7 @@ public final class Rows {
 
     /** Copies some rows. */
     public static NDArray some(NDArray all, int[] rows, NDManager owner) {
+        if (SparseRows.of(all).isPresent()) return ((SparseRows) all).read(rows, owner);
         NDList windows = new NDList();
         for (int row : rows) windows.add(window(all, row, owner));
         NDArray together = NDArrays.concat(windows, 0);
@@ -73,6 +78,14 @@ public final class Rows {
         for (int r = 0; r < places.length; r++) all.set(at(places[r]), rows.get(at(r)));
     }
 
+    /** Writes those of these rows whose places are wanted, in the fastest way that the array allows. */
+    public static void write(NDArray all, NDArray rows, int[] places, IntPredicate wanted) {
+        if (SparseRows.of(all).isPresent()) ((SparseRows) all).write(rows, places, wanted);
+        else if (RowCopies.possible(all)) RowCopies.write(all, rows, places, wanted);
+        else
+            for (int r = 0; r < places.length; r++) if (wanted.test(places[r])) all.set(at(places[r]), rows.get(at(r)));
+    }
+
     public static NDList copies(NDList parts, NDManager owner) {
         NDList copies = new NDList(parts.stream().map(NDArray::duplicate).toList());
         copies.attach(owner);
@@ -94,6 +107,21 @@ public final class Rows {
     public static NDArray lazyLike(NDArray other, NDArray array) {
         boolean needed = Fusion.isLazy(other) && !Fusion.isLazy(array);
         return needed ? Fusion.adoptLike(other, view(array, other.getManager())) : array;
+    }
+
+    /** Refuses an array of which a copy as doubles, and a second one in rows, would not fit into Java's heap. */
+    public static void requireOnHeap(String call, NDArray A, String remedy) {
+        double bytes = 2.0 * A.size() * Double.BYTES,
+                heap = (double) Runtime.getRuntime().maxMemory();
+        if (bytes > heap || A.size() > Integer.MAX_VALUE / Double.BYTES)
+            throw new IllegalArgumentException(String.format(
+                    Locale.ROOT,
+                    "%s needs at most %,d numbers, got %,d for each of %,d clients; %s",
+                    call,
+                    Math.min((long) heap / (2 * Double.BYTES), Integer.MAX_VALUE / Double.BYTES),
+                    A.size() / A.size(0),
+                    A.size(0),
+                    remedy));
     }
 
     public static double[] doubles(NDArray numbers) {

@@ -168,8 +168,12 @@ public final class BlockAdapter {
     public static NDArray indices(NDArray numbers, long size, String call) {
         for (float number : numbers.toType(DataType.FLOAT32, false).toFloatArray())
             if (number < 0 || number >= size || number != Math.rint(number))
-                throw new IllegalArgumentException(
-                        call + " needs whole numbers in 0 .. " + (size - 1) + " as features, got " + number);
+                throw new IllegalArgumentException(noIndex(call, size, number));
         return numbers.toType(DataType.INT64, false);
+    }
+
+    /** The message for a feature that an embedding of this size does not take. */
+    public static String noIndex(String call, long size, float number) {
+        return call + " needs whole numbers in 0 .. " + (size - 1) + " as features, got " + number;
     }
 }

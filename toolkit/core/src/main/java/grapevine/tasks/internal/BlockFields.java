@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDList;
 import ai.djl.nn.LambdaBlock;
 import ai.djl.nn.ParallelBlock;
 import ai.djl.nn.norm.Dropout;
+import ai.djl.nn.recurrent.RecurrentBlock;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
@@ -45,6 +46,11 @@ public final class BlockFields {
     /** The share of the numbers that it drops. */
     public static Optional<Float> rate(Dropout block) {
         return read(block, Dropout.class, "rate", Float.class);
+    }
+
+    /** A setting of a recurrent block, by the name of its field. */
+    public static <T> Optional<T> setting(RecurrentBlock block, String name, Class<T> type) {
+        return read(block, RecurrentBlock.class, name, type);
     }
 
     /** The values that a lambda holds, which may be null. It must not be one of the JDK's. */

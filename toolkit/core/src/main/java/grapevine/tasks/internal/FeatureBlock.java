@@ -18,7 +18,7 @@ public interface FeatureBlock {
         if (block instanceof FeatureBlock own) return own.forwardWithFeatures(store, inputs, training, found);
         if (block instanceof Linear || block instanceof Convolution || block instanceof OutputLayer)
             found.add(inputs.head());
-        if (block.getClass() != SequentialBlock.class) return block.forward(store, inputs, training);
+        if (block.getClass() != SequentialBlock.class) return withoutFeatures(block, store, inputs, training);
         List<Block> layers = block.getChildren().values();
         int last = layers.size() - 1;
         while (last >= 0 && layers.get(last).getParameters().isEmpty()) last--;
@@ -26,7 +26,13 @@ public interface FeatureBlock {
         for (int k = 0; k < layers.size(); k++)
             values = k == last
                     ? forward(layers.get(k), store, values, training, found)
-                    : layers.get(k).forward(store, values, training);
+                    : withoutFeatures(layers.get(k), store, values, training);
         return values;
+    }
+
+    private static NDList withoutFeatures(Block block, ParameterStore store, NDList inputs, boolean training) {
+        return GivenMasks.of(store)
+                .map(masks -> masks.forward(block, store, inputs))
+                .orElseGet(() -> block.forward(store, inputs, training));
     }
 }

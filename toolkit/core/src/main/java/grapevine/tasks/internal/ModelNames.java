@@ -11,6 +11,8 @@ public final class ModelNames {
             "mlp(64)",
             "convNet",
             "leNet",
+            "fedAvgCnn",
+            "dropoutCnn",
             "patchResNet",
             "resNet8",
             "resNet20",

@@ -26,9 +26,7 @@ public final class GraphLayout {
 
     /** A position for each client. */
     public static double[][] of(List<List<Integer>> neighbors) {
-        if (neighbors.size() > MOST)
-            throw new IllegalArgumentException("a drawing of a graph needs at most " + MOST + " clients, got "
-                    + neighbors.size() + "; topology().degree(i) and distances(i) describe larger ones");
+        requireSize(neighbors);
         boolean circle = isCircle(neighbors);
         if (neighbors.size() > FEW && !circle) return LargeLayout.of(neighbors);
         Graph<Integer, DefaultEdge> graph = new SimpleGraph<>(DefaultEdge.class);
@@ -51,6 +49,7 @@ public final class GraphLayout {
 
     /** The two ends of every link, one link after the other, each link once. */
     public static int[] links(List<List<Integer>> neighbors) {
+        requireSize(neighbors);
         return IntStream.range(0, neighbors.size())
                 .boxed()
                 .flatMapToInt(client -> neighbors.get(client).stream()
@@ -76,5 +75,11 @@ public final class GraphLayout {
         Range ends = Range.exactly(
                 Stream.of(places).mapToDouble(place -> place[axis]).toArray());
         for (double[] place : places) place[axis] = 2 * (place[axis] - ends.low()) / (ends.high() - ends.low()) - 1;
+    }
+
+    private static void requireSize(List<List<Integer>> neighbors) {
+        if (neighbors.size() > MOST)
+            throw new IllegalArgumentException("a drawing of a graph needs at most " + MOST + " clients, got "
+                    + neighbors.size() + "; topology().degree(i) and distances(i) describe larger ones");
     }
 }

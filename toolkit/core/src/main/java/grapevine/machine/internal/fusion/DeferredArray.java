@@ -31,6 +31,11 @@ abstract class DeferredArray extends PtNDArray {
     /** Becomes an ordinary array. */
     abstract void materialize();
 
+    /** Whether it reads arrays of the manager in which it was made, so that it cannot leave that as it is. */
+    boolean tiedToStep() {
+        return true;
+    }
+
     /** Takes over the handle of an array that nobody else uses. */
     final void takeHandle(NDArray own) {
         own.detach();
@@ -46,13 +51,13 @@ abstract class DeferredArray extends PtNDArray {
 
     @Override
     public void attach(NDManager manager) {
-        if (!deferred() || manager != ofStep) super.attach(manager);
+        if (!deferred() || !tiedToStep() || manager != ofStep) super.attach(manager);
     }
 
     /** An array that leaves the step's manager may outlive the step. */
     @Override
     public void detach() {
-        materialize();
+        if (tiedToStep()) materialize();
         super.detach();
     }
 

@@ -32,6 +32,7 @@ public final class Fusion implements AutoCloseable {
 
     final Shape shape;
     final PtNDManager manager; // null: nothing is recorded
+    private final boolean sharesRows; // whether results with equal rows are kept as one, as the models are
     private final boolean gradMode; // of this thread before
     private final List<Version> made = new ArrayList<>();
     private final Set<NDArray> finite = identitySet();
@@ -47,13 +48,8 @@ public final class Fusion implements AutoCloseable {
     /** @param models X, shape (n, d); its manager owns all that is computed */
     public Fusion(NDArray models) {
         shape = models.getShape();
-        boolean pays = models instanceof PtNDArray
-                && models.getDataType() == DataType.FLOAT32
-                && shape.dimension() == 2
-                && shape.size() >= LEAST
-                && shape.get(1) >= LEAST_COLUMNS
-                && shape.get(1) <= Integer.MAX_VALUE / Float.BYTES
-                && RawMemory.usable(models);
+        sharesRows = SparseRows.isOneRow(models);
+        boolean pays = SparseRows.possible(models) && pays(shape);
         manager = pays ? (PtNDManager) models.getManager() : null;
         gradMode = pays && JniUtils.isGradMode();
         if (gradMode) JniUtils.setGradMode(false); // so that it is on only while the step has a gradient collector
@@ -67,6 +63,12 @@ public final class Fusion implements AutoCloseable {
         shape = new Shape(1, ofModels.columns());
         manager = ofModels.manager;
         gradMode = false;
+        sharesRows = false;
+    }
+
+    /** Whether models of this shape are large enough for operations to be recorded. */
+    public static boolean pays(Shape shape) {
+        return shape.size() >= LEAST && shape.get(1) >= LEAST_COLUMNS;
     }
 
     boolean isRow() {
@@ -270,7 +272,7 @@ public final class Fusion implements AutoCloseable {
     /** The numbers of a node in memory that nothing else reads. */
     synchronized NDArray own(Node node) {
         NDArray value = value(node);
-        if (node.shared || node.isGiven()) return value.duplicate();
+        if (node.shared || node.isGiven() || value instanceof SparseRows) return value.duplicate();
         results--;
         return value;
     }
@@ -278,7 +280,7 @@ public final class Fusion implements AutoCloseable {
     /** Computes a mix into the memory of its operand: all rows of a strip are read before one is written. */
     synchronized void overwriteOperand(Node mix) {
         NDArray operand = mix.a.value;
-        StripProgram.compute(List.of(mix), rows(), columns(), () -> operand);
+        StripProgram.compute(List.of(mix), rows(), columns(), any -> operand);
     }
 
     /** The node, computed if the chain behind it is long. */
@@ -295,8 +297,10 @@ public final class Fusion implements AutoCloseable {
         return copy;
     }
 
-    private NDArray room() {
-        NDArray room = manager.create(shape, DataType.FLOAT32);
+    private NDArray room(Node node) {
+        NDArray room = sharesRows && node.equalRows
+                ? new SparseRows(manager.create(new Shape(1, columns()), DataType.FLOAT32), rows(), manager)
+                : manager.create(shape, DataType.FLOAT32);
         NDScope.unregister(room);
         results++;
         return room;

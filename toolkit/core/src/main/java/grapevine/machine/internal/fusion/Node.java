@@ -32,9 +32,13 @@ final class Node {
     /** Whether the value is known to have no NaN or infinity. */
     boolean finite;
 
+    /** Whether all rows are known to have the same bits. */
+    final boolean equalRows;
+
     private final int depth;
 
-    private Node(Operation operation, SparseWeights weights, Node a, Node b, float[] numbers) {
+    private Node(Operation operation, SparseWeights weights, Node a, Node b, float[] numbers, NDArray value) {
+        this.value = value;
         this.operation = operation;
         this.weights = weights;
         this.a = a;
@@ -43,31 +47,38 @@ final class Node {
         if (a != null) a.shared = true;
         if (b != null) b.shared = true;
         depth = 1 + Math.max(a == null ? 0 : a.depth(), b == null ? 0 : b.depth());
+        if (value != null) equalRows = value.size(0) == 1 || SparseRows.isOneRow(value);
+        else if (weights != null) equalRows = weights.equalRows() && (b == null || b.equalRows);
+        else equalRows = (a == null || a.equalRows) && (b == null || b.equalRows) && allEqual(numbers);
+    }
+
+    private static boolean allEqual(float[] numbers) {
+        for (int i = 1; numbers != null && i < numbers.length; i++)
+            if (Float.compare(numbers[i], numbers[0]) != 0) return false;
+        return true;
     }
 
     /** An array that nobody changes. */
     static Node given(NDArray value) {
-        Node node = new Node(null, null, null, null, null);
-        node.value = value;
-        return node;
+        return new Node(null, null, null, null, null, value);
     }
 
     static Node of(Operation operation, Node a, Node b) {
-        return new Node(operation, null, a, b, null);
+        return new Node(operation, null, a, b, null, null);
     }
 
     static Node withNumbers(Operation operation, Node a, float[] numbers) {
-        return new Node(operation, null, a, null, numbers);
+        return new Node(operation, null, a, null, numbers, null);
     }
 
     /** W a. */
     static Node mean(SparseWeights weights, Node a) {
-        return new Node(null, weights, a, null, null);
+        return new Node(null, weights, a, null, null, null);
     }
 
     /** Row i is sum_j w_ij (a_j - mean_i)^2. */
     static Node spread(SparseWeights weights, Node a, Node mean) {
-        return new Node(null, weights, a, mean, null);
+        return new Node(null, weights, a, mean, null, null);
     }
 
     /** Each row times its factor. Two factors in a row become one, unless their product leaves the range of floats. */

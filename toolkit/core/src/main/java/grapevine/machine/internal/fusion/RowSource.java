@@ -74,7 +74,9 @@ final class RowSource {
     }
 
     private static NDArray slice(NDArray all, int row) {
-        return JniUtils.slice((PtNDArray) all, 0, row, row + 1L, 1);
+        return all instanceof SparseRows
+                ? all.get(new NDIndex().addSliceDim(row, row + 1L))
+                : JniUtils.slice((PtNDArray) all, 0, row, row + 1L, 1);
     }
 
     private NDArray lasting(NDArray view) {

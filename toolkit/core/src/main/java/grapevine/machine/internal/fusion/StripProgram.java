@@ -10,7 +10,7 @@ import grapevine.machine.internal.vector.Loop;
 import grapevine.machine.internal.vector.Matrix;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Computes nodes strip by strip on all processors. Each operand is read from memory once and each result is written
@@ -27,12 +27,17 @@ final class StripProgram {
     private final float[][][] scalars; // of each stage
     private final Matrix[][] inputs, outputs; // the rows of each instruction that has some
     private final MixLoops[][] mixes; // the same for each mix
+    private final List<NDArray> results;
+    private final boolean once; // whether all rows are computed as one
     private volatile boolean notFinite; // some number of some result
 
-    private StripProgram(Collection<Node> wanted, int rows, int columns) {
+    private StripProgram(Collection<Node> wanted, int rows, int columns, Function<Node, NDArray> room) {
         this.rows = rows;
         this.columns = columns;
         plan = new StripPlan(wanted);
+        results = plan.outputs.stream().map(output -> room.apply(output.node)).toList();
+        once = results.stream().allMatch(SparseRows::isOneRow)
+                && plan.order.stream().allMatch(each -> each.reads() || each.node.equalRows);
         loops = new Loop[plan.stages.size()];
         scalars = new float[loops.length][][];
         for (int s = 0; s < loops.length; s++) {
@@ -53,20 +58,20 @@ final class StripProgram {
     /**
      * Gives these nodes their values.
      *
-     * @param room makes an array of shape (rows, columns) for a result
+     * @param room makes an array of shape (rows, columns) for the result of a node
      */
-    static void compute(Collection<Node> wanted, int rows, int columns, Supplier<NDArray> room) {
-        new StripProgram(wanted, rows, columns).run(room);
+    static void compute(Collection<Node> wanted, int rows, int columns, Function<Node, NDArray> room) {
+        new StripProgram(wanted, rows, columns, room).run();
     }
 
-    private void run(Supplier<NDArray> room) {
-        List<NDArray> results = plan.outputs.stream().map(output -> room.get()).toList();
+    private void run() {
         for (Instruction each : plan.order) {
             if (each.reads()) inputs[each.position] = Matrix.rowsOf(each.node.value);
             if (each.output >= 0) outputs[each.position] = Matrix.rowsOf(results.get(each.output));
         }
+        int computed = once ? 1 : rows;
         int strips = ceiling(columns, width), together = plan.stages.size() > 1 ? rows : ROWS;
-        int blocks = ceiling(rows, together);
+        int blocks = ceiling(computed, together);
         boolean downwards = plan.order.stream().anyMatch(each -> each.rowByRow); // its terms are still in the cache
         Workers.eachShort(strips * blocks, job -> {
             int from = (downwards ? job % blocks : job / strips) * together;
@@ -74,7 +79,7 @@ final class StripProgram {
             int mark = arena.mark();
             try {
                 new Strip((downwards ? job / blocks : job % strips) * width, arena)
-                        .compute(from, Math.min(rows, from + together));
+                        .compute(from, Math.min(computed, from + together));
             } finally {
                 arena.release(mark);
             }
@@ -92,7 +97,7 @@ final class StripProgram {
 
     private int bufferedRows(Instruction each) {
         if (!each.buffered()) return 0;
-        return each.equalRows() || each.rowByRow ? 1 : rows;
+        return once || each.equalRows() || each.rowByRow ? 1 : rows;
     }
 
     private static int ceiling(int dividend, int divisor) {

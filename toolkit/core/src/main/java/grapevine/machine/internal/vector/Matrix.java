@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** A view of floats in native memory, row by row. Every view is checked to lie within its memory. */
 public final class Matrix {
@@ -69,6 +70,8 @@ public final class Matrix {
      * @param array FLOAT32 on PyTorch's CPU, shape (n, d)
      */
     public static Matrix[] rowsOf(NDArray array) {
+        Optional<Matrix[]> given = array instanceof RowMatrices own ? own.rowMatrices() : Optional.empty();
+        if (given.isPresent()) return given.get();
         Matrix[] rows = new Matrix[(int) array.size(0)];
         int width = (int) array.size(1);
         if (array.size() <= Integer.MAX_VALUE / Float.BYTES) {

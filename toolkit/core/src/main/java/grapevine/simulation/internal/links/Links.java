@@ -14,6 +14,7 @@ import grapevine.core.internal.TrimsCoordinates;
 import grapevine.machine.OnHeap;
 import grapevine.machine.RowSums;
 import grapevine.machine.internal.fusion.Fusion;
+import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.machine.internal.fusion.SparseWeights;
 import grapevine.machine.internal.rows.DifferenceSums;
 import grapevine.machine.internal.rows.FloatRows;
@@ -153,7 +154,7 @@ public final class Links implements Averages {
     public NDArray average(NDArray A) {
         if (byRows(A)) return Fusion.meanByRows(sparse(), A);
         Optional<NDArray> fused = Fusion.isLazy(A) ? Fusion.mean(sparse(), A) : Optional.empty();
-        return fused.orElseGet(() -> Fusion.adoptLike(A, averageNow(Fusion.read(A))));
+        return fused.orElseGet(() -> Fusion.adoptLike(A, averageNow(Fusion.read(A), Fusion.isLazy(A))));
     }
 
     /** Whether W A is recorded although W has many rows. It then has the bits of {@link RowSums}. */
@@ -161,27 +162,22 @@ public final class Links implements Averages {
         return Fusion.isLazy(A) && sparse().rowByRow() && sums().inPlaceFor(A);
     }
 
-    private NDArray averageNow(NDArray A) {
+    /** @param lazy whether the result will be read only through a lazy array */
+    private NDArray averageNow(NDArray A, boolean lazy) {
         // The engine "Java" adds up each row of a product by itself, so one row has the bits of all.
         boolean rowByRow = A instanceof OnHeap && A.getDataType() == DataType.FLOAT64;
-        if (sharesMean(A) || (delivery.served && delivery.oneRow && rowByRow)) return serverMean(A);
+        if (delivery.served && (A.size(1) >= Rows.WIDE || (delivery.oneRow && rowByRow))) return serverMean(A, lazy);
         return sums().of(A).orElseGet(() -> product(A));
     }
 
-    /** Whether a server's mean of arrays of this shape is computed once, for all clients. */
-    public boolean sharesMean(NDArray A) {
-        return delivery.served && A.getShape().get(1) >= Rows.WIDE;
-    }
-
     /** One mean for all clients, who then have the same bits. */
-    private NDArray serverMean(NDArray A) {
+    private NDArray serverMean(NDArray A, boolean lazy) {
         double[] w = IntStream.range(0, clients)
                 .mapToDouble(j -> delivery.weight(0, j))
                 .toArray();
-        return column(w, A.getManager(), new NDList(A))
-                .reshape(1, clients)
-                .matMul(A)
-                .repeat(0, clients);
+        NDArray mean =
+                column(w, A.getManager(), new NDList(A)).reshape(1, clients).matMul(A);
+        return lazy ? SparseRows.repeating(mean, clients) : mean.repeat(0, clients);
     }
 
     private RowSums sums() {

@@ -5,6 +5,7 @@ import grapevine.channel.Channel;
 import grapevine.core.NotFinite;
 import grapevine.core.Records;
 import grapevine.machine.Finite;
+import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
@@ -49,7 +50,7 @@ public final class DivergenceSearch {
     }
 
     public static double largest(NDArray numbers) {
-        return Arrays.stream(Rows.doubles(numbers))
+        return Arrays.stream(Rows.doubles(SparseRows.isOneRow(numbers) ? numbers.get(Rows.at(0)) : numbers))
                 .map(Math::abs)
                 .filter(Double::isFinite)
                 .max()
@@ -139,6 +140,8 @@ public final class DivergenceSearch {
 
     /** False only for numbers that are not finite. */
     public static boolean finite(Object value) {
+        if (SparseRows.of(value).isPresent())
+            return ((SparseRows) value).distinctRows().stream().allMatch(Finite::all);
         if (value instanceof NDArray array) return !array.getDataType().isFloating() || Finite.all(array);
         return !(value instanceof Double number) || Double.isFinite(number);
     }

@@ -293,7 +293,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
         requireAhead(k);
         local.requests().readsData("has a loss of its own");
         local.requests().gradients((long) h + k, 1);
-        Passes passes = new Passes(plan, clients, loss);
+        Passes passes = new Passes(run, clients, loss);
         if (nobodyLearns(k)) return X.zerosLike();
         int[] rows = working(k);
         Batch drawn = counted(batch(k, rows));
@@ -303,7 +303,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     @Override
     public NDArray sumOverExamples(NDArray X, Function<TrainingPass, NDArray> sum) {
         local.requests().readsData("reads examples");
-        Passes passes = new Passes(plan, clients, sum);
+        Passes passes = new Passes(run, clients, sum);
         int[][] all = Arrays.stream(clients)
                 .mapToObj(client ->
                         IntStream.range(0, plan.task().samples(client)).toArray())
@@ -351,7 +351,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     }
 
     private NDArray exactGradients(NDArray Y, Batch drawn) {
-        if (plan.training().loss() != null) return new Passes(plan, clients, TrainingPass::loss).gradients(Y, drawn);
+        if (plan.training().loss() != null) return new Passes(run, clients, TrainingPass::loss).gradients(Y, drawn);
         return owned(checked(plan.task().gradients(Y, drawn), Y, "gradients(X, batch)"), Y);
     }
 
@@ -394,7 +394,9 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
             int[] rows = working(from);
             if (rows.length == 0) continue; // a real peer with fewer steps than others
             try (NDManager scratch = scope.newSubManager()) {
-                Rows.write(all, descend(Rows.some(all, rows, scratch), rows, from, to, learningRate, drawing), rows);
+                int first = from, end = to;
+                NDArray Y = Rows.some(all, rows, scratch);
+                Rows.write(all, ownWork(() -> descend(Y, rows, first, end, learningRate, drawing)), rows);
             }
         }
         return fusion.adopt(all);
@@ -518,7 +520,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
 
     private NDArray losses(NDArray X, int[] rows) {
         if (plan.training().loss() != null)
-            return forRows(X, rows, Y -> new Passes(plan, clients, TrainingPass::loss).means(Y, batch(0, rows)));
+            return forRows(X, rows, Y -> new Passes(run, clients, TrainingPass::loss).means(Y, batch(0, rows)));
         return forRows(X, rows, Y -> checked(plan.task().losses(Y, batch(0, rows)), Y, "losses(X, batch)"));
     }
 
@@ -597,13 +599,20 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     private NDArray forRows(NDArray X, int[] rows, UnaryOperator<NDArray> compute) {
         if (rows.length == clients.length) return owned(compute.apply(Fusion.read(X)), X);
         return inScratch(X, scratch -> {
-            NDArray some = compute.apply(Rows.some(Fusion.read(X), rows, scratch));
+            NDArray own = Rows.some(Fusion.read(X), rows, scratch), some = ownWork(() -> compute.apply(own));
             some.attach(scratch);
             NDArray all =
                     scratch.zeros(new Shape(clients.length, some.getShape().get(1)), some.getDataType());
             Rows.write(all, some, rows);
             return all;
         });
+    }
+
+    private NDArray ownWork(Supplier<NDArray> work) {
+        long start = System.nanoTime();
+        NDArray made = work.get();
+        run.countOwnWork(System.nanoTime() - start);
+        return made;
     }
 
     /** Frees all of a computation but its result, which moves to the manager of {@code like}. */

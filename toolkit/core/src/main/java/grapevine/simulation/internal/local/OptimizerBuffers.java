@@ -5,6 +5,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.LocalOptimizer;
+import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.SavedRunChecks;
 import java.util.Arrays;
@@ -18,12 +19,18 @@ public final class OptimizerBuffers {
     private final DataType type;
     private NDArray kept; // shape (n, d); null without an optimizer, or if it starts each round at zero
 
-    /** @param optimizer null: none */
-    public OptimizerBuffers(LocalOptimizer optimizer, NDManager base, Shape shape, DataType type) {
+    /**
+     * @param optimizer null: none
+     * @param sparse whether a client gets its own row only once it has taken part
+     */
+    public OptimizerBuffers(LocalOptimizer optimizer, NDManager base, Shape shape, DataType type, boolean sparse) {
         this.base = base;
         this.shape = shape;
         this.type = type;
-        kept = optimizer == null || optimizer.reset() ? null : base.zeros(shape, type);
+        if (optimizer == null || optimizer.reset()) return;
+        try (NDArray row = base.zeros(new Shape(1, shape.get(1)), type)) {
+            kept = sparse ? SparseRows.repeating(row, shape.get(0)) : base.zeros(shape, type);
+        }
     }
 
     /** The buffers with which these clients begin a round. */
@@ -49,8 +56,7 @@ public final class OptimizerBuffers {
             replace(rows);
             return;
         }
-        for (int r = 0; r < clients.length; r++)
-            if (taking.test(clients[r])) kept.set(Rows.at(clients[r]), rows.get(Rows.at(r)));
+        Rows.write(kept, rows, clients, taking);
     }
 
     /** What has to be saved; null: nothing. */
@@ -66,7 +72,7 @@ public final class OptimizerBuffers {
     }
 
     public void restore(NDArray saved) {
-        if (kept != null) replace(saved.duplicate());
+        if (kept != null) replace(SparseRows.copy(saved, base));
     }
 
     private void replace(NDArray all) {

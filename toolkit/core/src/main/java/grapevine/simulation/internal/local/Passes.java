@@ -14,12 +14,13 @@ final class Passes {
     private final PassTask task;
     private final PassTask.Request request;
 
-    Passes(RunPlan plan, int[] clients, Function<TrainingPass, NDArray> function) {
+    Passes(StepContext run, int[] clients, Function<TrainingPass, NDArray> function) {
+        RunPlan plan = run.plan();
         String user = plan.algorithm().getClass().getSimpleName();
         if (function == null) throw new IllegalArgumentException(user + " needs a function of a pass, got null");
         task = TrainingSettings.withPasses(plan.task(), user);
         request = new PassTask.Request(
-                Arrays.stream(clients).boxed().toList(), plan.training().loss(), function);
+                Arrays.stream(clients).boxed().toList(), plan.training().loss(), function, run.earlierRelease());
     }
 
     NDArray gradients(NDArray X, Batch batch) {

@@ -37,4 +37,7 @@ public interface StepContext {
 
     /** Whether a release up to 0.6.0 has begun the run, so that its batches, losses and noise stay as they were. */
     boolean earlierRelease();
+
+    /** Counts time that went into the rows of the participants alone, while a step had those of absent clients too. */
+    void countOwnWork(long nanoseconds);
 }

@@ -191,11 +191,6 @@ public final class Exchange implements Network {
     }
 
     @Override
-    public boolean sharesMean(NDArray mean) {
-        return plan.lateness() == 0 && now.links().sharesMean(mean);
-    }
-
-    @Override
     public UsageRecorder usage() {
         return run.usage();
     }

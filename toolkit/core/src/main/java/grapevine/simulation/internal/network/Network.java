@@ -58,11 +58,6 @@ public interface Network {
     /** Whether a message reaches a server. */
     boolean reachesServer();
 
-    /** Whether a mean has the same bits in all rows. */
-    default boolean sharesMean(NDArray mean) {
-        return false;
-    }
-
     /** Where the step notes what it uses. */
     UsageRecorder usage();
 

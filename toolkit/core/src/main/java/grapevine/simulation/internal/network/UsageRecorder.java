@@ -180,7 +180,7 @@ public final class UsageRecorder {
     }
 
     /** False once the algorithm has shown that it declares its messages. */
-    boolean mayGuess() {
+    public boolean mayGuess() {
         return !shipped && (undeclared || !declaredModels);
     }
 

@@ -2,22 +2,27 @@ package grapevine.simulation.internal.rounds;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.Shape;
 import grapevine.channel.Channel;
 import grapevine.core.Promise;
 import grapevine.core.Records;
+import grapevine.core.internal.CommonStart;
 import grapevine.graph.MixingMatrix;
+import grapevine.machine.internal.fusion.Fusion;
+import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
-import grapevine.simulation.internal.links.Delivery;
-import grapevine.simulation.internal.links.FaultDraws;
 import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -30,74 +35,104 @@ import java.util.stream.IntStream;
  * @param clients in ascending order
  * @param weights W among them
  * @param taking whether each of all clients takes part
- * @param server keeps the model that all n get; null: there is no server
+ * @param served whether there is a server
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, ServerModel server) {
-    private static final int MANY = 50; // clients; from here on that does not hold with a server, whose W is dense
+record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean served) {
+    private static final int MANY = 50; // clients; with a server and so many, W is dense and a cohort always pays
+    private static final int MOST = 10_000; // rows of a round with a server
 
     /**
      * The cohort of a round; empty if the round needs the rows of all clients.
      *
      * @param taking whether each client takes part
+     * @param equalModels whether all clients have the same model
      */
-    static Optional<Cohort> of(RunPlan plan, int round, boolean[] taking, NDArray models, ServerModel server) {
-        int[] clients = positions(taking);
-        if (clients.length == 1) clients = withAnother(clients[0]);
-        if (clients.length == 0
-                || clients.length >= taking.length
-                || !allowed(plan, models.getShape().get(1))) return Optional.empty();
+    static Optional<Cohort> of(RunPlan plan, int round, boolean[] taking, BooleanSupplier equalModels) {
+        int[] clients = IntStream.range(0, taking.length).filter(i -> taking[i]).toArray();
+        if (clients.length == 0 && !plan.served()) return Optional.empty();
+        // An array of one row would be the server's, so clients that do not take part come along.
+        if (clients.length < 2) clients = new int[] {0, clients.length == 0 ? 1 : Math.max(1, clients[0])};
+        if (clients.length >= taking.length || !allowed(plan) || (plan.served() && !equalModels.getAsBoolean()))
+            return Optional.empty();
         MixingMatrix W = plan.mixing().among(clients, taking, plan.streams(), round, Route.MODELS);
-        if (plan.served() && !(server.isIn(models) && reachesServer(plan, round, W))) return Optional.empty();
-        return Optional.of(new Cohort(clients, W, taking, plan.served() ? server : null));
+        return Optional.of(new Cohort(clients, W, taking, plan.served()));
     }
 
-    private static int[] positions(boolean[] taking) {
-        IntStream.Builder positions = IntStream.builder();
-        for (int i = 0; i < taking.length; i++) if (taking[i]) positions.add(i);
-        return positions.build().toArray();
-    }
-
-    /** An array of one row would be the server's, so a client that does not take part comes along. */
-    private static int[] withAnother(int client) {
-        return new int[] {0, Math.max(1, client)};
+    /** Whether rounds without all clients may compute only the rows of those that take part. */
+    static boolean allowed(RunPlan plan) {
+        return plan.algorithm().separable() && allowedIfSeparable(plan);
     }
 
     /** Messages that are remembered, or whose faults depend on the numbers of their clients, need all rows. */
-    static boolean allowed(RunPlan plan, long columns) {
+    static boolean allowedIfSeparable(RunPlan plan) {
         Channel channel = plan.channel();
         boolean plain = channel.drop(0).reliable() && plan.lateness() == 0 && (plan.served() || !channel.remembers());
         return plain
-                && (columns >= Rows.WIDE || (plan.served() && plan.clients() >= MANY))
-                && plan.algorithm().separable()
+                && !plan.pairwise()
+                && !plan.mixing().complete()
+                && (plan.task().layout().size() >= Rows.WIDE || (plan.served() && plan.clients() >= MANY))
                 && !plan.training().gossipsOn()
                 && !(plan.served() && plan.training().keepsLayersLocal()) // no one model stands for all rows
                 && (!plan.served() || plan.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE));
     }
 
-    private static boolean reachesServer(RunPlan plan, int round, MixingMatrix W) {
-        if (plan.channel().reliable()) return W.topology().participants() > 0;
-        return new Delivery(W, new FaultDraws(plan.channel(), plan.streams(), round, 0), null).served;
+    /** Refuses a run whose rounds would need a server's W for more clients than it can have. */
+    static void requireFewEnough(RunPlan plan) {
+        int participants = plan.mixing().usual().topology().participants();
+        if (!plan.served() || plan.clients() <= MOST || (participants <= MOST && allowed(plan))) return;
+        throw new IllegalArgumentException(String.format(
+                Locale.ROOT,
+                "a server needs at most %,d clients in a round, got %,d; %s",
+                MOST,
+                participants > MOST ? participants : plan.clients(),
+                participants > MOST
+                        ? "choose fewer participants"
+                        : "absent ones are left out only for a separable() algorithm, without local layers, gossipUntil,"
+                                + " or faults of messages other than drop"));
+    }
+
+    /** Whether the arrays of a run begin as {@link SparseRows}, if its algorithm is separable. */
+    static boolean sharesRowsIfSeparable(RunPlan plan, NDManager manager) {
+        return plan.served()
+                && allowedIfSeparable(plan)
+                && plan.task() instanceof CommonStart
+                && !plan.training().differentStarts()
+                && plan.task().layout().size() >= Rows.WIDE
+                && SparseRows.possibleOn(manager);
+    }
+
+    /** Whether the arrays of a run begin as {@link SparseRows}. */
+    static boolean sharesRows(RunPlan plan, NDManager manager) {
+        return plan.algorithm().separable() && sharesRowsIfSeparable(plan, manager);
     }
 
     /**
-     * The state with only the cohort's rows, as copies in this manager.
+     * The state with only the cohort's rows, in this manager.
      *
      * @param writable as in {@link #merged}; other arrays may be views that are costly to read directly
      */
     <S extends Record> S rows(S all, NDManager scope, Set<NDArray> writable) {
         return States.changed(all, (name, value) -> {
-            if (fromServer(name)) return server.rows((NDArray) value, clients.length, scope);
             if (!perClient(value)) return value;
             NDArray A = (NDArray) value;
-            return writable.contains(A) && RowCopies.possible(A)
+            if (fromServer(name)) return serverModels(A, scope);
+            return writable.contains(A) && SparseRows.of(A).isEmpty() && RowCopies.possible(A)
                     ? RowCopies.read(A, clients, scope)
                     : Rows.some(A, clients, scope);
         });
     }
 
+    /** They share one row if the step will read them through lazy arrays. */
+    private NDArray serverModels(NDArray all, NDManager scope) {
+        Shape shape = new Shape(clients.length, all.size(1));
+        return SparseRows.isOneRow(all) && Fusion.pays(shape)
+                ? ((SparseRows) all).select(clients, scope)
+                : Rows.window(all, 0, scope).broadcast(shape).duplicate();
+    }
+
     private boolean fromServer(String component) {
-        return server != null && component.equals("models");
+        return served && component.equals("models");
     }
 
     private boolean perClient(Object value) {
@@ -108,15 +143,15 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, ServerModel
 
     /** The same clients, of which only these keep what they computed. */
     Cohort keeping(boolean[] some) {
-        return new Cohort(clients, weights, some, server);
+        return new Cohort(clients, weights, some, served);
     }
 
     /** Rejects a state that cannot be written back, before any of it is. */
     void requireRows(Record all, Record after, String algorithm) {
         Map<String, Object> before = Records.components(all);
         Records.components(after).forEach((name, value) -> {
-            if (!perClient(before.get(name))) return;
-            NDArray was = (NDArray) before.get(name), is = (NDArray) value;
+            if (!(before.get(name) instanceof NDArray was) || !perClient(was)) return;
+            NDArray is = (NDArray) value;
             boolean fits = is.getShape().dimension() > 0
                     && is.getShape().get(0) == clients.length
                     && is.getShape().slice(1).equals(was.getShape().slice(1));
@@ -132,18 +167,20 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, ServerModel
      *
      * @param all the state before, some of whose arrays are changed
      * @param after the cohort's state
-     * @param averaged whether its models are the server's mean itself
      * @param writable the arrays of {@code all} that share their memory with no other; updated for the new state
      */
-    <S extends Record> S merged(S all, S after, boolean averaged, Set<NDArray> writable) {
+    <S extends Record> S merged(S all, S after, Set<NDArray> writable) {
         Map<String, Object> before = Records.components(all);
         Set<NDArray> written = Collections.newSetFromMap(new IdentityHashMap<>());
         S merged = States.changed(after, (name, value) -> {
-            if (!perClient(before.get(name))) return value;
-            NDArray was = (NDArray) before.get(name), rows = (NDArray) value;
-            if (fromServer(name)) return server.forAll(rows, averaged && onlyOnce(rows, after), was.getShape());
-            NDArray is = writable.contains(was) ? was : was.duplicate();
-            write(rows, is);
+            if (!(before.get(name) instanceof NDArray was) || !perClient(was)) return value;
+            if (fromServer(name))
+                return Arrays.stream(clients).anyMatch(i -> taking[i]) ? forAll((NDArray) value) : was;
+            boolean alone = writable.contains(was)
+                    || (SparseRows.of(was).isPresent()
+                            && before.values().stream().filter(A -> A == was).count() == 1);
+            NDArray is = alone ? was : SparseRows.copy(was, was.getManager());
+            Rows.write(is, (NDArray) value, clients, client -> taking[client]);
             written.add(is);
             return is;
         });
@@ -152,17 +189,11 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, ServerModel
         return merged;
     }
 
-    private void write(NDArray rows, NDArray all) {
-        if (RowCopies.possible(all)) RowCopies.write(all, rows, clients, client -> taking[client]);
-        else
-            for (int r = 0; r < clients.length; r++)
-                if (taking[clients[r]]) all.set(Rows.at(clients[r]), rows.get(Rows.at(r)));
-    }
-
-    /** Whether an array serves only one component of a state. */
-    private static boolean onlyOnce(NDArray array, Record state) {
-        int uses = 0;
-        for (Object value : Records.components(state).values()) if (value == array) uses++;
-        return uses == 1;
+    /** The first of the cohort's models for all clients. */
+    private NDArray forAll(NDArray models) {
+        NDArray first = models.get(Rows.at(0));
+        return SparseRows.possible(first) && first.size() >= Rows.WIDE
+                ? SparseRows.repeating(first, taking.length)
+                : first.duplicate().broadcast(new Shape(taking.length, first.size()));
     }
 }

@@ -12,8 +12,11 @@ import grapevine.core.NotFinite;
 import grapevine.core.Records;
 import grapevine.core.Snapshot;
 import grapevine.core.internal.Activity;
+import grapevine.core.internal.CommonStart;
 import grapevine.core.internal.shift.Shiftable;
 import grapevine.machine.Windows;
+import grapevine.machine.internal.fusion.InitialRows;
+import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.RealPeer;
 import grapevine.simulation.internal.Rows;
@@ -70,6 +73,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     public final TraceLimits trace;
     public final NDManager base;
     public final TrafficTotals traffic;
+    public final AbsentClientsTime absentTime;
     final Batches batches;
     public final OptimizerBuffers buffers;
     public final PrivacyLedger ledger; // null: the plan promises no privacy
@@ -130,6 +134,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         this.algorithm = algorithm;
         this.base = base;
         traffic = new TrafficTotals(plan.clients());
+        absentTime = new AbsentClientsTime(plan);
         ledger = PrivacyLedger.of(plan);
         localColumns = plan.training().localColumns(plan.task());
         usage = new UsageRecorder(
@@ -150,7 +155,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         watched = components.keySet().stream()
                 .filter(name -> DivergenceSearch.finite(components.get(name)))
                 .toList();
-        buffers = new OptimizerBuffers(plan.training().optimizer(), base, shape, type);
+        buffers = new OptimizerBuffers(plan.training().optimizer(), base, shape, type, Cohort.sharesRows(plan, base));
         try (NDManager scratch = base.newSubManager()) {
             batches = new Batches(plan.task(), plan.training(), plan.streams(), scratch);
         }
@@ -158,15 +163,26 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
 
     /** The algorithm's first state at these models. */
     final S init(NDArray X0, int t) {
-        S first = plan.init(algorithm, X0, t);
+        S first = SparseRows.isOneRow(X0) && Cohort.sharesRows(plan, base)
+                ? InitialRows.given((SparseRows) X0, models -> plan.init(algorithm, models, t))
+                        .orElseGet(() -> plan.init(algorithm, X0.duplicate(), t))
+                : plan.init(algorithm, SparseRows.of(X0).isPresent() ? X0.duplicate() : X0, t);
         requireState(first, shape, "init");
         requireFinite(first.models(), algorithm.getClass().getSimpleName() + ".init needs to return");
-        return first;
+        return States.changed(
+                first,
+                (name, value) -> value instanceof InitialRows A && SparseRows.isOneRow(A)
+                        ? SparseRows.copy(A, A.getManager())
+                        : value);
     }
 
     private NDArray start(float[] initialModel) {
-        if (initialModel != null)
-            return here.create(initialModel, new Shape(1, initialModel.length)).repeat(0, plan.clients());
+        boolean shared = Cohort.sharesRows(plan, base);
+        if (initialModel != null) {
+            NDArray row = here.create(initialModel, new Shape(1, initialModel.length));
+            return shared ? SparseRows.repeating(row, plan.clients()) : row.repeat(0, plan.clients());
+        }
+        if (shared) return SparseRows.repeating(((CommonStart) plan.task()).commonStart(here), plan.clients());
         return plan.training().differentStarts()
                 ? plan.task().differentStart(here, client -> plan.streams().of("start", client))
                 : plan.task().start(here, plan.streams().of("start"));
@@ -221,6 +237,11 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     @Override
     public final void countGradients(long examples) {
         gradients += examples;
+    }
+
+    @Override
+    public final void countOwnWork(long nanoseconds) {
+        absentTime.countOwnWork(nanoseconds);
     }
 
     @Override
@@ -311,7 +332,16 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         if (localColumns.any() && plan.clients() > 1) {
             boolean serverMemory = Records.components(state).values().stream()
                     .anyMatch(value -> value instanceof NDArray A && !A.isScalar() && A.size(0) != plan.clients());
-            if (!lastStep.messages().keepsLocalLayers(serverMemory) && !plan.shipped()) localLayersTrial.run();
+            if (!lastStep.messages().keepsLocalLayers(serverMemory) && !plan.shipped()) {
+                if (usage.mayGuess()) localLayersTrial.run();
+                else if (plan.served()) // its one row would be some client's
+                throw plan.localLayersRefusal(
+                            "says where they are kept",
+                            serverMemory
+                                    ? "does not clear them with zeroLocalLayers(A) in what its server keeps, or builds its models itself"
+                                    : "builds its models itself",
+                            true);
+            }
         }
         optionsChecked = true;
     }
@@ -407,7 +437,8 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     private static Map<String, NDArray> copies(Record now, List<String> names) {
         Map<String, NDArray> copies = new LinkedHashMap<>();
         Records.components(now).forEach((name, value) -> {
-            if (names.contains(name) && value instanceof NDArray array) copies.put(name, array.duplicate());
+            if (names.contains(name) && value instanceof NDArray array)
+                copies.put(name, SparseRows.copy(array, array.getManager()));
         });
         return copies;
     }
@@ -431,13 +462,17 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
 
     /** A snapshot of the honest clients, or of a real peer's own. */
     public final Snapshot snapshot(List<NDArray> draws) {
-        if (plan.attackers() == null && peer == null) return snapshot(state, draws, null);
+        if (plan.attackers() == null && peer == null)
+            return snapshot(States.changed(state, (name, value) -> readable(value)), draws, null);
         return snapshot(draws, peer != null ? new int[] {peer.client()} : honest());
     }
 
     /** A snapshot of these clients. A server's model, which may be kept once for all rows, is not copied. */
     public final Snapshot snapshot(List<NDArray> draws, int[] clients) {
-        boolean oneModel = plan.served() && plan.attackers() == null && Windows.equalRows(state.models());
+        boolean oneModel = plan.served()
+                && plan.attackers() == null
+                && SparseRows.of(state.models()).isEmpty()
+                && Windows.equalRows(state.models());
         S part = States.changed(
                 state,
                 (name, value) -> oneModel && name.equals("models")
@@ -467,7 +502,18 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         boolean perClient = value instanceof NDArray array
                 && !array.isScalar()
                 && array.getShape().get(0) == plan.clients();
-        return perClient ? Rows.some((NDArray) value, some, ((NDArray) value).getManager()) : value;
+        if (!perClient) return value;
+        NDManager owner = ((NDArray) value).getManager();
+        return SparseRows.of(value)
+                .map(sparse -> readable(sparse.select(some, owner)))
+                .orElseGet(() -> Rows.some((NDArray) value, some, owner));
+    }
+
+    /** A component of the state in a form that may be used in any way, while the run's own stays small. */
+    private static Object readable(Object value) {
+        return SparseRows.of(value)
+                .<Object>map(sparse -> sparse.readable(sparse.getManager()))
+                .orElse(value);
     }
 
     public final void replace(S saved, NDManager fresh, int rounds) {
@@ -491,11 +537,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         if (!made.models().getShape().equals(models))
             throw new IllegalArgumentException(algorithmName + "." + by + " needs to return models of shape " + models
                     + ", got " + made.models().getShape());
-    }
-
-    /** Whether the models of the last step are a server's mean itself, so that all rows have the same bits. */
-    final boolean averagedByServer() {
-        return lastStep.averagedByServer();
     }
 
     @Override

@@ -5,6 +5,7 @@ import ai.djl.ndarray.NDManager;
 import grapevine.core.Algorithm;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.Records;
+import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.plan.ByzantineClients;
 import java.util.ArrayList;
@@ -34,7 +35,10 @@ public final class Handover<S extends Record & Algorithm.State> {
     private void run() {
         boolean kept = stateFits();
         NDManager fresh = to.base.newSubManager();
-        to.replace(kept ? copy(fresh) : to.init(copy(from.state.models(), fresh), from.round), fresh, from.round);
+        to.replace(
+                kept ? copy(fresh) : to.init(SparseRows.copy(from.state.models(), fresh), from.round),
+                fresh,
+                from.round);
         to.algorithmStart = kept ? from.algorithmStart : from.round;
         to.traffic.replace(from.traffic.messages, from.traffic.bytes, from.traffic.ofClients());
         if (!kept) notes.add(restart());
@@ -88,13 +92,8 @@ public final class Handover<S extends Record & Algorithm.State> {
 
     @SuppressWarnings("unchecked") // the states have the same class
     private S copy(NDManager owner) {
-        return (S) States.changed(from.state, (name, value) -> value instanceof NDArray A ? copy(A, owner) : value);
-    }
-
-    private static NDArray copy(NDArray array, NDManager owner) {
-        NDArray copy = array.duplicate();
-        copy.attach(owner);
-        return copy;
+        return (S) States.changed(
+                from.state, (name, value) -> value instanceof NDArray A ? SparseRows.copy(A, owner) : value);
     }
 
     private String restart() {

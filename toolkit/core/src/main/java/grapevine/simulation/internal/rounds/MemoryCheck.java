@@ -6,15 +6,21 @@ import ai.djl.ndarray.types.Shape;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.Records;
 import grapevine.machine.internal.MemoryLimit;
+import grapevine.machine.internal.fusion.InitialRows;
+import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.plan.RunPlan;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 
 /**
  * Refuses a run whose arrays cannot fit into memory, since Linux would kill the process instead. It counts only arrays
@@ -28,6 +34,9 @@ public final class MemoryCheck {
     private final MemoryLimit limit;
     private final boolean heap;
     private final long weights;
+    private final boolean shared; // whether the arrays are SparseRows
+    private final boolean sharedIfSeparable;
+    private double cohort; // the bytes that a round of such arrays needs beside them
     private double models; // the bytes of X
     private double state; // the bytes of the algorithm's state, with X
     private volatile double held; // the bytes that the run holds between rounds
@@ -40,15 +49,26 @@ public final class MemoryCheck {
      * @param rounds whether it is meant to do rounds
      */
     public MemoryCheck(RunPlan plan, NDManager base, boolean rounds) {
+        Cohort.requireFewEnough(plan);
         this.plan = plan;
         limit = MemoryLimit.of(base);
         heap = MemoryLimit.isHeap(base);
         weights = plan.task().layout().size();
         models = (double) plan.clients() * weights * (heap ? Double.BYTES : Float.BYTES);
+        shared = Cohort.sharesRows(plan, base);
+        sharedIfSeparable = !plan.shipped() && Cohort.sharesRowsIfSeparable(plan, base);
+        boolean large = SMALL * models > limit.bytes() && plan.clients() > 2;
+        if (shared) {
+            models /= plan.clients();
+            cohort = models * participants();
+        }
         state = models;
-        if (SMALL * models > limit.bytes() && models <= limit.bytes() && plan.clients() > 2)
-            state = Math.max(models, plan.clients() * statePerClient(base));
+        if (large && models <= limit.bytes()) state = Math.max(models, plan.clients() * statePerClient(base));
         require(rounds ? Math.max(atStart(), inRound()) : atStart());
+    }
+
+    private int participants() {
+        return plan.mixing().usual().topology().participants();
     }
 
     /** The bytes of a row of each array that has one row in a state of one client, and two in a state of two. */
@@ -66,11 +86,17 @@ public final class MemoryCheck {
 
     private Map<String, Double> rowBytes(int clients, NDManager base) {
         try (NDManager scope = base.newSubManager()) {
-            Record made = plan.init(plan.algorithm(), scope.zeros(new Shape(clients, weights)), 0);
+            Function<NDArray, Record> init = X0 -> plan.init(plan.algorithm(), X0, 0);
+            NDArray row = scope.zeros(new Shape(1, weights));
+            Record made = (shared
+                            ? InitialRows.given((SparseRows) SparseRows.repeating(row, clients), init)
+                            : Optional.<Record>empty())
+                    .orElseGet(() -> init.apply(row.repeat(0, clients)));
             Map<String, Double> rows = new HashMap<>();
             arrays(made).forEach((array, name) -> {
-                if (array.getShape().dimension() > 0 && array.getShape().get(0) == clients)
-                    rows.put(name, bytes(array) / clients);
+                if (SparseRows.of(array).isEmpty()
+                        && array.getShape().dimension() > 0
+                        && array.getShape().get(0) == clients) rows.put(name, bytes(array) / clients);
             });
             return rows;
         }
@@ -86,13 +112,14 @@ public final class MemoryCheck {
     }
 
     private double bytes(NDArray array) {
+        if (SparseRows.of(array).isPresent()) return (double) ((SparseRows) array).bytes();
         return (double) array.size()
                 * (heap ? Double.BYTES : array.getDataType().getNumOfBytes());
     }
 
     private double buffers() {
         LocalOptimizer optimizer = plan.training().optimizer();
-        return optimizer == null || optimizer.reset() ? 0 : models;
+        return optimizer == null || optimizer.reset() || shared ? 0 : models;
     }
 
     /** Pairwise exchanges begin with a copy of the state. */
@@ -102,22 +129,33 @@ public final class MemoryCheck {
 
     /** Whether a round may compute the rows of a few clients only, and write them into the state. */
     private boolean inPlace() {
-        return plan.pairwise() || (!plan.mixing().complete() && Cohort.allowed(plan, weights));
+        return plan.pairwise() || Cohort.allowed(plan);
     }
 
     /** The first step keeps the state and a copy of it, and makes new models; a round copies the optimizer's buffers. */
     private double inRound() {
-        return inPlace() ? state + buffers() : 2 * state + models + 2 * buffers();
+        return inPlace() ? state + buffers() + cohort : 2 * state + models + 2 * buffers();
     }
 
     /** Replaces the estimate by the sizes of the real state, which other runs then have to reckon with. */
-    public void allocated(Record real, NDArray X) {
-        models = bytes(X);
-        state = arrays(real).keySet().stream().mapToDouble(this::bytes).sum();
-        held = state + buffers();
+    public void allocated(Execution<?> run) {
+        measure(run);
         synchronized (OPEN) {
             OPEN.add(this);
         }
+    }
+
+    private void measure(Execution<?> run) {
+        List<NDArray> all = new ArrayList<>(arrays(run.state).keySet());
+        if (shared && run.buffers.save() != null) all.add(run.buffers.save());
+        if (shared) // the participants' new models, and their rows of each array that is kept for single clients
+        cohort = all.stream()
+                .filter(A -> SparseRows.of(A).isPresent())
+                .mapToDouble(A -> (double) participants() * A.size(1) * Float.BYTES)
+                .sum();
+        else models = (double) run.state.models().size() * (heap ? Double.BYTES : run.type.getNumOfBytes());
+        state = all.stream().mapToDouble(this::bytes).sum();
+        held = state + buffers();
     }
 
     /** A saved state is read beside the initial one. */
@@ -125,13 +163,15 @@ public final class MemoryCheck {
         require(2 * (state + buffers()));
     }
 
-    /** Checks the first round, and warns if it is close to the limit. */
-    public void beforeRound() {
-        if (roundsFit) return;
+    /** Checks the first round, or each if the state grows with the clients that have taken part. Warns close to the limit. */
+    public void beforeRound(Execution<?> run) {
+        if (shared) measure(run);
+        else if (roundsFit) return;
         require(inRound());
         if (2 * inRound() + others() > limit.bytes()) warn(inRound());
         roundsFit = true;
-        if (plan.served()) held = state + buffers() - models; // the server's model may stand for all rows from now on
+        if (plan.served() && !shared)
+            held = state + buffers() - models; // the server's model may stand for all rows from now on
     }
 
     public void close() {
@@ -155,7 +195,10 @@ public final class MemoryCheck {
         if (bytes <= limit.bytes()) System.gc(); // frees the runs that nobody refers to
         double others = others();
         if (bytes + others <= limit.bytes()) return;
-        String remedy = "; choose fewer clients or a smaller model";
+        String remedy = shared
+                ? "; choose fewer participants, an algorithm whose clients keep less, or a smaller model"
+                : "; choose fewer clients or a smaller model";
+        if (sharedIfSeparable && !shared) remedy += ", or let the algorithm say that it is separable()";
         if (bytes <= limit.bytes())
             remedy = ", of which other runs hold " + MemoryLimit.text(others) + remedy
                     + ", or close() runs that you no longer need";

@@ -28,7 +28,6 @@ public final class Step extends LocalStep implements Round, UploadEffects {
     private final StepMessages messages;
     Record state; // as the algorithm sees it
     int initiator = MessageId.ALL; // a client
-    private boolean averagedByServer;
 
     /** @param state the state before the step, which must not be changed; the others are those of {@link LocalStep} */
     public Step(
@@ -60,7 +59,7 @@ public final class Step extends LocalStep implements Round, UploadEffects {
     /** The algorithm's new state, with all that was recorded computed. */
     public <S extends Record> S computed(S made) {
         NDArray models = ((Algorithm.State) made).models();
-        averagedByServer = messages.isMean(models) && network.sharesMean(models);
+
         messages.endedWith(models);
         if (!fusion.records()) return made;
         fusion.compute(Records.components(made).values().stream()
@@ -73,11 +72,6 @@ public final class Step extends LocalStep implements Round, UploadEffects {
     /** Whether this component of the new state was seen to be finite while it was computed. */
     boolean knownFinite(Object component) {
         return component instanceof NDArray array && fusion.knownFinite(array);
-    }
-
-    /** Whether the new models are a server's mean itself. */
-    boolean averagedByServer() {
-        return averagedByServer;
     }
 
     /** Called once the algorithm has returned or failed. */

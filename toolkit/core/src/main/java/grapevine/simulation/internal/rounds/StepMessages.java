@@ -186,11 +186,6 @@ public final class StepMessages implements Messages {
         return calls.result.isPresent() && calls.result.get() == A;
     }
 
-    /** Whether an array is the result of the last mix, and that was a weighted mean. */
-    boolean isMean(NDArray A) {
-        return isResult(A) && calls.average && plan.consensus() == null;
-    }
-
     @Override
     public NDArray balanced(NDArray last) {
         Records.require(

@@ -9,6 +9,7 @@ import grapevine.core.NotFinite;
 import grapevine.core.Records;
 import grapevine.core.internal.messages.SendsNothing;
 import grapevine.machine.Parallel;
+import grapevine.machine.Windows;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.SavedRunChecks;
 import grapevine.simulation.internal.States;
@@ -48,11 +49,13 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     private final RoundLinks links;
     private final NetworkMemory<RoundMemory> memory;
     private final ProtocolRounds protocol; // null: none replaces the server
-    private final ServerModel server;
+
     private final int[] clients;
     private final Set<NDArray> writable = Collections.newSetFromMap(new IdentityHashMap<>()); // see Cohort
+    private Optional<NDArray> fromServer = Optional.empty(); // the models that the last cohort gave to all
     private double time;
     private Exchange exchange; // the last one
+    private boolean[] taken = {}; // whether each client took part in the last round
     private Traffic sent; // in the last round
     private LocalRound local; // of the last round
 
@@ -63,7 +66,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         clients = IntStream.range(0, plan.clients()).toArray();
         links = new RoundLinks(plan, base, type, before -> earlier.apply(before));
         memory = new NetworkMemory<>(plan, base, name -> new RoundMemory(plan, name, base, links));
-        server = new ServerModel(base);
+
         protocol = plan.mixing().graphs() instanceof ProtocolRounds rounds ? rounds : null;
         if (protocol != null) traffic.forgetClients();
     }
@@ -79,16 +82,21 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     public boolean advance() {
         Cohort cohort = plan.mixing().complete() || sharesInTransit() || (!plan.served() && memory.store.inTransit())
                 ? null
-                : Cohort.of(plan, round, participating(), state.models(), server)
-                        .orElse(null);
+                : Cohort.of(plan, round, participating(), this::equalModels).orElse(null);
         if (cohort == null) {
-            server.release();
-            return advance(null);
+            long start = System.nanoTime();
+            boolean done = advance(null);
+            if (done && absentTime.avoidable) absentTime.countRound(System.nanoTime() - start, taken);
+            return done;
         }
         boolean[] done = new boolean[1];
         long numbers = cohort.clients().length * state.models().getShape().get(1);
         Parallel.alone(plan.engine(), numbers, () -> done[0] = advance(cohort));
         return done[0];
+    }
+
+    private boolean equalModels() {
+        return (fromServer.isPresent() && fromServer.get() == state.models()) || Windows.equalRows(state.models());
     }
 
     /** @param cohort the clients whose rows the algorithm gets; null: all */
@@ -112,6 +120,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
             if (protocol != null) protocol.warnIfStopped(round);
             if (cohort == null) writable.clear();
             else next = merged(cohort, next);
+            taken = participating();
             boolean[] counted = counted();
             succeeded(local, client -> participating()[client], client -> counted[client]);
             exchange.commit();
@@ -143,7 +152,9 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
 
     private S merged(Cohort cohort, S after) {
         cohort.requireRows(state, after, plan.algorithm().getClass().getSimpleName());
-        return cohort.keeping(counted()).merged(state, after, averagedByServer(), writable);
+        S merged = cohort.keeping(counted()).merged(state, after, writable);
+        if (plan.served()) fromServer = Optional.of(merged.models());
+        return merged;
     }
 
     /** The local steps of one round; the state before the round stays alive until {@link #keep}. */
@@ -211,7 +222,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
 
     @Override
     public NDArray serverModel(NDManager owner) {
-        return server.isIn(state.models()) ? Rows.window(state.models(), 0, owner) : super.serverModel(owner);
+        return equalModels() ? Rows.window(state.models(), 0, owner) : super.serverModel(owner);
     }
 
     /** The same, but clients that did not take part keep their state; with a server, they get its shared layers. */
@@ -327,14 +338,12 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
 
     @Override
     public void restore(RunState<S> saved) {
-        server.release();
         time = saved.time();
         memory.restore(round, saved);
     }
 
     @Override
     void continueFrom(Execution<?> other, boolean messages, Consumer<String> notes) {
-        server.release();
         writable.clear();
         time = other.time();
         int lost = memory.continueFrom(((SynchronousRounds<?>) other).memory, round, messages);

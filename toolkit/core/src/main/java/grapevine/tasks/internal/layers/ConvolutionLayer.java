@@ -27,6 +27,8 @@ import java.util.Arrays;
 public record ConvolutionLayer(Patches patches, int filters, int weights, int biases, boolean first) implements Layer {
     private static final int BLOCK = 1 << 16; // numbers of U at a time, unless one output row has more
     private static final int SHARED = 1 << 21; // numbers of U that may be kept for several models
+    private static final int LARGE = 1 << 20; // weights of a dense layer, which then come from main memory
+    private static final int DEPTH = 512; // inputs of such a layer at a time; all at once take up to four times as long
 
     @Override
     public Layer preparedFor(Matrix input, Arena arena) {
@@ -47,8 +49,13 @@ public record ConvolutionLayer(Patches patches, int filters, int weights, int bi
         for (int k = 0; k < blocks.number; k++) {
             int mark = arena.mark();
             Matrix U = blocks.unfolded(k), part = blocks.columns(Y, k);
-            if (biases < 0) multiply(W, U, part);
-            else multiplyAdd(W, U, multiply(biases(pass.parameters()), arena.ones(1, U.columns()), part)); // (1)
+            int depth = patches.pixels() == 1 && W.size() >= LARGE ? DEPTH : U.rows();
+            if (biases >= 0) multiply(biases(pass.parameters()), arena.ones(1, U.columns()), part);
+            for (int from = 0; from < U.rows(); from += depth) { // (1)
+                int count = Math.min(depth, U.rows() - from);
+                if (biases < 0 && from == 0) multiply(W.columnRange(from, count), U.rowRange(from, count), part);
+                else multiplyAdd(W.columnRange(from, count), U.rowRange(from, count), part);
+            }
             if (patches.overlap()) arena.release(mark);
         }
         return new Output(Y.reshape(filters * patches.pixels()), D -> backward(D.reshape(filters), blocks, pass));

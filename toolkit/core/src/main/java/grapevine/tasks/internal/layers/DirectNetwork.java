@@ -3,6 +3,7 @@ package grapevine.tasks.internal.layers;
 import static grapevine.machine.internal.vector.Products.transpose;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.data.Samples;
@@ -14,10 +15,11 @@ import grapevine.machine.internal.vector.Loop;
 import grapevine.machine.internal.vector.Matrix;
 import grapevine.machine.internal.vector.Products;
 import grapevine.machine.internal.vector.Scalar;
+import grapevine.tasks.internal.EngineLock;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.SplittableRandom;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
@@ -29,8 +31,18 @@ import java.util.function.ObjIntConsumer;
  *
  * @param size the number of parameters, d
  * @param together the most examples in a pass
+ * @param dropouts its dropout layers, in the order of a pass
+ * @param engineMasks whether these get PyTorch's masks, and not those of Java's generator
+ * @param clips whether it can compute {@link #clippedSums}
  */
-public record DirectNetwork(Layer layers, Objective objective, int size, int together) {
+public record DirectNetwork(
+        Layer layers,
+        Objective objective,
+        int size,
+        int together,
+        List<DropoutLayer> dropouts,
+        boolean engineMasks,
+        boolean clips) {
     private static final int JOB = 1 << 17; // parameters of the clients that a thread takes at a time
     private static final int TESTED_PASSES = 2, TESTED_MODELS = 8; // of a job
     private static final Loop SCALE =
@@ -48,7 +60,21 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
     public DirectNetwork weighted(List<Double> weights) {
         return weights.isEmpty()
                 ? this
-                : new DirectNetwork(layers, new WeightedObjective(objective, weights), size, together);
+                : new DirectNetwork(
+                        layers,
+                        new WeightedObjective(objective, weights),
+                        size,
+                        together,
+                        dropouts,
+                        engineMasks,
+                        clips);
+    }
+
+    /** The size of its embedding, if its examples consist of whole numbers below that. */
+    public OptionalInt vocabulary() {
+        return layers instanceof Sequence all && all.layers().get(0) instanceof LookupLayer first
+                ? OptionalInt.of(first.size())
+                : OptionalInt.empty();
     }
 
     /** Whether {@link #outputs} can read these inputs as examples of this shape. */
@@ -69,14 +95,40 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
     public NDArray learn(NDArray X, IntFunction<List<Examples>> batches, OptionalDouble learningRate) {
         NDArray all = X.getManager().create(X.getShape());
         Matrix[] models = Matrix.rowsOf(X), results = Matrix.rowsOf(all);
-        eachRow(models.length, (job, r) -> {
-            if (learningRate.isEmpty())
-                job.addGradient(models[r], batches.apply(r).get(0), 1, results[r].clear());
-            else {
-                models[r].copyTo(results[r]);
-                for (Examples batch : batches.apply(r)) job.descend(results[r], batch, learningRate.getAsDouble());
-            }
-        });
+        if (engineMasks) EngineLock.LOCK.lock();
+        try {
+            eachRow(models.length, (job, r) -> {
+                if (learningRate.isPresent()) models[r].copyTo(results[r]);
+                for (Examples batch : batches.apply(r)) {
+                    Masks masks = engineMasks
+                            ? new EngineMasks(dropouts, batch, X.getManager(), job.arena)
+                            : Masks.seeded(batch.seed());
+                    if (learningRate.isEmpty()) job.addGradient(models[r], batch, masks, 1, results[r].clear());
+                    else job.descend(results[r], batch, masks, learningRate.getAsDouble());
+                    job.end();
+                }
+            });
+        } finally {
+            if (engineMasks) EngineLock.LOCK.unlock();
+        }
+        return all;
+    }
+
+    /**
+     * The masks of Java's generator with which {@link #learn} trains on a batch of this size and seed: for each dropout
+     * layer an array of shape (examples, units, 1).
+     */
+    public List<NDArray> masks(int examples, long seed, NDManager owner) {
+        List<NDArray> all = dropouts.stream()
+                .map(layer -> owner.create(new Shape(examples, layer.units(), 1)))
+                .toList();
+        Masks masks = Masks.seeded(seed);
+        Arena arena = Arena.ofThread();
+        for (int from = 0, mark = arena.mark(); from < examples; from += together, arena.release(mark))
+            for (int k = 0, count = Math.min(together, examples - from); k < all.size(); k++)
+                transpose(
+                        masks.next(dropouts.get(k), count, arena),
+                        Matrix.of(all.get(k)).rowRange(from, count));
         return all;
     }
 
@@ -173,7 +225,7 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
             }
         };
         ProductCache.withRoom(() -> {
-            if (Products.THREADED) Parallel.eachWithBlas(jobs, one);
+            if (Products.THREADED || engineMasks) Parallel.eachWithBlas(jobs, one);
             else Workers.eachShort(jobs, one);
         });
     }
@@ -190,15 +242,14 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
         }
 
         /** The layers add to the model itself, unless later passes need it as it was. */
-        void descend(Matrix model, Examples batch, double learningRate) {
+        void descend(Matrix model, Examples batch, Masks masks, double learningRate) {
             Matrix before = batch.positions().length <= together ? model : model.copyTo(arena.matrix(1, size));
-            kept = arena.mark();
-            addGradient(before, batch, (float) -learningRate, model);
-            end();
+            addGradient(before, batch, masks, (float) -learningRate, model);
         }
 
-        void addGradient(Matrix model, Examples batch, float factor, Matrix results) {
-            Pass pass = new Pass(model, results, new SplittableRandom(batch.seed()), arena);
+        void addGradient(Matrix model, Examples batch, Masks masks, float factor, Matrix results) {
+            kept = arena.mark();
+            Pass pass = new Pass(model, results, masks, arena);
             float[] noise = objective.noise(batch);
             int[] positions = batch.positions();
             for (int from = 0; from < positions.length; from += together, endPass()) {
@@ -222,7 +273,7 @@ public record DirectNetwork(Layer layers, Objective objective, int size, int tog
         private BitSet addClipped(Matrix model, Examples batch, double clip, Matrix results, BitSet leftOut) {
             BitSet notFinite = new BitSet();
             GradientNorms norms = new GradientNorms(arena);
-            Pass pass = new Pass(model, results, new SplittableRandom(batch.seed()), arena, norms);
+            Pass pass = new Pass(model, results, Masks.seeded(batch.seed()), arena, norms);
             float[] noise = objective.noise(batch);
             for (int from = 0; from < batch.positions().length; from += together, endPass()) {
                 BitSet zeros = leftOut.get(from, from + together);

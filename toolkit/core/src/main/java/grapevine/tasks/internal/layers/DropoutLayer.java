@@ -19,7 +19,7 @@ public record DropoutLayer(double rate, int units) implements Layer {
 
     @Override
     public Output forward(Matrix input, Pass pass) {
-        if (pass.random() == null) return new Output(input, D -> D);
+        if (pass.masks() == null) return new Output(input, D -> D);
         Matrix mask = mask(input.rows() / units, input.columns(), pass);
         Matrix output = pass.arena().matrix(input.rows(), input.columns());
         MULTIPLY.run(input.reshape(1), mask, output.reshape(1));
@@ -31,8 +31,7 @@ public record DropoutLayer(double rate, int units) implements Layer {
 
     /** A factor for each number of the input, in one row. */
     private Matrix mask(int pixels, int examples, Pass pass) {
-        Matrix drawn = pass.arena().matrix(units, examples);
-        draw(drawn.reshape(1), pass.random());
+        Matrix drawn = pass.masks().next(this, examples, pass.arena());
         if (pixels == 1) return drawn.reshape(1);
         Matrix mask = pass.arena().matrix(units * pixels, examples),
                 ones = pass.arena().ones(pixels, 1);
@@ -41,8 +40,8 @@ public record DropoutLayer(double rate, int units) implements Layer {
         return mask.reshape(1);
     }
 
-    /** Each half of a random long decides one number, without a branch. */
-    private void draw(Matrix mask, SplittableRandom random) {
+    /** Fills a matrix with factors, and returns it. Each half of a random long decides one number, without a branch. */
+    Matrix draw(Matrix mask, SplittableRandom random) {
         long dropped = Math.round(rate * 0x1p32);
         float[] factors = {(float) (1 / (1 - rate)), 0}, piece = new float[PIECE];
         for (int at = 0; at < mask.size(); at += PIECE) {
@@ -54,5 +53,6 @@ public record DropoutLayer(double rate, int units) implements Layer {
             }
             mask.write(0, at, piece, 0, count);
         }
+        return mask;
     }
 }

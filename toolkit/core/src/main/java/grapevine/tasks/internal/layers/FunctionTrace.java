@@ -10,6 +10,9 @@ import static grapevine.tasks.internal.layers.UnsupportedLayer.unless;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.index.NDIndex;
+import ai.djl.ndarray.index.dim.NDIndexAll;
+import ai.djl.ndarray.index.dim.NDIndexFixed;
 import ai.djl.ndarray.internal.NDArrayEx;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
@@ -21,10 +24,11 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Finds out which layer a function without parameters is, from the operations that it calls. It gets placeholders that
- * have a shape and no numbers. It may add all its inputs, reshape each example, and apply one activation or pooling.
+ * have a shape and no numbers. It may add all its inputs, reshape each example, and apply one activation, pooling or selection.
  * Any other operation makes it unknown, however little that changes values or derivatives.
  */
 public final class FunctionTrace {
@@ -116,6 +120,7 @@ public final class FunctionTrace {
         public Object invoke(Object proxy, Method method, Object[] with) throws Throwable {
             try {
                 if (method.getName().equals("swish")) return activate(SWISH, (float) with[0]);
+                if (method.getName().equals("get") && with[0] instanceof NDIndex index) return select(index);
                 return method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, with) : call(method, with);
             } catch (UnsupportedLayer unknown) {
                 if (refusal == null) refusal = unknown;
@@ -172,6 +177,18 @@ public final class FunctionTrace {
         /** Negative axes count from the end, after some were added. */
         private int axis(int given, int added) {
             return given < 0 ? given + whole().dimension() + added : given;
+        }
+
+        /** Only as in {@code get(":, -1")}. */
+        private NDArray select(NDIndex index) {
+            boolean step = index.getEllipsisIndex() < 0
+                    && index.getRank() >= 2
+                    && index.getRank() <= whole().dimension()
+                    && IntStream.range(0, index.getRank())
+                            .allMatch(k ->
+                                    k == 1 ? index.get(k) instanceof NDIndexFixed : index.get(k) instanceof NDIndexAll);
+            unless(step, "calls get");
+            return apply(ShapedLayer.selection(shape, ((NDIndexFixed) index.get(1)).getIndex()));
         }
 
         private NDArray squeeze(int[] axes) {

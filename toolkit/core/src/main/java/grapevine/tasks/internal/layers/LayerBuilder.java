@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
 public final class LayerBuilder {
     private static final int MOST_PARAMETERS = 1 << 24; // each thread may keep a copy
     private static final int MOST = 1 << 19; // numbers in all outputs for one example; threads keep their room
-    private static final int MOST_UNFOLDED = 1 << 17; // numbers in its overlapping windows; beyond, oneDNN is as fast
+    private static final int MOST_UNFOLDED = 1 << 17; // numbers in its unfolded windows; beyond, oneDNN is as fast
 
     private static final int CACHED = 1 << 19; // numbers in the outputs of a pass, if the examples are not too few
     private static final int LEAST_EXAMPLES = 16, MOST_EXAMPLES = 64; // of a pass; whole vectors
@@ -28,7 +29,11 @@ public final class LayerBuilder {
     private final Set<Parameter> used = new HashSet<>();
     private Shape shape; // of one example, after the layers so far
     private boolean trained; // whether they have parameters
-    private long numbers, unfolded; // in their outputs, and in their overlapping windows
+    private long numbers; // in their outputs
+    private long windows, unfolded; // numbers in their overlapping windows: in all, and in those that are unfolded
+    private final List<DropoutLayer> dropouts = new ArrayList<>();
+    private boolean embeds, recurrent; // whether there is an embedding, and an LSTM
+    private boolean dropsSideBySide; // in several branches of a sum
 
     /**
      * Begins a network.
@@ -42,12 +47,24 @@ public final class LayerBuilder {
         numbers = example.size();
     }
 
-    /** The network of all layers that it has made. */
+    /**
+     * The network of all layers that it has made. One for sequences, or with many numbers in its windows, has the engine's masks of dropout,
+     * so that saved runs which the engine began go on alike.
+     */
     public DirectNetwork network(Layer layers, Objective objective) {
         int size = slices.values().stream().mapToInt(Slice::size).sum();
         if (size > MOST_PARAMETERS) throw UnsupportedLayer.because("the network has more than 16 million parameters");
         int fitting = Integer.highestOneBit((int) (CACHED / numbers));
-        return new DirectNetwork(layers, objective, size, Math.max(LEAST_EXAMPLES, Math.min(MOST_EXAMPLES, fitting)));
+        int together = Math.max(LEAST_EXAMPLES, Math.min(MOST_EXAMPLES, fitting));
+        boolean sequences = embeds || recurrent;
+        boolean engineMasks = (sequences || windows > MOST_UNFOLDED) && !dropouts.isEmpty();
+        if (engineMasks && dropsSideBySide)
+            throw UnsupportedLayer.because("the network has dropout in branches side by side");
+        Sequence all = Sequence.simplified(layers);
+        if (embeds && !(all.layers().get(0) instanceof LookupLayer))
+            throw UnsupportedLayer.because("its embedding is not its first layer");
+        return new DirectNetwork(
+                all, objective, size, together, List.copyOf(dropouts), engineMasks, !engineMasks && !sequences);
     }
 
     /** The shape of one example after the layers so far. */
@@ -86,19 +103,64 @@ public final class LayerBuilder {
                     (int) shape.get(k + 1), (int) kernel.get(k + 2), (int) stride.get(k), (int) padding.get(k), (int)
                             dilation.get(k));
         Patches patches = new Patches((int) shape.get(0), axes[0], axes[1]);
-        if (patches.overlap()) unfolded += (long) patches.size() * patches.pixels();
-        if (unfolded > MOST_UNFOLDED)
-            throw UnsupportedLayer.because(
-                    "its convolutions have over 130,000 numbers in their windows for one example");
         return weighted(weights, biases, patches, new Shape(kernel.get(0), axes[0].outputs(), axes[1].outputs()));
     }
 
     private Layer weighted(Parameter weights, Parameter biases, Patches patches, Shape output) {
         int filters = (int) output.get(0), start = offset(weights, (long) filters * patches.size());
-        Layer layer =
+        ConvolutionLayer layer =
                 new ConvolutionLayer(patches, filters, start, biases == null ? -1 : offset(biases, filters), !trained);
         trained = true;
-        return making(output, layer);
+        boolean wide = WideConvolutionLayer.suits(layer);
+        long overlapping = patches.overlap() ? (long) patches.size() * patches.pixels() : 0;
+        windows += overlapping;
+        if (!wide) unfolded += overlapping;
+        if (unfolded > MOST_UNFOLDED)
+            throw UnsupportedLayer.because(
+                    "its convolutions have over 130,000 numbers in their windows for one example");
+        return making(output, wide ? new WideConvolutionLayer(layer) : layer);
+    }
+
+    /**
+     * An embedding, with a table of the shape (size, dimensions).
+     *
+     * @param fixed a row that is not trained; -1 for none
+     * @param refusal the message of the error for a feature that is no row of the table
+     */
+    public Layer embedding(Parameter table, int fixed, Function<Float, String> refusal) {
+        unless(!trained && !embeds, "is not the first layer");
+        int size = (int) sides(table).get(0), dimensions = (int) sides(table).get(1);
+        trained = true;
+        embeds = true;
+        return making(
+                shape.add(dimensions),
+                new LookupLayer(size, dimensions, offset(table, (long) size * dimensions), fixed, refusal));
+    }
+
+    /**
+     * An LSTM for examples of the shape (steps, features), which gives the last layer's output in each step.
+     *
+     * @param parameters for each layer W and U, and then their biases if there are any
+     */
+    public Layer lstm(List<Parameter> parameters, int layers) {
+        unless(shape.dimension() == 2, "gets examples that are no sequences");
+        int each = parameters.size() / layers;
+        unless(each * layers == parameters.size() && (each == 2 || each == 4), "has a projection");
+        List<Layer> all = new ArrayList<>();
+        for (int k = 0; k < parameters.size(); k += each) {
+            int inputs = (int) shape.get(1),
+                    units = (int) sides(parameters.get(k + 1)).get(1);
+            List<Integer> biases = parameters.subList(k + 2, k + each).stream()
+                    .map(bias -> offset(bias, 4L * units))
+                    .toList();
+            int W = offset(parameters.get(k), 4L * units * inputs),
+                    U = offset(parameters.get(k + 1), 4L * units * units);
+            numbers += LstmLayer.KEPT * shape.get(0) * units;
+            all.add(making(new Shape(shape.get(0), units), new LstmLayer(inputs, units, W, U, biases, !trained)));
+            trained = true;
+        }
+        recurrent = true;
+        return new Sequence(all);
     }
 
     /** Group normalisation, with a gamma and a beta for each channel. */
@@ -114,7 +176,10 @@ public final class LayerBuilder {
     /** Dropout of single numbers, or of whole channels. */
     public Layer dropout(double rate, boolean channels) {
         unless(rate >= 0 && rate < 1, "drops everything");
-        return making(shape, new DropoutLayer(rate, (int) (channels ? shape.get(0) : shape.size())));
+        unless(!recurrent || shape.dimension() == 1, "drops from the outputs of an LSTM in all steps");
+        DropoutLayer layer = new DropoutLayer(rate, (int) (channels ? shape.get(0) : shape.size()));
+        dropouts.add(layer);
+        return making(shape, layer);
     }
 
     /** The sum of branches, each of which makes its layers with this builder. */
@@ -122,10 +187,13 @@ public final class LayerBuilder {
         Shape input = shape, output = null;
         boolean before = trained, after = trained;
         List<Layer> layers = new ArrayList<>();
+        int outside = dropouts.size();
         for (Supplier<Layer> branch : branches) {
+            int earlier = dropouts.size();
             shape = input;
             trained = before;
             layers.add(branch.get());
+            dropsSideBySide |= outside < earlier && earlier < dropouts.size();
             unless(output == null || shape.equals(output), "joins branches of different shapes");
             output = shape;
             after |= trained;

@@ -1,5 +1,7 @@
 package grapevine.tasks.internal.layers;
 
+import static grapevine.machine.internal.vector.Products.transpose;
+
 import grapevine.machine.internal.vector.Arena;
 import grapevine.machine.internal.vector.Loop;
 import grapevine.machine.internal.vector.LoopBody.Value;
@@ -14,47 +16,136 @@ public record MaxPoolLayer(Patches patches) implements Layer {
     private static final Loop MAXIMUM =
             Loop.of(body -> body.load(0).max(body.load(1)).store(2));
 
-    /** Replaces a pixel by its derivative, and leaves the rest to the later pixels of its window. */
+    /** Gives a pixel its derivative, and leaves the rest to the later pixels of its window. */
     private static final Loop TAKE = Loop.of(body -> {
         Value pixel = body.load(0), largest = body.load(1), derivative = body.load(2);
         Value rest = derivative.mul(largest.sub(pixel).sign());
-        derivative.sub(rest).store(0);
+        derivative.sub(rest).store(3);
         rest.store(2);
     });
 
+    private static final int VECTOR = 16; // floats
+
+    /** The loops run over the examples of a pixel. If these fill no whole vectors, they run over its channels too. */
     @Override
     public Output forward(Matrix input, Pass pass) {
-        if (pass.results() == null) return new Output(maxima(input, pass.arena()), null);
-        int channels = patches.channels(), columns = patches.pixels() * input.columns();
-        Matrix U = patches.unfold(input, 0, pass.arena().matrix(patches.size(), columns));
-        Matrix Y = pass.arena().matrix(channels, columns);
-        for (int k = 1; k < patches.places(); k++)
-            MAXIMUM.run(k == 1 ? patches.place(U, 0) : Y, patches.place(U, k), Y);
-        return new Output(Y.reshape(channels * patches.pixels()), D -> {
-            Matrix atU =
-                    pass.measures() ? U.copyTo(pass.arena().matrix(U.rows(), columns)) : U; // the next pass needs U
-            for (int k = 0; k < patches.places(); k++) TAKE.run(patches.place(atU, k), Y, D.reshape(channels));
-            Matrix back = pass.arena().matrix(input.rows(), input.columns()).clear();
-            patches.fold(atU, 0, back);
-            return back;
-        });
+        Arena arena = pass.arena();
+        int b = input.columns(),
+                channels = patches.channels(),
+                height = patches.vertical().outputs();
+        Matrix Y = arena.matrix(channels * patches.pixels(), b);
+        if (b % VECTOR == 0) {
+            Matrix lines = arena.matrix(height, used(b));
+            for (int c = 0; c < channels; c++)
+                maxima(top(input, c, 0), lines, Y.rowRange(c * patches.pixels(), patches.pixels()));
+            return new Output(Y, D -> {
+                Matrix back = roomForDerivatives(input, arena);
+                for (int c = 0; c < channels; c++)
+                    for (int y = 0; y < height; y++)
+                        share(top(input, c, y), line(Y, c, y), line(D, c, y), top(back, c, y));
+                return back;
+            });
+        }
+        Lines lines = new Lines(b, arena);
+        for (int y = 0; y < height; y++) transpose(lines.maxima(input, y), ofAllChannels(Y, y, windows()));
+        return new Output(Y, D -> lines.backward(input, Y, D, roomForDerivatives(input, arena)));
     }
 
-    /** Without a backward pass, the windows are read where they are. */
-    private Matrix maxima(Matrix input, Arena arena) {
-        Patches.Axis down = patches.vertical(), across = patches.horizontal();
-        int b = input.columns(), line = across.size() * b, used = across.outputs() * across.kernel() * b;
-        Matrix Y = arena.matrix(patches.channels() * patches.pixels(), b), lines = arena.matrix(down.outputs(), used);
-        for (int c = 0; c < patches.channels(); c++) {
-            maximum(input, c * down.size() * line, down.kernel(), line, lines);
-            maximum(lines, 0, across.kernel(), b, Y.rowRange(c * patches.pixels(), patches.pixels()));
+    private int side() {
+        return patches.vertical().kernel();
+    }
+
+    /** In a line. */
+    private int windows() {
+        return patches.horizontal().outputs();
+    }
+
+    /** The numbers of a line that are in windows, if a pixel has so many. */
+    private int used(int numbers) {
+        return windows() * side() * numbers;
+    }
+
+    /** The pixels of a channel's input in which a line of windows lies. */
+    private Matrix top(Matrix images, int c, int y) {
+        int width = patches.horizontal().size();
+        return images.rowRange((c * patches.vertical().size() + y * side()) * width, side() * width);
+    }
+
+    /** A line of a channel's output. */
+    private Matrix line(Matrix output, int c, int y) {
+        return output.rowRange(c * patches.pixels() + y * windows(), windows());
+    }
+
+    /** The y-th stretch of so many pixels, with a row for each channel. */
+    private Matrix ofAllChannels(Matrix images, int y, int pixels) {
+        int size = pixels * images.columns();
+        return images.reshape(patches.channels()).columnRange(y * size, size);
+    }
+
+    private Matrix roomForDerivatives(Matrix input, Arena arena) {
+        Matrix back = arena.matrix(input.rows(), input.columns());
+        return patches.size() * patches.pixels() < back.rows() ? back.clear() : back; // some pixels may be in no window
+    }
+
+    /** The maxima of as many lines of windows as {@code lines} has rows, from these pixels on. */
+    private void maxima(Matrix pixels, Matrix lines, Matrix result) {
+        maximum(pixels, side(), patches.horizontal().size() * pixels.columns(), lines);
+        maximum(lines, side(), pixels.columns(), result);
+    }
+
+    /** Writes the derivatives of one line of windows to their pixels, and uses them up. */
+    private void share(Matrix pixels, Matrix largest, Matrix derivatives, Matrix back) {
+        int size = pixels.columns(), step = side() * size;
+        for (int k = 0; k < patches.places(); k++) {
+            int start = (k / side() * patches.horizontal().size() + k % side()) * size;
+            TAKE.run(
+                    pixels.view(start, windows(), size, step),
+                    largest,
+                    derivatives,
+                    back.view(start, windows(), size, step));
         }
-        return Y;
+    }
+
+    /** One line of windows at a time, transposed in the cache, so that a pixel holds all channels of all examples. */
+    private final class Lines {
+        private final int count = side() * patches.horizontal().size(); // pixels
+        private final Matrix pixels, line, largest, derivatives, back;
+
+        Lines(int examples, Arena arena) {
+            int channels = patches.channels();
+            pixels = arena.matrix(count * examples, channels);
+            back = arena.matrix(count * examples, channels);
+            line = arena.matrix(1, used(examples * channels));
+            largest = arena.matrix(windows() * examples, channels);
+            derivatives = arena.matrix(windows() * examples, channels);
+        }
+
+        Matrix maxima(Matrix input, int y) {
+            MaxPoolLayer.this.maxima(read(input, y, count, pixels), line, largest.reshape(windows()));
+            return largest;
+        }
+
+        private Matrix read(Matrix images, int y, int size, Matrix room) {
+            return transpose(ofAllChannels(images, y, size), room).reshape(size);
+        }
+
+        Matrix backward(Matrix input, Matrix Y, Matrix D, Matrix all) {
+            back.clear();
+            for (int y = 0; y < patches.vertical().outputs(); y++) {
+                share(
+                        read(input, y, count, pixels),
+                        read(Y, y, windows(), largest),
+                        read(D, y, windows(), derivatives),
+                        back.reshape(count));
+                transpose(back, ofAllChannels(all, y, count));
+            }
+            return all;
+        }
     }
 
     /** Each row of the result is the maximum of the next {@code count} rows of numbers, which are {@code step} apart. */
-    private static void maximum(Matrix numbers, int start, int count, int step, Matrix result) {
-        Matrix first = numbers.view(start, result.rows(), result.columns(), count * step);
+    private static void maximum(Matrix numbers, int count, int step, Matrix result) {
+        Matrix first = numbers.view(0, result.rows(), result.columns(), count * step);
         for (int k = 1; k < count; k++)
             MAXIMUM.run(
                     k == 1 ? first : result,

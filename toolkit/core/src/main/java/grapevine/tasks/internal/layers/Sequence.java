@@ -3,10 +3,26 @@ package grapevine.tasks.internal.layers;
 import grapevine.machine.internal.vector.Arena;
 import grapevine.machine.internal.vector.Matrix;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Layers one after the other; without any, the identity. */
 public record Sequence(List<Layer> layers) implements Layer {
+    /** The same function without nested sequences. A ReLU moves behind a maximum that follows it, where it has less to do. */
+    static Sequence simplified(Layer network) {
+        List<Layer> layers = new ArrayList<>(flat(network).toList());
+        for (int k = 1; k < layers.size(); k++)
+            if (layers.get(k) instanceof MaxPoolLayer
+                    && layers.get(k - 1) instanceof ActivationLayer activation
+                    && activation.function() == ActivationLayer.Function.RELU) Collections.swap(layers, k - 1, k);
+        return new Sequence(layers);
+    }
+
+    private static Stream<Layer> flat(Layer layer) {
+        return layer instanceof Sequence nested ? nested.layers.stream().flatMap(Sequence::flat) : Stream.of(layer);
+    }
+
     @Override
     public Layer preparedFor(Matrix input, Arena arena) {
         if (layers.isEmpty()) return this;

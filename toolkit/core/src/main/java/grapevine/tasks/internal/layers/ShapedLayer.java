@@ -21,6 +21,15 @@ public record ShapedLayer(Layer layer, Shape shape) {
         return equals(reshaping(shape));
     }
 
+    /** One entry along the first axis of an example, such as a step of a sequence; a negative index counts from the end. */
+    public static ShapedLayer selection(Shape example, long index) {
+        long at = index < 0 ? index + example.get(0) : index,
+                size = example.slice(1).size();
+        UnsupportedLayer.unless(
+                example.dimension() > 1 && at >= 0 && at < example.get(0), "selects no step of a sequence");
+        return new ShapedLayer(new SelectionLayer((int) (at * size), (int) size), example.slice(1));
+    }
+
     /** The mean of each channel of an image, in this shape. */
     public static ShapedLayer globalAverage(Shape image, Shape output) {
         requireImage(image);

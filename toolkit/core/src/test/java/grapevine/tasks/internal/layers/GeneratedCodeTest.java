@@ -13,6 +13,7 @@ import grapevine.data.Samples;
 import grapevine.machine.Workers;
 import grapevine.machine.internal.vector.Matrix;
 import grapevine.machine.internal.vector.Products;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,7 +34,8 @@ class GeneratedCodeTest {
             work.run();
             return new Layer.Output(input, D -> D);
         };
-        new DirectNetwork(layer, new CrossEntropy(), 1, 1).losses(manager.ones(new Shape(rows, 1)), row -> ONE);
+        new DirectNetwork(layer, new CrossEntropy(), 1, 1, List.of(), false, true)
+                .losses(manager.ones(new Shape(rows, 1)), row -> ONE);
         return threads;
     }
 

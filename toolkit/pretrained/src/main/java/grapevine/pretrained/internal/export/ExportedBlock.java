@@ -15,18 +15,23 @@ import ai.djl.training.ParameterStore;
 import ai.djl.util.PairList;
 import grapevine.machine.TorchScript;
 import grapevine.tasks.internal.FeatureBlock;
+import grapevine.tasks.internal.GivenMasks;
 import grapevine.tasks.internal.NamedBlock;
 import grapevine.tasks.internal.layers.DirectBlock;
 import grapevine.tasks.internal.layers.Layer;
 import grapevine.tasks.internal.layers.LayerBuilder;
 import grapevine.tasks.internal.layers.UnsupportedLayer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An exported model as a block, with one parameter per tensor under PyTorch's name. All values come from the parameter
@@ -38,11 +43,14 @@ public final class ExportedBlock extends AbstractBlock implements NamedBlock, Di
 
     private final ExportedModel model;
     private final String name;
-    private final Map<Boolean, TorchScript> programs = new ConcurrentHashMap<>(); // by mode
+    private final Map<Mode, TorchScript> programs = new ConcurrentHashMap<>();
     private final Map<Long, Boolean> fitting = new ConcurrentHashMap<>(); // by batch size
-    private final Map<Boolean, TorchScript> featurePrograms = new ConcurrentHashMap<>(); // by mode
+    private final List<Node> dropouts = new ArrayList<>(); // of its direct layers
     private NDManager manager;
     private boolean initializing;
+
+    /** What a program is written for: training or tests, with the features or not, and with so many given masks. */
+    private record Mode(boolean training, boolean features, int masks) {}
 
     /**
      * Creates a block that is not yet initialised.
@@ -71,8 +79,9 @@ public final class ExportedBlock extends AbstractBlock implements NamedBlock, Di
     public Layer layers(LayerBuilder builder) {
         Map<Value, Parameter> stored = new HashMap<>();
         for (StoredTensor tensor : model.tensors()) stored.put(tensor.value(), parameters.get(tensor.name()));
+        dropouts.clear();
         try {
-            return GraphLayers.of(model, stored, builder);
+            return GraphLayers.of(model, stored, builder, dropouts, name);
         } catch (UnsupportedLayer unsupported) {
             throw unsupported.in("the exported model");
         }
@@ -99,7 +108,6 @@ public final class ExportedBlock extends AbstractBlock implements NamedBlock, Di
         requireInput(inputShapes);
         this.manager = manager;
         programs.clear();
-        featurePrograms.clear();
         initializing = true;
         try {
             super.initialize(manager, dataType, inputShapes);
@@ -160,10 +168,12 @@ public final class ExportedBlock extends AbstractBlock implements NamedBlock, Di
         requireInput(inputs.getShapes());
         NDArray examples = inputs.head();
         try (NDManager scope = examples.getManager().newSubManager()) {
-            NDArray[] arguments = new NDArray[1 + parameters.size()];
+            Optional<GivenMasks> masks = GivenMasks.of(store);
+            NDArray[] arguments = new NDArray[1 + parameters.size() + (masks.isPresent() ? dropouts.size() : 0)];
             int k = 1;
             for (Parameter parameter : parameters.values())
                 arguments[k++] = unnamed(store.getValue(parameter, examples.getDevice(), training), scope);
+            while (k < arguments.length) arguments[k++] = masks.orElseThrow().nextMask();
             NDArray floats = view(examples, scope).toType(DataType.FLOAT32, false);
             NDArray output = output(floats, arguments, training, layer);
             output.attach(examples.getManager());
@@ -223,19 +233,23 @@ public final class ExportedBlock extends AbstractBlock implements NamedBlock, Di
 
     private NDArray run(NDArray[] arguments, boolean training, Node layer) {
         try {
-            return (layer == null ? programs : featurePrograms)
-                    .computeIfAbsent(training, mode -> compile(mode, layer))
+            Mode mode = new Mode(training, layer != null, arguments.length - 1 - parameters.size());
+            return programs.computeIfAbsent(mode, absent -> compile(mode, layer))
                     .of(arguments);
         } catch (EngineException e) {
             throw new IllegalArgumentException(name + " cannot compute these examples: " + reason(e), e);
         }
     }
 
-    private TorchScript compile(boolean training, Node layer) {
+    private TorchScript compile(Mode mode, Node layer) {
         return TorchScript.differentiable(
                 manager,
-                ProgramWriter.body(model, training, TorchScript.oneDnn(manager), layer),
-                ProgramWriter.arguments(model));
+                ProgramWriter.body(
+                        model, mode.training, TorchScript.oneDnn(manager), layer, dropouts.subList(0, mode.masks)),
+                Stream.concat(
+                                Arrays.stream(ProgramWriter.arguments(model)),
+                                IntStream.range(0, mode.masks).mapToObj(ProgramWriter::mask))
+                        .toArray(String[]::new));
     }
 
     /** PyTorch's message quotes the program. A failed call gives its reason last, and the compiler gives it first. */

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Translates an exported graph into direct layers, if it consists of layers in a row and of sums of such branches. */
@@ -27,6 +28,7 @@ final class GraphLayers {
 
     private final Map<Value, Parameter> parameters;
     private final LayerBuilder builder;
+    private final List<Node> dropouts;
     private final Map<Value, Node> makers = new HashMap<>();
     private final Map<Value, Integer> readers = new HashMap<>();
 
@@ -34,8 +36,12 @@ final class GraphLayers {
     private final Map<Value, Value> sources = new HashMap<>();
 
     private final Set<Value> made = new HashSet<>();
+    private final Set<Value> zeros = new HashSet<>(), states = new HashSet<>(); // with which LSTMs begin and end
+    private final String call;
 
-    private GraphLayers(Map<Value, Parameter> parameters, LayerBuilder builder) {
+    private GraphLayers(Map<Value, Parameter> parameters, LayerBuilder builder, List<Node> dropouts, String call) {
+        this.call = call;
+        this.dropouts = dropouts;
         this.parameters = parameters;
         this.builder = builder;
     }
@@ -44,26 +50,51 @@ final class GraphLayers {
      * The layers of the whole model.
      *
      * @param parameters one for each stored tensor
+     * @param dropouts gets the calls that become dropout layers, in the order of these
+     * @param call what errors call the model
      * @throws UnsupportedLayer if there are none
      */
-    static Layer of(ExportedModel model, Map<Value, Parameter> parameters, LayerBuilder builder) {
-        unless(model.input().type() == ElementType.FLOAT32, "takes integers");
+    static Layer of(
+            ExportedModel model,
+            Map<Value, Parameter> parameters,
+            LayerBuilder builder,
+            List<Node> dropouts,
+            String call) {
+        boolean onlyEmbedded = model.nodes().stream()
+                .filter(node -> node.tensors().contains(model.input()))
+                .allMatch(node -> name(node).equals("embedding"));
+        unless(model.input().type() == ElementType.FLOAT32 || onlyEmbedded, "takes integers");
         unless(model.nodes().size() <= MOST_NODES, "has more than " + MOST_NODES + " operators");
-        GraphLayers graph = new GraphLayers(parameters, builder);
+        GraphLayers graph = new GraphLayers(parameters, builder, dropouts, call);
         graph.readers.put(model.output(), 1);
         model.nodes().forEach(graph::link);
         Layer layers = graph.between(model.input(), model.output());
         unless(
-                graph.made.size() == model.nodes().size(),
+                graph.made.size() + graph.zeros.size() == model.nodes().size(),
                 "changes a value through a view, or computes one that it does not use");
         return layers;
     }
 
     private void link(Node node) {
+        if (name(node).equals("zeros")) {
+            zeros.addAll(node.results());
+            return;
+        }
         List<Value> operands = operands(node);
+        if (name(node).equals("lstm")) {
+            unless(zeros.containsAll(node.list("hx", Value.class)), "has an LSTM that does not begin at zero");
+            operands = operands.stream()
+                    .filter(operand -> !zeros.contains(operand))
+                    .toList();
+            states.addAll(node.results().subList(1, node.results().size()));
+        } else unless(node.results().size() == 1, calls(node));
         int needed = name(node).equals("add") ? 2 : 1;
-        unless(node.results().size() == 1 && operands.size() == needed, calls(node));
-        unless(operands.get(0).equals(node.tensors().get(0)), calls(node) + " on its parameters");
+        unless(operands.size() == needed, calls(node));
+        unless(operands.stream().noneMatch(zeros::contains), "calls zeros");
+        unless(operands.stream().noneMatch(states::contains), "reads the last state of an LSTM instead of its outputs");
+        unless(
+                operands.get(0).equals(node.tensors().get(name(node).equals("embedding") ? 1 : 0)),
+                calls(node) + " on its parameters");
         operands.forEach(operand -> readers.merge(operand, 1, Integer::sum));
         makers.put(node.results().get(0), node);
         sources.put(node.results().get(0), fork(operands.get(0), operands.get(needed - 1)));
@@ -130,6 +161,18 @@ final class GraphLayers {
         return switch (name(node)) {
             case "linear" -> builder.dense(parameter(node, "weight"), parameter(node, "bias"));
             case "conv2d" -> convolution(node);
+            case "embedding" -> embedding(node);
+            case "lstm" -> lstm(node);
+            case "select" -> {
+                unless(
+                        Math.floorMod((long) number(node, "dim"), input.dimension() + 1) == 1,
+                        "selects no step of a sequence");
+                yield builder.add(ShapedLayer.selection(input, (long) number(node, "index")));
+            }
+            case "slice" -> {
+                unless(input.equals(output), "is one that only the engine computes");
+                yield builder.add(ShapedLayer.reshaping(output));
+            }
             case "group_norm" ->
                 builder.groupNorm(
                         (int) sizes(node, "num_groups").get(0),
@@ -143,9 +186,7 @@ final class GraphLayers {
             case "silu" -> activation(Function.SWISH, 1);
             case "gelu" -> activation(node.get("approximate").equals("tanh") ? Function.GELU_TANH : Function.GELU, 0);
             case "dropout", "feature_dropout" ->
-                node.exportedIn(true)
-                        ? builder.dropout(number(node, "p"), name(node).equals("feature_dropout"))
-                        : builder.add(ShapedLayer.reshaping(input));
+                node.exportedIn(true) ? dropout(node) : builder.add(ShapedLayer.reshaping(input));
             case "max_pool2d", "avg_pool2d" -> builder.add(pooling(node, input));
             case "adaptive_avg_pool2d" -> builder.add(adaptiveAverage(input, output));
             case "mean" -> builder.add(mean(node, input, output));
@@ -164,6 +205,37 @@ final class GraphLayers {
             }
             default -> throw new UnsupportedLayer("is one that only the engine computes");
         };
+    }
+
+    private Layer embedding(Node node) {
+        unless(node.get("scale_grad_by_freq").equals(false), "scales its gradient");
+        long size = (long) node.tensor("weight").shape(1)[0];
+        return builder.embedding(
+                parameter(node, "weight"),
+                (int) number(node, "padding_idx"),
+                number -> call + " cannot compute these examples: "
+                        + (number == Math.rint(number)
+                                ? "its embedding takes the indices 0 .. " + (size - 1) + ", and an example holds "
+                                        + number.longValue()
+                                : "it takes integers, and an example holds " + number
+                                        + "; do not scale or standardise the data"));
+    }
+
+    private Layer lstm(Node node) {
+        unless(
+                node.get("batch_first").equals(true)
+                        && node.get("bidirectional").equals(false),
+                "runs in both directions, or has not the batch first");
+        unless(!node.exportedIn(true), "has dropout");
+        List<Parameter> stored =
+                node.list("params", Value.class).stream().map(parameters::get).toList();
+        unless(stored.stream().allMatch(Objects::nonNull), "computes its weights");
+        return builder.lstm(stored, (int) number(node, "num_layers"));
+    }
+
+    private Layer dropout(Node node) {
+        dropouts.add(node);
+        return builder.dropout(number(node, "p"), name(node).equals("feature_dropout"));
     }
 
     private Layer activation(Function function, double parameter) {

@@ -24,9 +24,11 @@ final class ProgramWriter {
     private final ExportedModel model;
     private final boolean training;
     private final boolean channelsLast;
+    private final List<Node> masked;
     private final StringBuilder text = new StringBuilder();
 
-    private ProgramWriter(ExportedModel model, boolean training, boolean channelsLast) {
+    private ProgramWriter(ExportedModel model, boolean training, boolean channelsLast, List<Node> masked) {
+        this.masked = masked;
         this.channelsLast = channelsLast;
         this.model = model;
         this.training = training;
@@ -39,14 +41,23 @@ final class ProgramWriter {
                 .toArray(String[]::new);
     }
 
-    /** The program's lines. With {@code oneDnn}, convolutions may get their images with the channels last in memory. */
-    static String body(ExportedModel model, boolean training, boolean oneDnn) {
-        return body(model, training, oneDnn, null);
+    /** The name of a further argument, which follows those: the k-th mask, shape (batch, units, 1). */
+    static String mask(int k) {
+        return "mask" + k;
     }
 
-    /** With a layer, the program returns one vector: the outputs, and then that layer's input. */
-    static String body(ExportedModel model, boolean training, boolean oneDnn, Node layer) {
-        ProgramWriter writer = new ProgramWriter(model, training, oneDnn && model.suitsChannelsLast());
+    /** The program's lines. With {@code oneDnn}, convolutions may get their images with the channels last in memory. */
+    static String body(ExportedModel model, boolean training, boolean oneDnn) {
+        return body(model, training, oneDnn, null, List.of());
+    }
+
+    /**
+     * With a layer, the program returns one vector: the outputs, and then that layer's input.
+     *
+     * @param masked the calls of dropout that get their masks as arguments
+     */
+    static String body(ExportedModel model, boolean training, boolean oneDnn, Node layer, List<Node> masked) {
+        ProgramWriter writer = new ProgramWriter(model, training, oneDnn && model.suitsChannelsLast(), masked);
         writer.line("batch = torch.size(examples, 0)");
         writer.line("device = ops.prim.device(examples)");
         writer.writeInput();
@@ -90,7 +101,7 @@ final class ProgramWriter {
         Operator operator = node.operator();
         if (operator.kind() == Operator.Kind.EMBEDDING) requireIndices(node);
         String results = node.results().stream().map(Value::variable).collect(Collectors.joining(", "));
-        String call = call(node, training);
+        String call = masked.contains(node) ? withMask(node) : call(node, training);
         if (channelsLast
                 && operator.name().equals("conv2d")
                 && node.tensor("input").shape().size() == 4) {
@@ -104,6 +115,12 @@ final class ProgramWriter {
                             + result.variable() + ") != " + result.type().code,
                     "for a batch of {}, " + operator.name() + " gives another shape or type than the file declares",
                     "batch");
+    }
+
+    private String withMask(Node node) {
+        String input = node.tensors().get(0).variable(), mask = mask(masked.indexOf(node));
+        return "torch.reshape_as(torch.mul(torch.reshape(" + input + ", [batch, torch.size(" + mask + ", 1), -1]), "
+                + mask + "), " + input + ")";
     }
 
     private void requireIndices(Node node) {

@@ -1,0 +1,266 @@
+package grapevine.machine.internal.fusion;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.NDScope;
+import ai.djl.ndarray.index.NDIndex;
+import ai.djl.ndarray.index.dim.NDIndexAll;
+import ai.djl.ndarray.index.dim.NDIndexElement;
+import ai.djl.ndarray.index.dim.NDIndexFixed;
+import ai.djl.ndarray.index.dim.NDIndexSlice;
+import ai.djl.ndarray.types.DataType;
+import ai.djl.ndarray.types.Shape;
+import ai.djl.ndarray.types.SparseFormat;
+import ai.djl.pytorch.engine.PtNDArray;
+import ai.djl.pytorch.engine.PtNDManager;
+import ai.djl.pytorch.jni.JniUtils;
+import grapevine.machine.RawMemory;
+import grapevine.machine.internal.MemoryLimit;
+import grapevine.machine.internal.vector.Matrix;
+import grapevine.machine.internal.vector.RowMatrices;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * An array of shape (n, d) whose rows all equal one common row, except for those that were written. Only the common row and
+ * these take memory: a server's model is kept once, and a client's control variate once the client has taken part.
+ *
+ * <p>Rows can be read and written, and recorded operations and direct networks read them where they are. Any other
+ * operation makes it an ordinary array for good. Its copies are ordinary arrays too, and what {@code get} returns must
+ * not be changed.
+ */
+public class SparseRows extends DeferredArray implements RowMatrices {
+    private final Row common;
+    private final NavigableMap<Integer, Row> written = new TreeMap<>();
+    private volatile boolean sparse = true;
+
+    /** An array of shape (1, d) that belongs to no manager, and its memory. */
+    private record Row(NDArray array, Matrix numbers) {
+        static Row taking(NDArray array) {
+            array.detach();
+            NDScope.unregister(array);
+            return new Row(array, Matrix.of(array));
+        }
+
+        /** PyTorch's views keep their memory alive. */
+        NDArray view(NDManager owner) {
+            NDArray view = JniUtils.slice((PtNDArray) array, 0, 0, 1, 1);
+            view.attach(owner);
+            return view;
+        }
+    }
+
+    /** @param row contiguous; it is taken over */
+    SparseRows(NDArray row, long rows, NDManager owner) {
+        super((PtNDManager) owner, new Shape(rows, row.size(1)));
+        common = Row.taking(row);
+    }
+
+    /** Whether this manager's arrays of floats can be kept in this form. */
+    public static boolean possibleOn(NDManager manager) {
+        return manager instanceof PtNDManager && RawMemory.usable(manager.getDevice());
+    }
+
+    /** Whether arrays with rows like this one, shape (1, d), can be kept in this form. */
+    public static boolean possible(NDArray row) {
+        return row instanceof PtNDArray
+                && row.getDataType() == DataType.FLOAT32
+                && row.getShape().dimension() == 2
+                && row.size(1) > 0
+                && row.size(1) <= Integer.MAX_VALUE / Float.BYTES
+                && RawMemory.usable(row);
+    }
+
+    /** So many times a copy of a row, shape (1, d), in its manager; an ordinary array unless that is {@link #possible}. */
+    public static NDArray repeating(NDArray row, long rows) {
+        return possible(row) ? new SparseRows(row.duplicate(), rows, row.getManager()) : row.repeat(0, rows);
+    }
+
+    /** The array, if it is one of these and not yet an ordinary one. */
+    public static Optional<SparseRows> of(Object value) {
+        return value instanceof SparseRows rows && rows.sparse ? Optional.of(rows) : Optional.empty();
+    }
+
+    /** Whether the array is one of these, and has only its common row. */
+    public static boolean isOneRow(Object value) {
+        return value instanceof SparseRows rows && rows.sparse && rows.written.isEmpty();
+    }
+
+    /** A copy of any array in a manager, which takes no more memory than the array. */
+    public static NDArray copy(NDArray array, NDManager owner) {
+        NDArray copy = of(array)
+                .<NDArray>map(rows -> rows.select(rows.everyRow(), true, owner))
+                .orElseGet(array::duplicate);
+        copy.attach(owner);
+        return copy;
+    }
+
+    /** The rows that take memory: the common one, and then the {@link #writtenRows}. They must not be changed or closed. */
+    public List<NDArray> distinctRows() {
+        return Stream.concat(Stream.of(common), written.values().stream())
+                .map(Row::array)
+                .toList();
+    }
+
+    /** The numbers of the rows that were written, in ascending order. */
+    public int[] writtenRows() {
+        return written.keySet().stream().mapToInt(row -> row).toArray();
+    }
+
+    /** The memory that it takes. */
+    public long bytes() {
+        return (1L + written.size()) * shape.get(1) * Float.BYTES;
+    }
+
+    /** Some rows in ascending order, which share its memory and must not be changed. */
+    public SparseRows select(int[] rows, NDManager owner) {
+        return select(rows, false, owner);
+    }
+
+    private SparseRows select(int[] rows, boolean copies, NDManager owner) {
+        SparseRows some = new SparseRows(common.view(owner), rows.length, owner); // the common row never changes
+        written.forEach((row, own) -> {
+            int place = Arrays.binarySearch(rows, row);
+            if (place >= 0) some.written.put(place, Row.taking(copies ? own.array.duplicate() : own.view(owner)));
+        });
+        return some;
+    }
+
+    private int[] everyRow() {
+        return IntStream.range(0, (int) shape.get(0)).toArray();
+    }
+
+    /** A view of all rows for the engine's operators. It takes no memory while all rows are equal. */
+    public NDArray readable(NDManager owner) {
+        return written.isEmpty() ? common.view(owner).broadcast(shape) : select(everyRow(), owner);
+    }
+
+    /** Copies some rows into an ordinary array. */
+    public NDArray read(int[] rows, NDManager owner) {
+        Shape size = new Shape(rows.length, shape.get(1));
+        MemoryLimit limit = MemoryLimit.of(owner);
+        double bytes = (double) size.size() * Float.BYTES;
+        if (limit.strict() && bytes > limit.bytes())
+            throw new IllegalArgumentException(String.format(
+                    Locale.ROOT,
+                    "an operation on the rows of %,d clients at once needs %s of memory, got %s; read single rows, as"
+                            + " get(client) and run.model(client) do",
+                    rows.length,
+                    MemoryLimit.text(bytes),
+                    limit));
+        NDArray some = owner.create(size, DataType.FLOAT32);
+        Matrix[] places = Matrix.rowsOf(some);
+        for (int r = 0; r < rows.length; r++) row(rows[r]).numbers.copyTo(places[r]);
+        return some;
+    }
+
+    /** Writes row r of {@code some} to its place among all, if that place is wanted. */
+    public void write(NDArray some, int[] places, IntPredicate wanted) {
+        Matrix[] rows = Matrix.rowsOf(some);
+        for (int r = 0; r < places.length; r++)
+            if (wanted.test(places[r]))
+                rows[r].copyTo(written.computeIfAbsent(
+                                places[r], first -> Row.taking(getManager().create(new Shape(1, shape.get(1)))))
+                        .numbers);
+    }
+
+    private Row row(int row) {
+        return written.getOrDefault(row, common);
+    }
+
+    @Override
+    public synchronized Optional<Matrix[]> rowMatrices() {
+        if (!sparse) return Optional.empty();
+        Matrix[] rows = new Matrix[(int) shape.get(0)];
+        Arrays.setAll(rows, i -> row(i).numbers);
+        return Optional.of(rows);
+    }
+
+    @Override
+    public synchronized NDArray get(NDManager owner, NDIndex index) {
+        if (!sparse || index.getRank() != 1 || index.getEllipsisIndex() >= 0) return super.get(owner, index);
+        NDIndexElement only = index.get(0);
+        int row = RowSource.rowOf(index, shape.get(0));
+        if (row >= 0) {
+            // Rows with one address are taken as a sign that all rows are equal.
+            NDArray one =
+                    written.isEmpty() || written.containsKey(row) ? row(row).view(owner) : read(new int[] {row}, owner);
+            if (!(only instanceof NDIndexFixed)) return one;
+            try (one) {
+                return one.reshape(-1);
+            }
+        }
+        if (only instanceof NDIndexAll) return select(everyRow(), owner);
+        if (only instanceof NDIndexSlice slice && slice.getStep() == null) {
+            long from = Objects.requireNonNullElse(slice.getMin(), 0L);
+            long to = Objects.requireNonNullElse(slice.getMax(), shape.get(0));
+            if (0 <= from && from < to && to <= shape.get(0))
+                return select(IntStream.range((int) from, (int) to).toArray(), owner);
+        }
+        return super.get(owner, index);
+    }
+
+    @Override
+    public NDArray duplicate() {
+        return sparse ? read(everyRow(), getManager()) : super.duplicate();
+    }
+
+    @Override
+    public NDArray zerosLike() {
+        return sparse ? getManager().zeros(shape, DataType.FLOAT32) : super.zerosLike();
+    }
+
+    @Override
+    public boolean contentEquals(NDArray other) {
+        return isOneRow(this) && isOneRow(other) && shape.equals(other.getShape())
+                ? sameRow(common.array, ((SparseRows) other).common.array)
+                : super.contentEquals(other);
+    }
+
+    private static boolean sameRow(NDArray one, NDArray other) {
+        return one.toByteBuffer(true).equals(other.toByteBuffer(true));
+    }
+
+    @Override
+    public SparseFormat getSparseFormat() {
+        return SparseFormat.DENSE;
+    }
+
+    @Override
+    final boolean deferred() {
+        return sparse;
+    }
+
+    @Override
+    final boolean tiedToStep() {
+        return false;
+    }
+
+    @Override
+    synchronized void materialize() {
+        if (!sparse) return;
+        takeHandle(read(everyRow(), getManager()));
+        release();
+    }
+
+    private void release() {
+        sparse = false;
+        written.values().forEach(row -> row.array.close());
+        written.clear();
+    }
+
+    @Override
+    public synchronized void close() {
+        release();
+        common.array.close();
+        super.close();
+    }
+}

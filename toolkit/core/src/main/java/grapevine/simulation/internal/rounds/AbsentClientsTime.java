@@ -1,0 +1,43 @@
+package grapevine.simulation.internal.rounds;
+
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Finds out whether a user's algorithm spends most of its time on absent clients, which {@code separable()} would spare. */
+public final class AbsentClientsTime {
+    private static final double LONG = 2e9; // nanoseconds; in shorter runs, Java is still compiling
+
+    private final RunPlan plan;
+    final boolean avoidable;
+    private double total, absent; // nanoseconds
+    private long own; // of this round, spent on the participants alone
+
+    AbsentClientsTime(RunPlan plan) {
+        this.plan = plan;
+        avoidable = !plan.shipped() && !plan.algorithm().separable() && Cohort.allowedIfSeparable(plan);
+    }
+
+    void countOwnWork(long nanoseconds) {
+        own += nanoseconds;
+    }
+
+    /** Counts a round in which these clients took part. All but the participants' own work is shared by all rows alike. */
+    void countRound(long nanoseconds, boolean[] taking) {
+
+        long missing = IntStream.range(0, taking.length).filter(i -> !taking[i]).count();
+        total += (double) nanoseconds;
+        absent += (double) (nanoseconds - own) * missing / taking.length;
+        own = 0;
+    }
+
+    /** What the user should know; empty as long as that is nothing. */
+    public Optional<String> note() {
+        if (total < LONG || 2 * absent <= total) return Optional.empty();
+        return Optional.of(plan.algorithm().getClass().getSimpleName()
+                + " spends most of its time on clients that do not take part. If a client's new state depends on the"
+                + " others only through messages"
+                + (plan.served() ? ", and each round leaves all clients with the server's model" : "")
+                + ", add public boolean separable() { return true; } to it.");
+    }
+}

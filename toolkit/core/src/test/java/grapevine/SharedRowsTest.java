@@ -1,0 +1,235 @@
+package grapevine;
+
+import static grapevine.fixtures.Refusals.refusal;
+import static grapevine.fixtures.StoredFiles.notes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.index.NDIndex;
+import grapevine.algorithms.DiLoCo;
+import grapevine.algorithms.FedAvg;
+import grapevine.algorithms.FedSpeed;
+import grapevine.algorithms.FineTunedFedAvg;
+import grapevine.algorithms.GossipSgd;
+import grapevine.algorithms.OuterSgd;
+import grapevine.algorithms.Scaffold;
+import grapevine.attacks.SignFlip;
+import grapevine.channel.TopK;
+import grapevine.consensus.CoordinateMedian;
+import grapevine.core.Algorithm;
+import grapevine.core.Round;
+import grapevine.data.Digits;
+import grapevine.training.Momentum;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** With a server, a run takes memory for the clients that have taken part, and computes what it would with all rows. */
+class SharedRowsTest {
+    private static final String LIMIT = "grapevine.memory";
+    private static final int WEIGHTS = 50_095, ROW = 4 * WEIGHTS; // of mlp(63), and their bytes
+
+    @TempDir
+    Path folder;
+
+    private static Experiment served(int clients, int participants) {
+        return Experiment.federated(clients, participants)
+                .data(new Digits(2 * clients, 10, 0))
+                .model("mlp(63)")
+                .batch(2)
+                .localSteps(2)
+                .engine("PyTorch");
+    }
+
+    @AfterEach
+    void forgetTheLimit() {
+        System.clearProperty(LIMIT);
+    }
+
+    /** The same algorithm, but it gets the rows of all clients. */
+    record AllRows<S extends Record & Algorithm.State>(Algorithm<S> inner) implements Algorithm<S> {
+        @Override
+        public S init(NDArray X0) {
+            return inner.init(X0);
+        }
+
+        @Override
+        public S step(S state, Round round) {
+            return inner.step(state, round);
+        }
+
+        @Override
+        public boolean stepsItself() {
+            return inner.stepsItself();
+        }
+    }
+
+    private static void assertNear(double[][] expected, double[][] found, String name) {
+        assertEquals(expected.length, found.length, name);
+        for (int i = 0; i < found.length; i++) assertArrayEquals(expected[i], found[i], 2e-5, name + " of client " + i);
+    }
+
+    static Stream<Algorithm<?>> algorithms() {
+        return Stream.of(
+                new GossipSgd(0.05),
+                new FedAvg(0.05).outer(new OuterSgd(1, 0.5)),
+                new Scaffold(0.05),
+                new FedSpeed(),
+                new FineTunedFedAvg(),
+                new DiLoCo());
+    }
+
+    /** In some of these rounds nobody is there, and in others all uploads are dropped. */
+    @ParameterizedTest
+    @MethodSource("algorithms")
+    void theStateIsThatOfARunWithAllRows(Algorithm<?> algorithm) {
+        Experiment flaky = served(7, 2).availability(a -> a.churn(0.4)).channel(c -> c.drop(0.3));
+        try (Run few = flaky.algorithm(algorithm).run(12);
+                Run all = flaky.algorithm(new AllRows<>(algorithm)).run(12)) {
+            assertEquals(all.history().last().bytes(), few.history().last().bytes());
+            assertEquals(all.history().last().time(), few.history().last().time());
+            for (String name : few.stateNames()) assertNear(all.state(name), few.state(name), name);
+        }
+    }
+
+    static Stream<UnaryOperator<Experiment>> options() {
+        return Stream.of(
+                e -> e.algorithm(new FedAvg(0.05)),
+                e -> e.algorithm(new Scaffold(0.05)).channel(c -> c.drop(0.7)),
+                e -> e.algorithm(new FedAvg(0.05)).trainWith(new Momentum(0.9)),
+                e -> e.algorithm(new FedAvg(0.05)).channel(c -> c.compress(new TopK(0.1))),
+                e -> e.algorithm(new FedSpeed()).attack(100, new SignFlip()).consensus(new CoordinateMedian()));
+    }
+
+    /** One array with all rows would take 120 MB. */
+    @ParameterizedTest
+    @MethodSource("options")
+    void aRunIsSavedResumedAndForkedInLessMemoryThanAllRowsTake(UnaryOperator<Experiment> option) throws IOException {
+        System.setProperty(LIMIT, "0.1");
+        Experiment experiment = option.apply(served(600, 3));
+        Path file = folder.resolve("few.run");
+        try (Run whole = experiment.run(4);
+                Run first = experiment.run(2).save(file);
+                Run resumed = Run.resume(file).run(2);
+                Run fork = first.fork(e -> e).run(2)) {
+            assertTrue(
+                    Files.size(file) < 10 * ROW,
+                    Files.size(file) + " bytes for three shared rows and six clients' own");
+            for (Run same : List.of(resumed, fork, first.run(2))) {
+                assertArrayEquals(
+                        whole.simulation().model(599), same.simulation().model(599));
+                assertEquals(whole.state().print(), same.state().print());
+            }
+        }
+    }
+
+    @Test
+    void aStateThatOutgrowsTheMemoryIsRefusedBeforeThatRound() {
+        System.setProperty(LIMIT, "0.02");
+        try (Run run = served(600, 10).algorithm(new Scaffold(0.05)).run(1)) {
+            String[] message = {""};
+            notes(() -> message[0] = refusal(() -> run.run(100)));
+            assertTrue(
+                    message[0].contains("choose fewer participants, an algorithm whose clients keep less"), message[0]);
+            assertTrue(run.rounds() > 1 && run.rounds() < 10, "rounds " + run.rounds());
+        }
+    }
+
+    @Test
+    void allModelsAtOnceAreRefusedWithTheCallForOne() {
+        try (Run run =
+                served(600, 2).model("mlp(600)").algorithm(new FedAvg(0.05)).run(1)) {
+            String message = refusal(run::models);
+            assertTrue(
+                    message.endsWith(
+                            "got 477,010 for each of 600 clients; model(client) gives one client's, and model() the mean"),
+                    message);
+            assertEquals(477_010, run.simulation().model(599).length);
+        }
+    }
+
+    @Test
+    void aRefusalNamesTheFlagThatWouldHelp() {
+        System.setProperty(LIMIT, "0.1");
+        String message = refusal(
+                () -> served(600, 3).algorithm(new AllRows<>(new FedAvg())).run(1));
+        assertTrue(message.endsWith(", or let the algorithm say that it is separable()"), message);
+    }
+
+    /** Its init writes in one of several ways, some of them through views. */
+    record Writing(int way, boolean separable) implements Algorithm<Writing.State> {
+        record State(NDArray models, NDArray marks) implements Algorithm.State {}
+
+        @Override
+        public State init(NDArray X0) {
+            NDArray marks = X0.zerosLike().add(1);
+            switch (way) {
+                case 0 -> marks.get(2).addi(5);
+                case 1 -> marks.get(":, 0:3").muli(2);
+                case 2 -> marks.set(new NDIndex("4"), 7);
+                default -> {
+                    NDArray row = marks.get("0:1");
+                    marks.muli(3);
+                    marks = marks.add(row);
+                }
+            }
+            return new State(X0, marks);
+        }
+
+        @Override
+        public State step(State state, Round round) {
+            return new State(round.mix(state.models()), state.marks().add(1));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void anInitThatWritesToItsArraysGetsWhatItWrote(int way) {
+        try (Run few = served(6, 2).algorithm(new Writing(way, true)).run(2);
+                Run all = served(6, 2).algorithm(new Writing(way, false)).run(2)) {
+            assertArrayEquals(all.state("marks"), few.state("marks"));
+        }
+    }
+
+    /** Takes its time for each row that it gets. */
+    record Slow(boolean separable) implements Algorithm<GossipSgd.State> {
+        @Override
+        public GossipSgd.State init(NDArray X0) {
+            return new GossipSgd.State(X0);
+        }
+
+        @Override
+        public GossipSgd.State step(GossipSgd.State state, Round round) {
+            long end = System.nanoTime() + 50_000_000 * state.models().size(0);
+            while (System.nanoTime() < end) LockSupport.parkNanos(1_000_000);
+            return new GossipSgd.State(round.mix(state.models()));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunSaysOnceThatAbsentClientsTakeItsTime() {
+        String hint = "Slow spends most of its time on clients that do not take part.";
+        Experiment experiment = served(10, 2).localSteps(1);
+        String printed =
+                notes(() -> experiment.algorithm(new Slow(false)).run(5).run(1).close());
+        assertEquals(1, printed.lines().filter(line -> line.startsWith(hint)).count(), printed);
+        assertTrue(printed.contains("add public boolean separable() { return true; } to it."), printed);
+        assertFalse(notes(() -> experiment.algorithm(new Slow(true)).run(25).close())
+                .contains(hint));
+    }
+}
