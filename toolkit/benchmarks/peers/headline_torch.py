@@ -1,4 +1,4 @@
-"""The rows of ./lab bench Headline, Options and Networks in PyTorch alone; headline.py explains the arguments."""
+"""The rows of ./lab bench Headline, Field, Options and Networks in PyTorch alone; headline.py explains the arguments."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections.abc import Iterator
 import plain_pytorch  # noqa: F401  # chooses OpenBLAS's kernels, before torch loads it
 import torch
 import torch_federated
+import torch_field
 import torch_networks
 import torch_options
 import torch_patches
@@ -15,6 +16,8 @@ from headline import CORES, Form, main
 
 
 def forms(row: str) -> Iterator[Form]:
+    if row in torch_field.ROWS:
+        return torch_field.forms(row)
     if row in torch_networks.NETWORKS:
         return torch_networks.forms(row)
     if row in torch_options.ROWS:

@@ -9,18 +9,13 @@ import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.core.Linear;
 import ai.djl.nn.pooling.Pool;
 import grapevine.Experiment;
-import grapevine.pretrained.Exported;
 import grapevine.privacy.DpSgd;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import org.openjdk.jmh.runner.options.Options;
 
@@ -66,7 +61,7 @@ final class NetworksReport extends Report {
                 .data(Workload.noise(network, 4096, 16))
                 .batch(Workload.BATCH)
                 .gossipSgd(0.001);
-        if (row.endsWith(EXPORTED)) return ring.model(exported(network));
+        if (row.endsWith(EXPORTED)) return ring.model(Peer.exported("torch_networks.py", network));
         if (!ACTIVATIONS.containsKey(network)) return ring.model(network);
         Experiment small = ring.model(() -> small(ACTIVATIONS.get(network)));
         return row.endsWith(PRIVATE) ? small.trainWith(new DpSgd(1, 1)) : small;
@@ -85,23 +80,6 @@ final class NetworksReport extends Report {
                 .add(Linear.builder().setUnits(120).build())
                 .add(activation.get())
                 .add(Linear.builder().setUnits(10).build());
-    }
-
-    private static Exported exported(String network) {
-        try {
-            Path file = Files.createTempFile(network, ".pt2");
-            file.toFile().deleteOnExit();
-            Peer torch = Peer.find("PyTorch", "torch").stream()
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("only PyTorch can export the network"));
-            torch.run("torch_networks.py", network, file.toString());
-            return new Exported(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException();
-        }
     }
 
     @Override

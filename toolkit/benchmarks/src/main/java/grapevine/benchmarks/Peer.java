@@ -1,12 +1,16 @@
 package grapevine.benchmarks;
 
+import grapevine.pretrained.Exported;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 
 /**
@@ -23,10 +27,15 @@ record Peer(String name, String python, Path script) {
 
         /** Reads a line of the script. */
         static Form parse(String line) {
+            return parse(line, Double.NaN);
+        }
+
+        /** The same for a form whose peak memory is known. */
+        static Form parse(String line, double mebibytes) {
             String[] fields = line.split("\t", -1);
             List<Double> blocks =
                     Arrays.stream(fields, 1, fields.length).map(Double::valueOf).toList();
-            return new Form(fields[0], TrialResult.of(blocks, List.of(), Double.NaN));
+            return new Form(fields[0], TrialResult.of(blocks, List.of(), mebibytes));
         }
     }
 
@@ -60,6 +69,15 @@ record Peer(String name, String python, Path script) {
 
     /** Times all forms of a row. If the script fails, a last form says so. */
     List<Form> measure(String row, Budget budget) throws IOException, InterruptedException {
+        return measure(row, budget, false);
+    }
+
+    /** The same with the peak memory of each form, for rounds that take seconds. */
+    List<Form> measureWithMemory(String row, Budget budget) throws IOException, InterruptedException {
+        return measure(row, budget, true);
+    }
+
+    private List<Form> measure(String row, Budget budget, boolean withMemory) throws IOException, InterruptedException {
         System.out.println("    the same in " + name);
         Process process = start(
                 python,
@@ -70,9 +88,11 @@ record Peer(String name, String python, Path script) {
                 String.valueOf(budget.blocks()),
                 String.valueOf(budget.block()));
         List<Form> forms = new ArrayList<>();
-        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
+                ProcessTreeMemory memory = withMemory ? new ProcessTreeMemory(process.toHandle()) : null) {
             for (String line = out.readLine(); line != null; line = out.readLine()) {
-                if (line.startsWith(name) && line.contains("\t")) forms.add(Form.parse(line));
+                if (line.startsWith(name) && line.contains("\t"))
+                    forms.add(Form.parse(line, withMemory ? memory.takePeak() : Double.NaN));
                 else System.out.println(line);
             }
             if (process.waitFor() != 0)
@@ -83,8 +103,26 @@ record Peer(String name, String python, Path script) {
         return forms;
     }
 
+    /** The network of this name, as a script of the peers' folder exports it. */
+    static Exported exported(String script, String network) {
+        try {
+            Path file = Files.createTempFile(network, ".pt2");
+            file.toFile().deleteOnExit();
+            Peer torch = find("PyTorch", "torch").stream()
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException("only PyTorch can export the network"));
+            torch.run(script, network, file.toString());
+            return new Exported(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException();
+        }
+    }
+
     /** Runs another script of its folder. */
-    void run(String other, String... arguments) throws IOException, InterruptedException {
+    private void run(String other, String... arguments) throws IOException, InterruptedException {
         Stream<String> program =
                 Stream.of(python, "-B", script.resolveSibling(other).toString());
         if (start(Stream.concat(program, Stream.of(arguments)).toArray(String[]::new))

@@ -15,6 +15,7 @@ final class Reports {
 
             Reports, chosen by their exact names. Without any name, Headline and Algorithms follow the benchmarks.
               Headline        -p row=klAdam,gossipSgd,federated,readme,patchSgd,patchKlAdam,dpMlp,dpLeNet
+              Field           -p row=cifar,cifarExported,mnist,mnistExported,lstm,lstmExported
               Options         -p row=plain,momentum,quantized,choco,attack,received,relay,send
               Networks        -p row=relu,tanh,gelu,reluExported,reluPrivate,tanhPrivate,resNet8,resNet20,
                                      resNet20BatchNorm,resNet20BatchNormExported,resNet18
@@ -28,6 +29,7 @@ final class Reports {
     private static final List<String> BY_DEFAULT = List.of(HeadlineReport.NAME, AlgorithmsReport.NAME);
     private static final List<String> ALL = List.of(
             HeadlineReport.NAME,
+            FieldReport.NAME,
             OptionsReport.NAME,
             NetworksReport.NAME,
             ParticipationReport.NAME,
@@ -57,6 +59,7 @@ final class Reports {
     static Report named(String name, Options line) {
         return switch (name) {
             case HeadlineReport.NAME -> new HeadlineReport(line);
+            case FieldReport.NAME -> new FieldReport(line);
             case OptionsReport.NAME -> new OptionsReport(line);
             case NetworksReport.NAME -> new NetworksReport(line);
             case ParticipationReport.NAME -> new ParticipationReport(line);

@@ -27,6 +27,7 @@ final class RoundTimer implements AutoCloseable {
     private String note = "";
     private int rounds; // of the last block
     private double secondsPerRound;
+    private double first = Double.NaN; // milliseconds
 
     /** Creates the run before its first round. */
     RoundTimer(Experiment experiment, boolean measures, Watchdog watchdog) {
@@ -39,7 +40,7 @@ final class RoundTimer implements AutoCloseable {
     /** Runs for about this many seconds, and at least one round. */
     void warmUp(double seconds) {
         long start = System.nanoTime();
-        block(0);
+        first = block(0);
         for (double left = seconds - since(start); left > secondsPerRound; left = seconds - since(start))
             block(Math.min(left, WARMUP_BLOCK));
     }
@@ -54,6 +55,11 @@ final class RoundTimer implements AutoCloseable {
             mostRounds = run.rounds() / 2;
             return timed(seconds);
         }
+    }
+
+    /** The milliseconds of the first round, without the set-up of the run. */
+    double first() {
+        return first;
     }
 
     /** Says if the run diverged; otherwise empty. */

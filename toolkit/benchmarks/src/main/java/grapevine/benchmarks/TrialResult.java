@@ -9,9 +9,10 @@ import java.util.List;
  * @param spread half the range of the blocks, in percent of their median
  * @param baseline milliseconds per round of the baseline, the median of its blocks
  * @param mebibytes the peak memory of the process so far
+ * @param first the milliseconds of the first round in its process
  * @param note one line, such as why there are no numbers; may be empty
  */
-record TrialResult(double milliseconds, double spread, double baseline, double mebibytes, String note) {
+record TrialResult(double milliseconds, double spread, double baseline, double mebibytes, double first, String note) {
     private static final double NONE = Double.NaN;
     private static final String PREFIX = "trial result\t";
 
@@ -20,16 +21,26 @@ record TrialResult(double milliseconds, double spread, double baseline, double m
         double[] times = sorted(blocks);
         double median = median(times), range = times[times.length - 1] - times[0];
         return new TrialResult(
-                median, times.length == 1 ? NONE : 50 * range / median, median(sorted(baselineBlocks)), mebibytes, "");
+                median,
+                times.length == 1 ? NONE : 50 * range / median,
+                median(sorted(baselineBlocks)),
+                mebibytes,
+                NONE,
+                "");
     }
 
     static TrialResult failed(String reason) {
-        return new TrialResult(NONE, NONE, NONE, NONE, reason.strip().replaceAll("\\s+", " "));
+        return new TrialResult(NONE, NONE, NONE, NONE, NONE, reason.strip().replaceAll("\\s+", " "));
     }
 
     /** A copy with this note. */
     TrialResult noting(String other) {
-        return new TrialResult(milliseconds, spread, baseline, mebibytes, other);
+        return new TrialResult(milliseconds, spread, baseline, mebibytes, first, other);
+    }
+
+    /** A copy with these milliseconds for the first round. */
+    TrialResult withFirst(double round) {
+        return new TrialResult(milliseconds, spread, baseline, mebibytes, round, note);
     }
 
     boolean measured() {
@@ -43,7 +54,7 @@ record TrialResult(double milliseconds, double spread, double baseline, double m
 
     /** The line by which one process reports to another. */
     String line() {
-        return PREFIX + milliseconds + "\t" + spread + "\t" + baseline + "\t" + mebibytes + "\t" + note;
+        return PREFIX + milliseconds + "\t" + spread + "\t" + baseline + "\t" + mebibytes + "\t" + first + "\t" + note;
     }
 
     static boolean isLine(String line) {
@@ -58,7 +69,8 @@ record TrialResult(double milliseconds, double spread, double baseline, double m
                 Double.parseDouble(fields[1]),
                 Double.parseDouble(fields[2]),
                 Double.parseDouble(fields[3]),
-                fields[4]);
+                Double.parseDouble(fields[4]),
+                fields[5]);
     }
 
     private static double[] sorted(List<Double> numbers) {

@@ -71,6 +71,7 @@ public final class TrialWorker {
                 && times.stream().mapToDouble(Double::doubleValue).sum() < allowed);
         return TrialResult.of(
                         times, baselineTimes, ProcessStatus.PEAK.mebibytes().orElse(Double.NaN))
+                .withFirst(timer.first())
                 .noting(timer.note());
     }
 }

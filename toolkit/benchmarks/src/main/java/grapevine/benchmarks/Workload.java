@@ -92,13 +92,18 @@ record Workload(Algorithm<?> algorithm, Task task, Timing timing) {
     /** The same with this many classes. */
     static Dataset noise(String model, int labels, int training, int test) {
         boolean flat = model.startsWith("softmax") || model.startsWith("mlp");
-        List<Integer> shape = flat ? List.of(1, 28, 28) : List.of(3, 32, 32);
-        List<String> classes =
-                IntStream.range(0, labels).mapToObj(String::valueOf).toList();
-        return new Dataset("noise", shape, classes, noise(shape, labels, training, 1), noise(shape, labels, test, 2));
+        return noise(flat ? List.of(1, 28, 28) : List.of(3, 32, 32), labels, training, test);
     }
 
-    private static Samples noise(List<Integer> shape, int labels, int size, long seed) {
+    /** Makes noise in [0, 1] of any shape. */
+    static Dataset noise(List<Integer> shape, int labels, int training, int test) {
+        List<String> classes =
+                IntStream.range(0, labels).mapToObj(String::valueOf).toList();
+        return new Dataset(
+                "noise", shape, classes, samples(shape, labels, training, 1), samples(shape, labels, test, 2));
+    }
+
+    private static Samples samples(List<Integer> shape, int labels, int size, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         float[] features = new float[size * shape.stream().reduce(1, (a, b) -> a * b)];
         for (int k = 0; k < features.length; k++) features[k] = (float) random.nextDouble();
