@@ -20,6 +20,7 @@ import grapevine.attacks.SignFlip;
 import grapevine.channel.TopK;
 import grapevine.consensus.CoordinateMedian;
 import grapevine.core.Algorithm;
+import grapevine.core.Messages;
 import grapevine.core.Round;
 import grapevine.data.Digits;
 import grapevine.training.Momentum;
@@ -202,6 +203,48 @@ class SharedRowsTest {
         try (Run few = served(6, 2).algorithm(new Writing(way, true)).run(2);
                 Run all = served(6, 2).algorithm(new Writing(way, false)).run(2)) {
             assertArrayEquals(all.state("marks"), few.state("marks"));
+        }
+    }
+
+    /** Mixes first if {@code late} is set, so that each participant ends with a model of its own. */
+    record Stepping(boolean late) implements Algorithm<GossipSgd.State> {
+        @Override
+        public GossipSgd.State init(NDArray X0) {
+            return new GossipSgd.State(X0);
+        }
+
+        @Override
+        public boolean separable() {
+            return true;
+        }
+
+        @Override
+        public GossipSgd.State step(GossipSgd.State state, Round round) {
+            Messages messages = round.messages().relativeTo(state.models());
+            NDArray X = late ? messages.mix(state.models()) : state.models(),
+                    Y = round.local().descend(X, 0.1);
+            return new GossipSgd.State(late ? Y : messages.mix(Y));
+        }
+    }
+
+    @Test
+    void aSeparableAlgorithmThatLeavesDifferentModelsIsRefused() {
+        assertEquals(
+                "Stepping.step needs to leave all clients with the server's model if it is separable(), got different"
+                        + " models; leave out separable(), or end each round with the mix",
+                refusal(() -> served(6, 2).algorithm(new Stepping(true)).run(1)));
+    }
+
+    @Test
+    void aForkSaysIfItLosesTheErrorsOfCompression() {
+        try (Run run = served(6, 2)
+                .channel(c -> c.compress(new TopK(0.1)))
+                .algorithm(new Stepping(false))
+                .run(1)) {
+            assertTrue(
+                    notes(() -> run.fork(e -> e.algorithm(new Stepping(true))).close())
+                            .contains("Compression forgets its earlier errors"));
+            assertFalse(notes(() -> run.fork(e -> e.batch(1)).close()).contains("Compression"));
         }
     }
 

@@ -47,7 +47,7 @@ class ReportsTest {
     }
 
     private static TrialResult result(double milliseconds, double baseline) {
-        return new TrialResult(milliseconds, 0, baseline, NONE, "");
+        return new TrialResult(milliseconds, 0, baseline, NONE, Double.NaN, "");
     }
 
     private static List<Object> column(TextTable table, String name) {
@@ -144,7 +144,7 @@ class ReportsTest {
     void aResultHasTheMediansOfItsBlocks() {
         // median 10, range 8 to 18: +- 5, which is 50 %; the baseline's median is (3 + 5) / 2
         TrialResult result = TrialResult.of(List.of(18.0, 8.0, 10.0), List.of(5.0, 3.0), 300);
-        assertEquals(new TrialResult(10, 50, 4, 300, ""), result);
+        assertEquals(new TrialResult(10, 50, 4, 300, Double.NaN, ""), result);
         assertEquals(2.5, result.ratio());
     }
 
@@ -221,5 +221,16 @@ class ReportsTest {
             watchdog.limit(0, () -> assertDoesNotThrow(() -> reason.get()));
         }
         assertTrue(reason.join().startsWith("stopped: no result"), reason.join());
+    }
+
+    @Test
+    void theFieldsRowsComeAsBlocksAndExportedAndTheLstmHasLeafsSize() throws CommandLineOptionException {
+        List<Trial> all = trials("Field");
+        assertEquals(
+                List.of("cifar", "cifarExported", "mnist", "mnistExported", "lstm", "lstmExported"),
+                all.stream().map(Trial::name).toList());
+        try (Run run = all.get(4).experiment().get().run(0)) {
+            assertEquals(819_920, run.state("memory")[0].length);
+        }
     }
 }

@@ -31,6 +31,7 @@ import grapevine.data.Samples;
 import grapevine.data.Sine;
 import grapevine.machine.RawMemory;
 import grapevine.machine.internal.vector.Products;
+import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -254,8 +255,13 @@ class DirectNetworkTest {
     }
 
     /** Its windows have 33 * 25 * 14 * 17 = 196,350 numbers, and the batch of 20 takes two passes. */
-    @Test
-    void aLargeNetworkWithDropoutHasTheMasksOfTheEngine() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLargeNetworkWithDropoutHasTheMasksOfTheEngine(boolean anotherGenerator) throws ReflectiveOperationException {
+        Field imitated =
+                Class.forName("grapevine.tasks.internal.layers.EngineMasks").getDeclaredField("imitated");
+        imitated.setAccessible(true);
+        imitated.set(null, anotherGenerator ? false : null); // as with Intel's MKL, or found by a trial
         Supplier<Block> block = () -> classifier(
                 Models.conv(33, 1, 1, 0, true),
                 new ChannelDropout(0.3f),
@@ -266,6 +272,8 @@ class DirectNetworkTest {
         try (Task task = task(block.get());
                 Task reference = task(new Hidden().add(block.get()))) {
             assertLikeTheEngine(task, reference, 3, 20);
+        } finally {
+            imitated.set(null, null);
         }
     }
 

@@ -139,9 +139,19 @@ class LocalLayersTest {
         });
         bowls(Experiment.complete(2)).algorithm(descendingAfterMixing).run(3).close();
         assertEquals(3, steps[0]);
+        StepAlgorithm rareUpdates = new StepAlgorithm((X, round) -> {
+            steps[0]++;
+            NDArray U = round.gradients(X).mul(-0.5);
+            return X.add(
+                    round.local().t() < 2
+                            ? U
+                            : round.messages().relativeTo(MessageReference.ZERO).mix(U));
+        });
+        bowls(Experiment.complete(2)).algorithm(rareUpdates).run(4).close();
+        assertEquals(3 + 4, steps[0]);
         refused(
-                "LocalLayers needs an algorithm that says where they are kept, got StepAlgorithm, which builds its models"
-                        + " itself; leave out one of the two, or let step put the local layers back with"
+                "LocalLayers needs an algorithm that calls keepLocalLayers if its models are not the result of a mix, got"
+                        + " StepAlgorithm, which does not; leave out one of the two, or let step put the local layers back with"
                         + " round.messages().keepLocalLayers(merged, own)",
                 () -> bowls(Experiment.federated(2, 2))
                         .algorithm(descendingAfterMixing)

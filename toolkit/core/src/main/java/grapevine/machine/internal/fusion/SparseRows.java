@@ -220,9 +220,8 @@ public class SparseRows extends DeferredArray implements RowMatrices {
 
     @Override
     public boolean contentEquals(NDArray other) {
-        return isOneRow(this) && isOneRow(other) && shape.equals(other.getShape())
-                ? sameRow(common.array, ((SparseRows) other).common.array)
-                : super.contentEquals(other);
+        boolean oneRowEach = isOneRow(this) && isOneRow(other) && shape.equals(other.getShape());
+        return oneRowEach ? sameRow(common.array, ((SparseRows) other).common.array) : super.contentEquals(other);
     }
 
     private static boolean sameRow(NDArray one, NDArray other) {

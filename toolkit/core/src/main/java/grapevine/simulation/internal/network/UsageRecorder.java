@@ -179,8 +179,17 @@ public final class UsageRecorder {
         return changes;
     }
 
+    public boolean hasSent() {
+        return !messages.isEmpty();
+    }
+
+    /** Whether it has sent an array without saying what that is relative to. */
+    public boolean hasUndeclared() {
+        return undeclared;
+    }
+
     /** False once the algorithm has shown that it declares its messages. */
-    public boolean mayGuess() {
+    boolean mayGuess() {
         return !shipped && (undeclared || !declaredModels);
     }
 

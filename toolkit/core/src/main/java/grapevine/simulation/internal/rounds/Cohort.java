@@ -8,11 +8,13 @@ import grapevine.core.Promise;
 import grapevine.core.Records;
 import grapevine.core.internal.CommonStart;
 import grapevine.graph.MixingMatrix;
+import grapevine.machine.Windows;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
+import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Arrays;
@@ -41,6 +43,7 @@ import java.util.stream.IntStream;
 record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean served) {
     private static final int MANY = 50; // clients; with a server and so many, W is dense and a cohort always pays
     private static final int MOST = 10_000; // rows of a round with a server
+    private static final double ROUNDING = 1e-5; // of a model's largest weight
 
     /**
      * The cohort of a round; empty if the round needs the rows of all clients.
@@ -162,6 +165,20 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
         });
     }
 
+    /** Rejects models of which the first cannot stand for all, although the server has answered. */
+    void requireOneModel(NDArray models, String algorithm) {
+        if (!answered() || SparseRows.isOneRow(models) || Windows.equalRows(models)) return;
+        NDArray first = models.get(Rows.at(0));
+        if (DivergenceSearch.largest(models.sub(first).abs().max()) > ROUNDING * DivergenceSearch.largest(first))
+            throw new IllegalArgumentException(
+                    algorithm + ".step needs to leave all clients with the server's model if it is"
+                            + " separable(), got different models; leave out separable(), or end each round with the mix");
+    }
+
+    private boolean answered() {
+        return served && Arrays.stream(clients).anyMatch(i -> taking[i]);
+    }
+
     /**
      * The state of all clients after the round.
      *
@@ -174,8 +191,7 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
         Set<NDArray> written = Collections.newSetFromMap(new IdentityHashMap<>());
         S merged = States.changed(after, (name, value) -> {
             if (!(before.get(name) instanceof NDArray was) || !perClient(was)) return value;
-            if (fromServer(name))
-                return Arrays.stream(clients).anyMatch(i -> taking[i]) ? forAll((NDArray) value) : was;
+            if (fromServer(name)) return answered() ? forAll((NDArray) value) : was;
             boolean alone = writable.contains(was)
                     || (SparseRows.of(was).isPresent()
                             && before.values().stream().filter(A -> A == was).count() == 1);

@@ -330,20 +330,24 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         local.requests().requireGradients();
         local.requests().requireCountedSteps();
         if (localColumns.any() && plan.clients() > 1) {
-            boolean serverMemory = Records.components(state).values().stream()
-                    .anyMatch(value -> value instanceof NDArray A && !A.isScalar() && A.size(0) != plan.clients());
-            if (!lastStep.messages().keepsLocalLayers(serverMemory) && !plan.shipped()) {
-                if (usage.mayGuess()) localLayersTrial.run();
-                else if (plan.served()) // its one row would be some client's
-                throw plan.localLayersRefusal(
-                            "says where they are kept",
-                            serverMemory
-                                    ? "does not clear them with zeroLocalLayers(A) in what its server keeps, or builds its models itself"
-                                    : "builds its models itself",
-                            true);
-            }
+            if (!plan.shipped() && !usage.hasSent()) return; // what it does with messages is not known yet
+            requireLocalLayersApart();
         }
         optionsChecked = true;
+    }
+
+    /** A row that a server keeps, or gives to all, holds some client's local layers unless the step says otherwise. */
+    private void requireLocalLayersApart() {
+        boolean serverMemory = Records.components(state).values().stream()
+                .anyMatch(value -> value instanceof NDArray A && !A.isScalar() && A.size(0) != plan.clients());
+        if (lastStep.messages().keepsLocalLayers(serverMemory) || plan.shipped()) return;
+        if (usage.hasUndeclared()) localLayersTrial.run();
+        else if (plan.served())
+            throw plan.localLayersRefusal(
+                    "calls keepLocalLayers if its models are not the result of a mix"
+                            + (serverMemory ? ", and zeroLocalLayers for what its server keeps" : ""),
+                    "does not",
+                    true);
     }
 
     @Override

@@ -54,6 +54,12 @@ public final class Handover<S extends Record & Algorithm.State> {
                 && to.plan.measuresUpdates()
                 && !from.history().keepsReferences()
                 && from.usage().mayNeedEarlierMessages();
+        if (kept
+                && !messages
+                && from.plan.channel().remembers()
+                && to.plan.channel().remembers())
+            notes.add(
+                    "Compression forgets its earlier errors and copies, since an option has changed that may decide what is sent.");
         if (messages && changesAttackInTransit())
             notes.add("The earlier attack no longer applies to the messages in transit.");
     }

@@ -151,8 +151,12 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     }
 
     private S merged(Cohort cohort, S after) {
-        cohort.requireRows(state, after, plan.algorithm().getClass().getSimpleName());
-        S merged = cohort.keeping(counted()).merged(state, after, writable);
+        String name = plan.algorithm().getClass().getSimpleName();
+        Cohort kept = cohort.keeping(counted());
+        kept.requireRows(state, after, name);
+        // Some defences give each client a result of its own, of which the server takes the first.
+        if (!plan.shipped() && !earlierRelease && plan.consensus() == null) kept.requireOneModel(after.models(), name);
+        S merged = kept.merged(state, after, writable);
         if (plan.served()) fromServer = Optional.of(merged.models());
         return merged;
     }
