@@ -76,6 +76,7 @@ class Federation:
 
 
 def serve(federation: Federation, compiled: bool, worker: int, pipe: Any) -> None:
+    torch.set_num_threads(1)  # after a fork, this makes a new pool
     keep_freed_memory()
     net = tuned(federation.row.network(), compiled)
     while (clients := pipe.recv()) is not None:

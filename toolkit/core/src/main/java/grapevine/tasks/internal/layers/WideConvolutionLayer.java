@@ -8,18 +8,19 @@ import grapevine.machine.internal.vector.Loop;
 import grapevine.machine.internal.vector.Matrix;
 import grapevine.machine.internal.vector.Operation;
 import grapevine.machine.internal.vector.Scalar;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 
 /**
- * A convolution of many channels, whose windows are not unfolded. The images are stored line by line, with the channels of
- * a line below each other. One column j of all windows of an output line is then a block X_j of that matrix. With the
- * weights W_j of this column and the derivatives D at the line's output Y,
+ * A convolution of many channels, whose windows are unfolded only along a line. For a line of the images, U has a row for
+ * each column of the window and each channel. It is made once, and stays in the cache for all lines of the output that see
+ * it. With the weights W_i in line i of the window, the U_i under it, and the derivatives D at a line Y of the output,
  *
  * <pre>
- *   Y = sum_j W_j X_j + c 1'                                   (1)
- *   dF/dX_j = W_j' D,   (dF/dW_j)' = X_j D',   dF/dc = D 1     (2)
+ *   Y = sum_i W_i U_i + c 1'                                            (1)
+ *   (dF/dW_ij)' = X_ij D',     dF/dX_ij = W_ij' D,     dF/dc = D 1      (2)
  * </pre>
+ *
+ * <p>The backward pass unfolds nothing: X_ij is the stretch of the images under place (i, j) of the windows.
  *
  * @param unfolded the same layer, which also finds the norms of the examples' gradients
  */
@@ -47,55 +48,29 @@ record WideConvolutionLayer(ConvolutionLayer unfolded) implements Layer {
         return new Output(lines.output(), lines::backward);
     }
 
-    /**
-     * The part of one column of the windows that lies inside the images, for one output line.
-     *
-     * @param weights the first of its weights in a filter, which are ordered by column, line and channel
-     * @param size the number of these weights
-     * @param row where X_j begins among the lines of the images, and likewise {@code pixel}
-     * @param output where its pixels begin in the output line
-     * @param count the number of these pixels, times the examples
-     */
-    private record Block(int weights, int size, int row, int pixel, int output, int count) {
-        Matrix of(Matrix images) {
-            return images.rowRange(row, size).columnRange(pixel, count);
-        }
-    }
-
     /** One pass. */
     private final class Lines {
         private final Patches patches = unfolded.patches();
         private final Patches.Axis down = patches.vertical(), across = patches.horizontal();
         private final int channels = patches.channels(), filters = unfolded.filters();
-        private final int tall = down.kernel() * channels; // the weights of a filter in one column
-        private final int examples, width; // the latter of an output line, times the examples
+        private final int height = across.kernel() * channels; // of U
+        private final int examples, width; // the latter of a line of the output, times the examples
         private final Pass pass;
         private final Arena arena;
-        private final Matrix images, weights; // the latter has all W_j side by side
+        private final Matrix input, weights; // the latter has all W_i side by side
 
         Lines(Matrix input, Pass pass) {
+            this.input = input;
             this.pass = pass;
             arena = pass.arena();
             examples = input.columns();
             width = across.outputs() * examples;
-            images = roomForLines();
-            for (int y = 0; y < down.size(); y++) line(input, y).copyTo(images.rowRange(y * channels, channels));
             weights = arena.padded(filters, patches.size());
             int mark = arena.mark();
             Matrix places = transpose(byWindow(pass.parameters()), arena);
             for (int k = 0; k < patches.places(); k++)
-                places.rowRange(k, 1).reshape(filters).copyTo(weights.columnRange(start(k), channels));
+                places.rowRange(k, 1).reshape(filters).copyTo(weights.columnRange(k * channels, channels));
             arena.release(mark);
-        }
-
-        private Matrix roomForLines() {
-            return arena.padded(down.size() * channels, across.size() * examples);
-        }
-
-        /** A line of the input, or of its derivatives, with a row for each channel. */
-        private Matrix line(Matrix input, int y) {
-            int size = across.size() * examples;
-            return input.reshape(channels).columnRange(y * size, size);
         }
 
         /** The weights in a model, with a row for each filter and channel. */
@@ -103,87 +78,97 @@ record WideConvolutionLayer(ConvolutionLayer unfolded) implements Layer {
             return model.view(unfolded.weights(), filters * channels, patches.places());
         }
 
-        /** Where the channels of the k-th place in a window begin among the reordered weights of a filter. */
-        private int start(int k) {
-            return k % across.kernel() * tall + k / across.kernel() * channels;
+        private Matrix biases(Matrix model) {
+            return model.view(unfolded.biases(), 1, filters);
         }
 
-        private List<Block> blocks(int y) {
-            int top = down.pixel(y, 0), first = Math.max(0, -top), end = Math.min(down.kernel(), down.size() - top);
-            List<Block> blocks = new ArrayList<>();
-            for (int j = 0; j < across.kernel(); j++) {
-                int left = Math.max(0, across.firstFrom(0, j));
-                int right = Math.min(across.outputs(), across.firstFrom(across.size(), j));
-                if (first < end && left < right)
-                    blocks.add(new Block(
-                            j * tall + first * channels,
-                            (end - first) * channels,
-                            (top + first) * channels,
-                            across.pixel(left, j) * examples,
-                            left * examples,
-                            (right - left) * examples));
-            }
-            return blocks;
+        private Matrix outputLine(Matrix output, int y) {
+            return output.reshape(filters).columnRange(y * width, width);
+        }
+
+        /** The first output pixel for which column j of the window lies inside the images. */
+        private int left(int j) {
+            return Math.max(0, across.firstFrom(0, j));
+        }
+
+        /** The numbers of a channel from that pixel on, as long as it does; there may be none. */
+        private int count(int j) {
+            return (Math.min(across.outputs(), across.firstFrom(across.size(), j)) - left(j)) * examples;
+        }
+
+        /** X_ij, for a line of the images or of their derivatives. */
+        private Matrix under(Matrix images, int line, int j) {
+            return images.reshape(channels)
+                    .columnRange((line * across.size() + across.pixel(left(j), j)) * examples, count(j));
+        }
+
+        private boolean inside(int line) {
+            return line >= 0 && line < down.size();
         }
 
         /** (1). */
         Matrix output() {
-            Matrix Y = arena.matrix(filters, down.outputs() * width);
+            Matrix Y = arena.matrix(filters * patches.pixels(), examples);
             int mark = arena.mark();
-            Matrix sums = arena.padded(filters, width), whole = sums.view(0, filters, sums.start(1));
+            Matrix sums = arena.padded(filters, width), withGaps = sums.view(0, filters, sums.start(1));
             float[][] biases = {
                 unfolded.biases() < 0
                         ? new float[filters]
                         : biases(pass.parameters()).toArray()
             };
-            for (int y = 0; y < down.outputs(); y++) {
-                FILL.run(biases, 0, whole);
-                for (Block block : blocks(y))
-                    multiplyAdd(
-                            weights.columnRange(block.weights, block.size),
-                            block.of(images),
-                            sums.columnRange(block.output, block.count));
-                sums.copyTo(Y.columnRange(y * width, width));
+            Matrix[] recent = new Matrix[down.kernel()]; // the U of each line under the window
+            Arrays.setAll(recent, k -> arena.padded(height, width).clear());
+            for (int y = 0, last = -1; y < down.outputs(); y++) {
+                FILL.run(biases, 0, withGaps);
+                for (int i = 0; i < down.kernel(); i++) {
+                    int line = down.pixel(y, i);
+                    if (!inside(line)) continue;
+                    Matrix U = recent[line % recent.length];
+                    if (line > last) unfold(line, U);
+                    last = Math.max(last, line);
+                    multiplyAdd(weights.columnRange(i * height, height), U, sums);
+                }
+                sums.copyTo(outputLine(Y, y));
             }
             arena.release(mark);
-            return Y.reshape(filters * patches.pixels());
+            return Y;
         }
 
-        private Matrix biases(Matrix model) {
-            return model.view(unfolded.biases(), 1, filters);
+        /** Leaves the zeros of the padding as they are. */
+        private void unfold(int line, Matrix U) {
+            for (int j = 0; j < across.kernel(); j++)
+                if (count(j) > 0)
+                    under(input, line, j)
+                            .copyTo(U.rowRange(j * channels, channels).columnRange(left(j) * examples, count(j)));
         }
 
         /** (2). */
         Matrix backward(Matrix derivatives) {
-            Matrix back = unfolded.first() ? null : arena.matrix(channels * down.size() * across.size(), examples);
+            Matrix back = unfolded.first()
+                    ? null
+                    : arena.matrix(input.rows(), examples).clear();
             int mark = arena.mark();
-            Matrix atImages = roomForLines().clear(),
-                    gradient = arena.padded(patches.size(), filters).clear();
+            Matrix gradient = arena.padded(patches.size(), filters).clear();
             Matrix transposed = transpose(weights, arena.padded(patches.size(), filters));
             Matrix D = arena.padded(filters, width), byPixel = arena.padded(width, filters);
             for (int y = 0; y < down.outputs(); y++) {
-                transpose(
-                        derivatives
-                                .reshape(filters)
-                                .columnRange(y * width, width)
-                                .copyTo(D),
-                        byPixel);
+                transpose(outputLine(derivatives, y).copyTo(D), byPixel);
                 if (unfolded.biases() >= 0) multiplyAdd(arena.ones(1, width), byPixel, biases(pass.results()));
-                for (Block block : blocks(y)) {
+                for (int k = 0; k < patches.places(); k++) {
+                    int line = down.pixel(y, k / across.kernel()), j = k % across.kernel(), from = left(j) * examples;
+                    if (!inside(line) || count(j) <= 0) continue;
                     multiplyAdd(
-                            block.of(images),
-                            byPixel.rowRange(block.output, block.count),
-                            gradient.rowRange(block.weights, block.size));
+                            under(input, line, j),
+                            byPixel.rowRange(from, count(j)),
+                            gradient.rowRange(k * channels, channels));
                     if (back != null)
                         multiplyAdd(
-                                transposed.rowRange(block.weights, block.size),
-                                D.columnRange(block.output, block.count),
-                                block.of(atImages));
+                                transposed.rowRange(k * channels, channels),
+                                D.columnRange(from, count(j)),
+                                under(back, line, j));
                 }
             }
             addToResults(gradient);
-            for (int y = 0; back != null && y < down.size(); y++)
-                atImages.rowRange(y * channels, channels).copyTo(line(back, y));
             arena.release(mark);
             return back;
         }
@@ -193,7 +178,7 @@ record WideConvolutionLayer(ConvolutionLayer unfolded) implements Layer {
             Matrix places = arena.matrix(patches.places(), filters * channels);
             for (int k = 0; k < patches.places(); k++)
                 transpose(
-                        gradient.rowRange(start(k), channels),
+                        gradient.rowRange(k * channels, channels),
                         places.rowRange(k, 1).reshape(filters));
             Matrix results = byWindow(pass.results()).reshape(1);
             BranchSum.ADD.run(results, transpose(places, arena).reshape(1), results);
