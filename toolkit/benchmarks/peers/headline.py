@@ -106,3 +106,4 @@ def main(library: str, forms: Callable[[str], Iterable[Form]]) -> None:
         block(form, float(warmup))
         times = [block(form, float(seconds)) for _ in range(int(blocks))]
         print(f"{library}: {form.name}", *times, sep="\t", flush=True)
+        del form  # with its data

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,19 +16,23 @@ final class ProcessTreeMemory implements AutoCloseable {
     private static final double KIB = 1024;
 
     private final Timer timer = new Timer("memory", true);
-    private final AtomicLong peak = new AtomicLong();
+    private long peak; // KiB
 
     ProcessTreeMemory(ProcessHandle root) {
         TimerTask look = new TimerTask() {
             @Override
             public void run() {
-                long sum = Stream.concat(Stream.of(root), root.descendants())
-                        .mapToLong(ProcessTreeMemory::kibibytes)
-                        .sum();
-                peak.accumulateAndGet(sum, Math::max);
+                look(root);
             }
         };
         timer.schedule(look, PERIOD, PERIOD);
+    }
+
+    private synchronized void look(ProcessHandle root) {
+        long sum = Stream.concat(Stream.of(root), root.descendants())
+                .mapToLong(ProcessTreeMemory::kibibytes)
+                .sum();
+        peak = Math.max(peak, sum);
     }
 
     private static long kibibytes(ProcessHandle process) {
@@ -43,8 +46,9 @@ final class ProcessTreeMemory implements AutoCloseable {
     }
 
     /** The peak since the last call, in MiB; NaN if none was seen. */
-    double takePeak() {
-        long most = peak.getAndSet(0);
+    synchronized double takePeak() {
+        long most = peak;
+        peak = 0;
         return most == 0 ? Double.NaN : (double) most / KIB;
     }
 
