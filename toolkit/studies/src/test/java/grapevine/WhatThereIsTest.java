@@ -122,6 +122,8 @@ class WhatThereIsTest {
                 | `mlp(64)` | A multilayer perceptron with ReLU; `mlp(128, 64)` has two hidden layers. |
                 | `convNet` | Two convolutions and two linear layers, with dropout, as in the nonlinear gossip paper. |
                 | `leNet` | LeNet-5 with ReLU and max-pooling. |
+                | `fedAvgCnn` | The network of the FedAvg paper: two 5x5 convolutions with max-pooling, and a dense layer of 512. |
+                | `dropoutCnn` | The network of the usual benchmark of federated simulators: two 3x3 convolutions, max-pooling, dropout, and a dense layer of 128. |
                 | `patchResNet` | A residual network with group normalisation whose windows do not overlap. It trains from scratch on a laptop. |
                 | `resNet8` | The smallest ResNet for small images, with group normalisation. |
                 | `resNet20` | ResNet-20, the usual network for CIFAR-10, with group normalisation in 8 groups, and 1x1 convolutions in the shortcuts that change the shape. |
