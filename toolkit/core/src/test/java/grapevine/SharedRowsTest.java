@@ -231,7 +231,8 @@ class SharedRowsTest {
     void aSeparableAlgorithmThatLeavesDifferentModelsIsRefused() {
         assertEquals(
                 "Stepping.step needs to leave all clients with the server's model if it is separable(), got different"
-                        + " models; leave out separable(), or end each round with the mix",
+                        + " models; say stepsItself() if it needs the model with which the round began, end each round with"
+                        + " the mix, or leave out separable()",
                 refusal(() -> served(6, 2).algorithm(new Stepping(true)).run(1)));
     }
 

@@ -98,7 +98,6 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
      */
     public static Topology federated(int n, int participants) {
         requireSize("federated(clients, participants)", n, 2);
-
         require(
                 participants >= 1 && participants <= n,
                 "federated(clients, participants) needs from 1 to " + n + " participants, got " + participants);
@@ -109,7 +108,6 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
     /** One round with a server, in which these clients take part. */
     public static Topology served(int n, int... participants) {
         requireSize("served(clients, participants)", n, 2);
-
         require(participants != null, "served(clients, participants) needs participants, got null");
         int[] senders = participants.clone();
         Arrays.sort(senders);

@@ -24,7 +24,6 @@ public final class AbsentClientsTime {
 
     /** Counts a round in which these clients took part. All but the participants' own work is shared by all rows alike. */
     void countRound(long nanoseconds, boolean[] taking) {
-
         long missing = IntStream.range(0, taking.length).filter(i -> !taking[i]).count();
         total += (double) nanoseconds;
         absent += (double) (nanoseconds - own) * missing / taking.length;

@@ -165,14 +165,20 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
         });
     }
 
-    /** Rejects models of which the first cannot stand for all, although the server has answered. */
-    void requireOneModel(NDArray models, String algorithm) {
+    /**
+     * Rejects models of which the first cannot stand for all, although the server has answered.
+     *
+     * @param repeated whether the round has called {@code step} several times
+     */
+    void requireOneModel(NDArray models, String algorithm, boolean repeated) {
         if (!answered() || SparseRows.isOneRow(models) || Windows.equalRows(models)) return;
         NDArray first = models.get(Rows.at(0));
-        if (DivergenceSearch.largest(models.sub(first).abs().max()) > ROUNDING * DivergenceSearch.largest(first))
-            throw new IllegalArgumentException(
-                    algorithm + ".step needs to leave all clients with the server's model if it is"
-                            + " separable(), got different models; leave out separable(), or end each round with the mix");
+        if (DivergenceSearch.largest(models.sub(first).abs().max()) <= ROUNDING * DivergenceSearch.largest(first))
+            return;
+        throw new IllegalArgumentException(algorithm
+                + ".step needs to leave all clients with the server's model if it is separable(), got different models; "
+                + (repeated ? "say stepsItself() if it needs the model with which the round began, " : "")
+                + "end each round with the mix, or leave out separable()");
     }
 
     private boolean answered() {

@@ -155,7 +155,8 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         Cohort kept = cohort.keeping(counted());
         kept.requireRows(state, after, name);
         // Some defences give each client a result of its own, of which the server takes the first.
-        if (!plan.shipped() && !earlierRelease && plan.consensus() == null) kept.requireOneModel(after.models(), name);
+        if (!plan.shipped() && !earlierRelease && plan.consensus() == null)
+            kept.requireOneModel(after.models(), name, plan.calls(local.counts().most()) > 1);
         S merged = kept.merged(state, after, writable);
         if (plan.served()) fromServer = Optional.of(merged.models());
         return merged;
