@@ -45,7 +45,7 @@ public final class InitialRows extends SparseRows {
     }
 
     @Override
-    public NDArray get(NDManager owner, NDIndex index) {
+    public synchronized NDArray get(NDManager owner, NDIndex index) {
         if (!deferred()) return super.get(owner, index);
         if (!viewed) {
             NDArray row = row(), before = row.duplicate();

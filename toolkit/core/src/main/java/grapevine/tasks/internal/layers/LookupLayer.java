@@ -20,14 +20,14 @@ record LookupLayer(int size, int dimensions, int table, int fixed, Function<Floa
         for (int k = 0; k < indices.length; k++) {
             if (!(indices[k] >= 0 && indices[k] < size && indices[k] == Math.rint(indices[k])))
                 throw new IllegalArgumentException(refusal.apply(indices[k]));
-            pass.parameters().read(0, table + (int) indices[k] * dimensions, row, 0, dimensions);
+            pass.parameters().read(0, table + ((int) indices[k]) * dimensions, row, 0, dimensions);
             for (int e = 0; e < dimensions; e++) vectors[(k / b * dimensions + e) * b + k % b] = row[e];
         }
         return new Output(pass.arena().matrix(input.rows() * dimensions, b).set(vectors), D -> {
             float[] derivatives = D.toArray();
             for (int k = 0; k < indices.length; k++) {
                 if ((int) indices[k] == fixed) continue;
-                int start = table + (int) indices[k] * dimensions;
+                int start = table + ((int) indices[k]) * dimensions;
                 pass.results().read(0, start, row, 0, dimensions);
                 for (int e = 0; e < dimensions; e++) row[e] += derivatives[(k / b * dimensions + e) * b + k % b];
                 pass.results().write(0, start, row, 0, dimensions);
