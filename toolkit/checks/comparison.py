@@ -50,6 +50,9 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
         "DpFedAvg needs clients that keep nothing" in case.now["result"].get("refusal", "")
         or "DpFedAvg needs a server, got Topology.served" in case.before["result"].get("refusal", "")
     ),
+    "a separable algorithm whose clients end with different models is refused": lambda case: (
+        case.has("typed (MIX_FIRST|PERIODIC)", "server") and "if it is separable()" in case.now["result"].get("refusal", "")
+    ),
     "a normalised step keeps local layers apart": lambda case: (
         case.has("typed NORMALISED") and case.before["result"].get("refusal", "").startswith("LocalLayers needs")
     ),
