@@ -61,7 +61,7 @@ class SharedRowsTest {
         System.clearProperty(LIMIT);
     }
 
-    /** The same algorithm, but it gets the rows of all clients. */
+    /** Wraps an algorithm so that it gets the rows of all clients. */
     record AllRows<S extends Record & Algorithm.State>(Algorithm<S> inner) implements Algorithm<S> {
         @Override
         public S init(NDArray X0) {

@@ -30,7 +30,7 @@ record Peer(String name, String python, Path script) {
             return parse(line, Double.NaN);
         }
 
-        /** The same for a form whose peak memory is known. */
+        /** Reads a line of the script, for a form whose peak memory is known. */
         static Form parse(String line, double mebibytes) {
             String[] fields = line.split("\t", -1);
             List<Double> blocks =
@@ -72,7 +72,7 @@ record Peer(String name, String python, Path script) {
         return measure(row, budget, false);
     }
 
-    /** The same with the peak memory of each form, for rounds that take seconds. */
+    /** Measures the time and peak memory of all forms of a row whose rounds take seconds. */
     List<Form> measureWithMemory(String row, Budget budget) throws IOException, InterruptedException {
         return measure(row, budget, true);
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Layers one after the other; without any, the identity. */
 public record Sequence(List<Layer> layers) implements Layer {
-    /** The same function without nested sequences. A ReLU moves behind a maximum that follows it, where it has less to do. */
+    /** A network as one flat sequence. A ReLU before max-pooling moves after it, where it has less to do. */
     static Sequence simplified(Layer network) {
         List<Layer> layers = new ArrayList<>(flat(network).toList());
         for (int k = 1; k < layers.size(); k++)
