@@ -51,6 +51,7 @@ import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.StartingWeights;
 import grapevine.simulation.Attackers;
 import grapevine.tasks.Agreement;
+import grapevine.tasks.Architectures;
 import grapevine.tasks.Models;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -290,6 +291,11 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     /** Your own model: a supplier of uninitialised DJL blocks with one output per class, pixel or target. */
     public Experiment model(Supplier<? extends Block> block) {
         return with("model", new FromData.Own(Arguments.required("model", block)));
+    }
+
+    /** Different models for different clients, such as {@code new Architectures("mlp(16)", "leNet")}. */
+    public Experiment model(Architectures architectures) {
+        return with("model", new FromData.PerClient(Arguments.required("model", architectures)));
     }
 
     /**

@@ -433,17 +433,17 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** The arrays and numbers of the algorithm's state: their names, shapes and sizes. */
     public synchronized Table state() {
-        return loop.state(RunTables::state);
+        return RunTables.state(loop);
     }
 
     /** A copy of one array of the {@link #state()}, such as {@code tracker}: usually a row for each client. */
     public synchronized double[][] state(String name) {
         Arguments.required("state", name);
-        return loop.state(parts -> RunTables.component(parts, name));
+        return RunTables.component(loop, name);
     }
 
     synchronized List<String> stateNames() {
-        return loop.state(parts -> List.copyOf(parts.keySet()));
+        return RunTables.stateNames(loop);
     }
 
     /** A row for each client: its examples and neighbours, whether it attacks or is absent, and its current scores. */

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Snapshot;
+import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.SiteTests;
 import grapevine.internal.Arguments;
 import java.text.DecimalFormat;
@@ -55,7 +56,7 @@ public final class SiteScores {
                             + "; run.measure(new OwnTestScores()) scores each on its own rows");
             String title = sites.scorer().main() + " of each model on the test rows of each site";
             Table table = begin(title, sites.names(), testRows(sites));
-            table.addColumns(scores("mean model", sites, now.meanModel()));
+            if (!MixedArchitectures.in(now.task())) table.addColumns(scores("mean model", sites, now.meanModel()));
             NDArray models = now.personal();
             for (int row = 0; row < clients; row++)
                 table.addColumns(scores(name(sites, now.client(row)), sites, model(now, models, row)));

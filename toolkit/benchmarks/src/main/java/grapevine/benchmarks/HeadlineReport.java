@@ -93,6 +93,15 @@ final class HeadlineReport extends Report {
         List<List<Object>> rows = new ArrayList<>();
         for (int k = 0; k < trials.size(); k++) {
             TrialResult ours = processes.alone(k);
+            if (trials.get(k).baseline().isPresent()) {
+                rows.add(row(
+                        trials.get(k),
+                        "Grapevine: " + trials.get(k).setting(),
+                        ours,
+                        ours.ratio(),
+                        ours.note().isEmpty() ? "to the shipped algorithm" : ours.note()));
+                continue;
+            }
             List<Peer.Form> forms = new ArrayList<>();
             String row = trials.get(k).name();
             for (Peer peer : peers.apply(row)) forms.addAll(peer.measure(row, peerBudget));

@@ -1,16 +1,19 @@
 package grapevine.benchmarks;
 
 import grapevine.Experiment;
+import grapevine.algorithms.FedAvg;
 import grapevine.attacks.ALittleIsEnough;
 import grapevine.channel.Choco;
 import grapevine.channel.Quantized;
 import grapevine.channel.TopK;
 import grapevine.consensus.TrimmedMean;
+import grapevine.graph.Topology;
 import grapevine.training.Momentum;
 import grapevine.training.WeightDecay;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.openjdk.jmh.runner.options.Options;
 
@@ -19,7 +22,7 @@ final class OptionsReport extends Report {
 
     static final String NAME = "Options";
 
-    private static final List<Trial> ALL = List.of( // the peer's script knows these names
+    private static final List<Trial> ALL = List.of( // the peer's script knows those without a baseline
             trial("plain", "gossipSgd()", e -> e),
             trial(
                     "momentum",
@@ -31,7 +34,14 @@ final class OptionsReport extends Report {
                     .consensus(new TrimmedMean(1))),
             byMessage("received"),
             byMessage("relay"),
-            byMessage("send"));
+            byMessage("send"),
+            Trial.against(
+                    "phasedGossip",
+                    "gossip SGD, client by client",
+                    () -> torus().algorithm(new PhasedAverage(0.1, false)),
+                    OptionsReport::torus),
+            phasedFedAvg("phasedFedAvg", 100, 1),
+            phasedFedAvg("phasedCohort", 10, 10));
 
     private final Budget peerBudget;
 
@@ -40,6 +50,16 @@ final class OptionsReport extends Report {
         trials.addAll(new Parameters(line).rows(ALL));
         budget = new Budget(0, 10, 5, 1, 60, 0.75).with(line);
         peerBudget = new Budget(0, 0.5, 5, 0.4, 60, 0.75).with(line);
+    }
+
+    private static Trial phasedFedAvg(String name, int participants, int steps) {
+        Supplier<Experiment> served =
+                () -> torus().topology(Topology.federated(100, participants)).localSteps(steps);
+        return Trial.against(
+                name,
+                "FedAvg, client by client; " + participants + " take part, H = " + steps,
+                () -> served.get().algorithm(new PhasedAverage(0.1, true)),
+                () -> served.get().algorithm(new FedAvg(0.1)));
     }
 
     private static Trial byMessage(String call) {

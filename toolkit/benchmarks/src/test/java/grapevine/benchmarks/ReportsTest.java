@@ -107,11 +107,11 @@ class ReportsTest {
     @Test
     void theRowsOfOptionsThatReadEachMessageComputeGossipSgd() throws CommandLineOptionException {
         List<double[]> models = new ArrayList<>();
-        for (Trial trial : trials("Options -p row=plain,received,relay,send"))
+        for (Trial trial : trials("Options -p row=plain,received,relay,send,phasedGossip"))
             try (Run run = trial.experiment().get().topology(Topology.ring(4)).run(2)) {
                 models.add(run.models()[0]);
             }
-        assertEquals(4, models.size());
+        assertEquals(5, models.size());
         for (double[] model : models) assertArrayEquals(models.get(0), model, 1e-6);
     }
 

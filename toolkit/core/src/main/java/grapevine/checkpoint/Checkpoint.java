@@ -191,7 +191,7 @@ public record Checkpoint(
                 numbers.get(TIME).getAsDouble(),
                 GSON.fromJson(numbers.get(EVENTS), RunState.Upcoming.class),
                 overtaken == null ? List.of() : Arrays.asList(overtaken),
-                arrays.containsKey(BUFFERS) ? (NDArray) value(BUFFERS, start.models(), arrays) : null,
+                arrays.get(BUFFERS),
                 privacy == null ? List.of() : Arrays.asList(privacy),
                 shares(arrays),
                 SavedNetwork.read(numbers.get(NETWORK), arrays));

@@ -184,6 +184,27 @@ public interface Local {
     /** The parts of the model and their columns in X. */
     Layout layout();
 
+    /**
+     * The columns of some parts of the model: {@code "head"} is the last layer with parameters, {@code "body"} is all others,
+     * and {@code "3"} or {@code "3.bias"} is a layer or a parameter. {@code pack(X)} reads them, and {@code unpack} sets them.
+     */
+    default ParameterSubsets part(String... names) {
+        throw unsupported("part(names)");
+    }
+
+    /** The models after steps of SGD on the mini-batches k = 0, 1, ..., in which only a {@link #part} changes. */
+    default NDArray train(NDArray X, ParameterSubsets part, double learningRate, int steps) {
+        return iterate(
+                X,
+                steps,
+                (Y, k) -> part.unpack(part.pack(Y).sub(gradients(Y, k, part).mul(learningRate)), Y));
+    }
+
+    /** The outputs of successive layers of the models, named as in {@link #part}, for inputs of shape (n, b, ...). */
+    default NDArray apply(NDArray X, NDArray inputs, String... part) {
+        throw unsupported("apply(X, inputs, part)");
+    }
+
     /** The hidden layers of the model; see {@link Task#hiddenLayers}. */
     default Optional<HiddenLayers> hiddenLayers() {
         return Optional.empty();

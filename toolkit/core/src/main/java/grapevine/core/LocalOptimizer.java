@@ -3,7 +3,7 @@ package grapevine.core;
 import ai.djl.ndarray.NDArray;
 
 /**
- * Turns the gradient of a local step into a direction, with a buffer of d numbers per client that starts at zero and
+ * Turns the gradient of a local step into a direction, with a buffer per client that starts at zero and
  * is never sent. The algorithm gets this direction in place of the gradient, so it must compute one gradient per local
  * step. An experiment has at most one such option.
  *
@@ -19,4 +19,9 @@ public non-sealed interface LocalOptimizer extends TrainingOption {
 
     /** Whether the buffers start at zero in each round; otherwise they are kept, and saved with the run. */
     boolean reset();
+
+    /** How many numbers a client's buffer has for a model of d weights; by default d. */
+    default int bufferSize(int d) {
+        return d;
+    }
 }

@@ -2,6 +2,7 @@ package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.types.DataType;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -192,6 +193,19 @@ public interface Messages extends DeprecatedMix {
         /** A message with the weight 1. */
         public Message(int sender, NDList parts) {
             this(sender, parts, 1);
+        }
+
+        /** One of its arrays, counted from 0. */
+        public NDArray part(int index) {
+            return parts.get(index);
+        }
+
+        /** One of its arrays, counted from 0, which must hold a single number. */
+        public double number(int index) {
+            NDArray one = part(index);
+            Records.require(
+                    one.size() == 1, "number(index) needs a part of one number, got the shape " + one.getShape());
+            return one.toType(DataType.FLOAT64, false).toDoubleArray()[0];
         }
     }
 

@@ -2,6 +2,7 @@ package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
+import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.shift.Shiftable;
 import grapevine.graph.RoundContext;
 import grapevine.machine.Windows;
@@ -31,6 +32,7 @@ public final class Snapshot {
     private final UnaryOperator<NDArray> shared; // null: all columns are shared
     private Snapshot survivors = this;
     private Supplier<Map<String, double[]>> traffic = Map::of;
+    private Supplier<Map<String, Supplier<NDArray>>> memory = Map::of;
     private int round;
     private RandomStreams streams = new RandomStreams(0);
     private NDArray sharedModels;
@@ -99,6 +101,7 @@ public final class Snapshot {
         Snapshot all = new Snapshot(state, algorithm, task, draws, keepsDraws, clients, buffers, shared);
         all.survivors = some;
         all.traffic = traffic;
+        all.memory = memory;
         all.round = round;
         all.streams = streams;
         return all;
@@ -120,6 +123,13 @@ public final class Snapshot {
         return copy;
     }
 
+    /** A copy whose {@link #state} also has these arrays, which a {@link ClientAlgorithm} keeps by name. */
+    public Snapshot withMemory(Supplier<Map<String, Supplier<NDArray>>> arrays) {
+        Snapshot copy = withTraffic(traffic);
+        copy.memory = arrays;
+        return copy;
+    }
+
     /** The rounds done, the clients and random numbers. These restart with each call, so no metric affects another. */
     public RoundContext context() {
         int[] all = IntStream.range(0, (int) models().size(0)).map(this::client).toArray();
@@ -129,7 +139,8 @@ public final class Snapshot {
     /** A component of the algorithm's state. A number has the shape (1, 1), and a boolean is 0 or 1. */
     public NDArray state(String name) {
         Map<String, Object> parts = Records.components((Record) state);
-        Object value = parts.get(name);
+        memory.get().forEach(parts::putIfAbsent);
+        Object value = parts.get(name) instanceof Supplier<?> kept ? kept.get() : parts.get(name);
         Records.require(value != null, "state(name) needs one of " + parts.keySet() + ", got " + name);
         if (value instanceof NDArray array) return array;
         double number = value instanceof Boolean flag ? (flag ? 1 : 0) : ((Number) value).doubleValue();
@@ -168,6 +179,10 @@ public final class Snapshot {
             if (value instanceof NDArray array && !array.isScalar() && array.size(0) == models().size(0))
                 arrays.add(array);
         if (buffers != null) arrays.add(buffers);
+        memory.get().values().stream()
+                .map(Supplier::get)
+                .filter(kept -> kept.size(0) == models().size(0))
+                .forEach(arrays::add);
         return arrays;
     }
 
@@ -202,6 +217,7 @@ public final class Snapshot {
 
     /** The mean over the clients that have not crashed, shape (1, d). */
     public NDArray meanModel() {
+        MixedArchitectures.refuse(task, "the mean model", "name a client, as in model(client) or scores(client)");
         if (survivors != this) return survivors.meanModel();
         if (meanModel == null)
             meanModel = equalModels() ? models().get("0:1").duplicate() : models().mean(new int[] {0}, true);
@@ -216,6 +232,7 @@ public final class Snapshot {
 
     /** sum_i ||x_i - x_bar||^2; exactly 0 if all models are equal. */
     public double disagreement() {
+        MixedArchitectures.refuse(task, "the distance between models", "compare their scores instead");
         if (equalModels()) return 0;
         if (Double.isNaN(disagreement)) disagreement = disagreement(models());
         return disagreement;
@@ -243,17 +260,19 @@ public final class Snapshot {
     /** The task's scores of each client's model, or of a random sample if testing all {@linkplain Task#tested takes long}. */
     public Map<String, double[]> clientScores() {
         if (survivors != this && models().size(0) > task.tested()) return survivors.clientScores();
-        if (clientScores == null && Shiftable.isShifted(task)) clientScores = shiftedScores(testedModels());
+        if (clientScores == null && Shiftable.isShifted(task)) clientScores = shiftedScores(testedAsUsed());
         if (clientScores == null)
-            clientScores = equalModels() && !task.statistics().local()
+            clientScores = !task.statistics().perClient() && equalModels()
                     ? repeated(meanScores())
-                    : task().evaluate(task.statistics()
-                            .append(
-                                    testedModels(),
-                                    Arrays.stream(testedRows())
-                                            .map(this::client)
-                                            .toArray()));
+                    : task().evaluate(testedAsUsed());
         return clientScores;
+    }
+
+    private NDArray testedAsUsed() {
+        return task.statistics()
+                .append(
+                        testedModels(),
+                        Arrays.stream(testedRows()).map(this::client).toArray());
     }
 
     private Map<String, double[]> shiftedScores(NDArray X) {

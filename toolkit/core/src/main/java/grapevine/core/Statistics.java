@@ -20,6 +20,11 @@ public interface Statistics {
         return false;
     }
 
+    /** Whether a test needs {@link #append}, since statistics, architectures or rules for predicting differ by client. */
+    default boolean perClient() {
+        return local();
+    }
+
     /**
      * The models as these clients use them, for {@link Task#evaluate} and {@link Classifier#probabilities}: with their
      * own statistics in further columns if they are {@link #local()}, otherwise X itself.

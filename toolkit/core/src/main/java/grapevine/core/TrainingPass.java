@@ -16,6 +16,11 @@ public interface TrainingPass {
     /** The classes, counted from 0, shape (b); for other tasks the targets, shape (b, ...). */
     NDArray labels();
 
+    /** The examples as the model gets them, shape (b, ...). */
+    default NDArray inputs() {
+        throw new UnsupportedOperationException("inputs() needs the pass of an experiment, got " + this);
+    }
+
     /** The outputs before any softmax, shape (b, ...). */
     NDArray outputs();
 

@@ -88,7 +88,11 @@ public final class Workers {
         boolean interrupted = Thread.currentThread().isInterrupted(), leftOut = false;
         Throwable failure = null;
         for (int k = 0; k < working.size(); ) {
-            if (interrupted) leftOut |= next.getAndSet(jobs) < jobs;
+            if (interrupted) {
+                leftOut |= next.getAndSet(jobs) < jobs;
+                Thread.currentThread().interrupt(); // long jobs look at it
+                linger(working.get(k));
+            }
             try {
                 working.get(k).get();
                 k++;
@@ -99,7 +103,7 @@ public final class Workers {
                 k++;
             }
         }
-        if (interrupted) Thread.currentThread().interrupt();
+
         if (failure != null) failure.setStackTrace(both(failure.getStackTrace(), new Throwable().getStackTrace()));
         if (failure instanceof Error error) throw error;
         if (failure != null) throw (RuntimeException) failure;

@@ -6,6 +6,7 @@ import grapevine.core.Classifier;
 import grapevine.core.Metric;
 import grapevine.core.Records;
 import grapevine.core.Snapshot;
+import grapevine.core.internal.MixedArchitectures;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,6 +75,7 @@ public record ClassificationScores(Average average, String positive) implements 
                 double[] scores = scores(task, snapshot.usedBy(rows[i], model));
                 for (int k = 0; k < scores.length; k++) values.get(NAMES.get(k))[i] = scores[k];
             }
+        if (MixedArchitectures.in(task)) return values;
         double[] mean = scores(task, snapshot.meanModel());
         for (int k = 0; k < mean.length; k++) values.put(MeanModelScores.name(NAMES.get(k)), new double[] {mean[k]});
         return values;

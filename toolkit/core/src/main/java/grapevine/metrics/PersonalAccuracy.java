@@ -38,7 +38,7 @@ public record PersonalAccuracy() implements Metric {
             double[] tested = new double[own.length], right = new double[own.length];
             try (NDArray model = models.get(new NDIndex().addSliceDim(i, i + 1L))) {
                 if (task instanceof Shiftable data && data.shifted()) {
-                    scores[i] = data.personalAccuracy(model, snapshot.client(i));
+                    scores[i] = data.personalAccuracy(snapshot.usedBy(i, model), snapshot.client(i));
                     continue;
                 }
                 int[] labels = task.labels();

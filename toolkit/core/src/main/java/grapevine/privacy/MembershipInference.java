@@ -75,7 +75,7 @@ public record MembershipInference(int examples) implements Metric {
         try (NDManager scope = snapshot.models().getManager().newSubManager()) {
             NDArray own = snapshot.models().get(new NDIndex().addSliceDim(row, row + 1L));
             own.attach(scope);
-            NDArray model = task.statistics().local() ? snapshot.usedBy(row, own) : own;
+            NDArray model = task.statistics().perClient() ? snapshot.usedBy(row, own) : own;
             double[] in = margins(task, model, labels, (manager, some) -> {
                 int[] positions = Arrays.stream(some).map(k -> members[k]).toArray();
                 return task.examples(manager, batch(client, positions));

@@ -9,6 +9,7 @@ import grapevine.core.Records;
 import grapevine.simulation.internal.RealPeer;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
+import grapevine.simulation.internal.clients.ClientRun;
 import grapevine.simulation.internal.network.PeerRules;
 import grapevine.simulation.internal.network.PeerTransport;
 import grapevine.simulation.internal.rounds.Execution;
@@ -45,6 +46,11 @@ public final class PeerSimulation implements AutoCloseable {
      */
     public static long rehearse(Plan plan, float[] start, int rounds) {
         PeerRules.check(plan.forRun());
+        if (ClientRun.hasOwnPrediction(plan.algorithm()))
+            throw PeerRules.refusal(
+                    "to be tested with their models, since they report nothing else",
+                    "predict(me, inputs)",
+                    "leave it out, or simulate the experiment with run(rounds)");
         return PeerRehearsal.run(plan, start, rounds);
     }
 

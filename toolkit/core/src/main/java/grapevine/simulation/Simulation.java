@@ -638,6 +638,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
             execution.followRulesOf(there);
             execution.restore(there);
             execution.buffers.restore(there.buffers());
+            execution.clientMemory.restore(there.network().entries());
             if (execution.ledger != null) execution.ledger.restore(there.privacy());
             draws.restore(there.draws());
         } finally {

@@ -3,24 +3,12 @@ package grapevine.simulation;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Algorithm;
-import grapevine.core.Augmentation;
-import grapevine.core.ClassWeighting;
-import grapevine.core.GradientPrivacy;
-import grapevine.core.GradientTransform;
-import grapevine.core.LocalOptimizer;
-import grapevine.core.LocalParameters;
-import grapevine.core.LocalWork;
-import grapevine.core.LossFunction;
 import grapevine.core.Schedule;
 import grapevine.core.TrainingOption;
 import grapevine.internal.stored.Added;
 import grapevine.schedules.ConstantRate;
 import grapevine.simulation.internal.plan.TrainingSettings;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 
 /**
  * How clients learn in each round.
@@ -40,16 +28,7 @@ public record Training(
         double gossipUntil,
         boolean differentStarts,
         @Added("[]") List<TrainingOption> trainWith) {
-    private static final List<Class<?>> KINDS = List.of(
-            LocalWork.class,
-            Augmentation.class,
-            ClassWeighting.class,
-            LossFunction.class,
-            GradientPrivacy.class,
-            GradientTransform.class,
-            LocalOptimizer.class,
-            LocalParameters.class);
-    private static final int MOST_SAMPLES = 10_000_000; // more than memory holds
+    private static final int MOST_SAMPLES = TrainingSettings.MOST_SAMPLES;
 
     /** Batches of 32, one step, a constant learning rate, one exchange. */
     public Training() {
@@ -67,31 +46,7 @@ public record Training(
         require(localSteps >= 1, "localSteps(steps) needs steps >= 1, got " + localSteps);
         require("schedule(schedule)", schedule, "Schedule");
         require(gossipUntil > 0, "gossipUntil(V) needs V > 0, got " + gossipUntil);
-        trainWith = ordered(trainWith);
-    }
-
-    private static List<TrainingOption> ordered(List<TrainingOption> options) {
-        require(
-                options != null && options.stream().allMatch(Objects::nonNull),
-                "trainWith(options) needs options, got null");
-        Map<String, TrainingOption> latest = new TreeMap<>();
-        for (TrainingOption option : options) {
-            Class<?> kind = kind(option);
-            require("trainWith(options)", option, kind.getSimpleName());
-            boolean single = !kind.equals(Augmentation.class) && !kind.equals(GradientTransform.class);
-            latest.put((single ? kind : option.getClass()).getSimpleName(), option);
-        }
-        return latest.values().stream()
-                .sorted(Comparator.<TrainingOption>comparingInt(option -> KINDS.indexOf(kind(option)))
-                        .thenComparingInt(TrainingOption::order))
-                .toList();
-    }
-
-    private static Class<?> kind(TrainingOption option) {
-        return KINDS.stream()
-                .filter(kind -> kind.isInstance(option))
-                .findFirst()
-                .orElseThrow();
+        trainWith = TrainingSettings.ordered(trainWith);
     }
 
     /** Whether clients keep some layers to themselves. */

@@ -17,9 +17,14 @@ import grapevine.core.ParameterSubsets;
 import grapevine.core.Records;
 import grapevine.core.Statistics;
 import grapevine.core.internal.CommonStart;
+import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.SiteTests;
 import grapevine.core.internal.gradients.ClippedGradients;
 import grapevine.core.internal.gradients.PassTask;
+import grapevine.core.internal.networks.Architecture;
+import grapevine.core.internal.networks.ModelPart;
+import grapevine.core.internal.networks.NetworkTask;
+import grapevine.core.internal.networks.TaskNetworks;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.data.internal.labels.LabelSpace;
@@ -45,6 +50,8 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.ObjDoubleConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.DoubleStream;
@@ -54,9 +61,11 @@ import java.util.stream.IntStream;
  * Trains a DJL block on examples. Each client has its own training examples; all share the test examples and start at
  * the same random model. Subclasses define targets and scores.
  */
-abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask, CommonStart
+abstract sealed class BlockTask
+        implements ModelTask, ClippedGradients, PassTask, CommonStart, NetworkTask, MixedArchitectures
         permits Autoencoder,
                 Classification,
+                FurtherTask,
                 LanguageModelling,
                 MultiLabelClassification,
                 Regression,
@@ -70,7 +79,11 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
     private final List<int[]> shares;
     private final Network network;
     private final NDManager base;
-    private final float[] fresh;
+    private final BlockArchitecture architecture;
+    private final NeededOutputs needed;
+    private final Loss meanLoss;
+    private FurtherNetworks further; // an attack's goal shares those of its task
+    private Layout layout;
     private List<Integer> declaredSamples; // null: the real numbers
     private StatisticsEstimator statistics;
     private final TestSet allTests;
@@ -107,11 +120,105 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
         WeightLimit limit = new WeightLimit(block);
         try (limit) {
             network = new Network(base, block, input, needed, loss, seed);
-            fresh = network.row(base).toFloatArray();
+            architecture = new BlockArchitecture(network, block);
         } catch (RuntimeException refused) {
             base.close();
             throw refused;
         }
+        this.needed = needed;
+        meanLoss = loss;
+        layout = network.layout();
+        further = new FurtherNetworks(this);
+    }
+
+    /** Another block for the examples and the loss of a task. */
+    BlockTask(BlockTask original, Block block, long seed) {
+        this(
+                original.data,
+                original.shares,
+                block,
+                original.network.inputShape(),
+                original.needed,
+                original.meanLoss,
+                original.engine(),
+                seed);
+        shift = original.shift;
+        declaredSamples = original.declaredSamples;
+    }
+
+    @Override
+    public final Architecture architecture() {
+        return architecture;
+    }
+
+    @Override
+    public final TaskNetworks networks() {
+        return further;
+    }
+
+    /** Tests clients with the networks and the rule of another task. */
+    final void testAs(BlockTask other) {
+        further = other.further;
+    }
+
+    @Override
+    public final void assignArchitectures(List<? extends Supplier<? extends Block>> blocks, long seed) {
+        further.assign(blocks, seed);
+        layout = Layout.flat(further.widest().layout().size());
+    }
+
+    @Override
+    public final boolean architecturesDiffer() {
+        return further.differ();
+    }
+
+    @Override
+    public final void prepareFurtherNetworks(int[] publicExamples, boolean pyTorchInitialisation) {
+        further.publish(publicExamples);
+        if (pyTorchInitialisation) further.initialiseAsPyTorch();
+    }
+
+    /** The shape of the outputs for one example. */
+    final Shape outputShape() {
+        return network.adapter().shape();
+    }
+
+    @Override
+    public final NDArray testOutputs(int client, ModelPart part, NDArray model, NDArray inputs) {
+        NDArray whole = estimator().complete(estimator().append(model, client));
+        return part.isWhole()
+                ? network.answer(whole, inputs)
+                : architecture.apply(part, network.parameters(whole, inputs.getManager()), inputs, false);
+    }
+
+    /** The outputs in a test, for a model that has been through {@link #withStatistics}. */
+    private NDArray tested(NDArray model, NDArray examples) {
+        return further.marked(model) ? further.outputs(model, examples) : network.answer(model, examples);
+    }
+
+    @Override
+    public final void passes(
+            NDArray model,
+            NDList parameters,
+            Batch batch,
+            PassTask.Request request,
+            boolean training,
+            ObjDoubleConsumer<NDArray> use) {
+        Lesson fed = lesson(model.getManager(), model, batch, 0, 1); // the function may feed other examples
+        Lesson own = new Lesson(fed.scope(), model, fed.examples().duplicate(), fed.targets(), fed.seed());
+        long[] seed = {own.seed()};
+        own.inParts(training ? atOnce() : testBatch(), (part, share) -> {
+            NetworkPass pass = network.seeded(
+                    seed[0]++,
+                    () -> new NetworkPass(
+                            loss(batch),
+                            part,
+                            architecture.byParameter(parameters),
+                            request,
+                            batch.clients()[0],
+                            training));
+            use.accept(training ? pass.objective() : pass.value(), share);
+        });
     }
 
     /** The data with some of their test examples, the positions of these, and their arrays once they are needed. */
@@ -185,7 +292,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     /** The block's output for a batch, without dropout and the like. */
     final NDArray answer(NDArray row, NDArray examples) {
-        return network.answer(withStatistics(row), examples);
+        return tested(withStatistics(row), examples);
     }
 
     /** A parameter store that gives the block these parameters for one pass. */
@@ -252,7 +359,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     @Override
     public final Statistics statistics() {
-        return estimator();
+        return further.testsByClient() ? further.marking(estimator()) : estimator();
     }
 
     private synchronized StatisticsEstimator estimator() {
@@ -269,6 +376,10 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     @Override
     public final WholeModel whole(float[] row, OptionalInt client) {
+        if (further.differ()) {
+            BlockTask own = further.ofClient(client.orElseThrow());
+            return own.whole(Arrays.copyOf(row, own.layout().size()), client);
+        }
         try (NDManager scope = manager()) {
             NDArray model = scope.create(row, new Shape(1, row.length));
             if (client.isPresent()) model = estimator().append(model, client.getAsInt());
@@ -278,6 +389,8 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     /** The models with the statistics of all clients' examples, unless they have their own. */
     final NDArray withStatistics(NDArray X) {
+        if (further.marked(X)) return X;
+        MixedArchitectures.refuse(this, "this metric or view", "scores(client) and model(client) look at one client");
         return estimator().complete(X);
     }
 
@@ -299,17 +412,17 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     @Override
     public final String gradientPath() {
-        return network.gradientPath();
+        return further.differ() ? further.gradientPaths() : network.gradientPath();
     }
 
     @Override
     public Layout layout() {
-        return network.layout();
+        return layout;
     }
 
     @Override
     public List<String> parameterNames() {
-        return network.parameterNames();
+        return further.differ() ? ModelTask.super.parameterNames() : network.parameterNames();
     }
 
     @Override
@@ -346,12 +459,14 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
     public NDArray differentStart(NDManager manager, IntFunction<RandomGenerator> random) {
         float[][] rows = new float[clients()][];
         for (int i = 0; i < rows.length; i++)
-            rows[i] = network.fresh(base, random.apply(i).nextLong());
+            rows[i] = Arrays.copyOf(
+                    further.ofClient(i).network.fresh(base, random.apply(i).nextLong()), layout.size());
         return manager.create(rows);
     }
 
     @Override
     public NDArray losses(NDArray X, Batch batch) {
+        if (further.differ()) return further.byClient(X, batch, 1, BlockTask::losses);
         Optional<float[]> direct = direct(X, List.of(batch)).map(layers -> layers.losses(X, r -> examples(batch, r)));
         float[] losses = direct.orElseGet(() -> lossesOnEngine(X, batch));
         return X.getManager().create(losses, new Shape(losses.length, 1));
@@ -374,6 +489,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     @Override
     public NDArray answers(NDArray X, Batch batch) {
+        MixedArchitectures.refuse(this, "answers(X, samples)", "leave out what calls it");
         NDList answers = new NDList();
         NDArray models = normalised(X, batch);
         for (int r = 0; r < batch.clients().length; r++)
@@ -392,7 +508,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
             NDArray models = withStatistics(rows(X, 0, (int) X.size(0), scope));
             NDList each = new NDList();
             for (int r = 0; r < X.size(0); r++)
-                each.add(network.answer(rows(models, r, r + 1, scope), joined(inputs, r, r + 1, scope)));
+                each.add(tested(rows(models, r, r + 1, scope), joined(inputs, r, r + 1, scope)));
             NDArray outputs = NDArrays.stack(each);
             outputs.attach(inputs.getManager());
             return outputs;
@@ -418,6 +534,8 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     @Override
     public NDArray passGradients(NDArray X, Batch batch, PassTask.Request request) {
+        if (further.differ())
+            return further.byClient(X, batch, X.size(1), (own, x, one) -> own.passGradients(x, one, request));
         try (Learning learning = network.learn(atOnce())) {
             return learning.rowsOf(
                     X, (from, to) -> lesson(learning.scope(), X, batch, from, to), (r, leaves, part) -> new NetworkPass(
@@ -474,6 +592,9 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     @Override
     public NDArray start(NDManager manager, RandomGenerator random) {
+        if (further.differ())
+            return FurtherNetworks.padded(manager, clients(), layout.size(), (i, scope) -> further.ofClient(i)
+                    .commonStart(scope));
         return commonStart(manager).repeat(0, clients());
     }
 
@@ -483,7 +604,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
         if (!own.equals(other))
             throw new IllegalArgumentException("task(task) needs a run on the engine of the task, " + own + ", got "
                     + other + "; call engine(\"" + own + "\")");
-        return manager.create(fresh, new Shape(1, fresh.length));
+        return architecture.start(manager);
     }
 
     @Override
@@ -513,7 +634,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     @Override
     public Optional<NDArray> clippedSums(NDArray X, Batch batch, double clip) {
-        return network.direct(X).filter(DirectNetwork::clips).map(direct -> direct.weighted(batch.classWeights())
+        return direct(X).filter(DirectNetwork::clips).map(direct -> direct.weighted(batch.classWeights())
                 .clippedSums(X, r -> examples(batch, r), clip));
     }
 
@@ -526,10 +647,14 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     private Optional<DirectNetwork> direct(NDArray X, List<Batch> batches) {
         for (Batch batch : batches) for (int[] drawn : batch.samples()) if (drawn.length == 0) return Optional.empty();
-        return network.direct(X)
+        return direct(X)
                 .map(direct -> batches.isEmpty()
                         ? direct
                         : direct.weighted(batches.get(0).classWeights()));
+    }
+
+    private Optional<DirectNetwork> direct(NDArray X) {
+        return further.differ() ? Optional.empty() : network.direct(X);
     }
 
     private WeightedLoss loss(Batch batch) {
@@ -549,6 +674,8 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
     }
 
     private NDArray learn(NDArray X, Batch batch, OptionalDouble learningRate) {
+        if (further.differ())
+            return further.byClient(X, batch, X.size(1), (own, x, one) -> own.learn(x, one, learningRate));
         Optional<NDArray> direct = directly(X, List.of(batch), learningRate);
         if (direct.isPresent()) return direct.get();
         int together = size(batch) > 0 ? network.together(batch.clients().length) : 1;
@@ -616,7 +743,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
         int models = (int) X.getShape().get(0), size = examples.size();
         Examples all = new Examples(examples, IntStream.range(0, size).toArray(), EVALUATION_SEED);
         double[][] sums =
-                network.direct(X).map(direct -> direct.test(X, all)).orElseGet(() -> test(withStatistics(X), examples));
+                direct(X).map(direct -> direct.test(X, all)).orElseGet(() -> test(withStatistics(X), examples));
         Map<String, double[]> scores = new LinkedHashMap<>();
         long counted = counted(examples, 0, size);
         for (int s = 0; s < scores().size(); s++) {
@@ -664,7 +791,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
             stopIfInterrupted();
             NDArray answers = isTest(examples)
                     ? answers(model, scope, from, to)
-                    : network.answer(model, examples(scope, examples, batch, EVALUATION_SEED + from));
+                    : tested(model, examples(scope, examples, batch, EVALUATION_SEED + from));
             NDArray targets = isTest(examples) ? tests.targets.get(from + ":" + to) : targets(scope, examples, batch);
             answers.attach(scope);
             targets.attach(scope);
@@ -737,8 +864,8 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
                 try (NDManager scope = manager()) {
                     stopIfInterrupted();
                     int[] batch = Arrays.copyOfRange(positions, from, Math.min(positions.length, from + testBatch()));
-                    NDArray answers = network.answer(
-                            rows(whole, 0, 1, scope), examples(scope, data.test(), batch, EVALUATION_SEED));
+                    NDArray answers =
+                            tested(rows(whole, 0, 1, scope), examples(scope, data.test(), batch, EVALUATION_SEED));
                     answers.attach(scope);
                     Arrays.stream(BlockTask.this.terms(answers, targets(scope, data.test(), batch)))
                             .forEach(terms);
@@ -757,7 +884,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
         stopIfInterrupted();
         NDArray examples = tests.examples.get(from + ":" + to);
         examples.attach(scope);
-        NDArray answers = network.answer(model, examples);
+        NDArray answers = tested(model, examples);
         answers.attach(scope);
         return answers;
     }
@@ -795,7 +922,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
                     stopIfInterrupted();
                     int[] batch = IntStream.range(from, Math.min(examples.size(), from + testBatch()))
                             .toArray();
-                    NDArray answers = network.answer(
+                    NDArray answers = tested(
                             rows(models, row, row + 1, scope), examples(scope, examples, batch, EVALUATION_SEED));
                     answers.attach(scope);
                     all.put(answers.toFloatArray());
@@ -850,6 +977,7 @@ abstract sealed class BlockTask implements ModelTask, ClippedGradients, PassTask
 
     @Override
     public void close() {
+        further.close();
         network.close();
         base.close();
     }

@@ -65,6 +65,7 @@ public final class Classification extends BlockTask implements Classifier, Timed
     /** The same task with one more score: how often models give the answer that attackers want. */
     public Classification attacked(Classification goal) {
         wanted = goal;
+        if (goal != null) goal.testAs(this);
         return this;
     }
 

@@ -8,12 +8,11 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Parameter;
-import ai.djl.training.GradientCollector;
 import grapevine.core.Layout.Slice;
 import grapevine.core.ParameterSubsets;
 import grapevine.core.ParameterSubsets.Range;
 import grapevine.machine.Parallel;
-import grapevine.machine.internal.PinnedOperands;
+import grapevine.machine.internal.Autograd;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,14 +21,14 @@ import java.util.OptionalDouble;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 
 /**
- * Computes gradients. PyTorch has one gradient collector for all threads, so it is opened once and several threads use it;
- * MXNet has one per thread and gets a new one for each lesson.
+ * Computes gradients. Others wait for it if it may need the engine's random numbers, which all threads share, and on MXNet.
  */
 final class Learning implements AutoCloseable {
     private final Network network;
@@ -37,7 +36,7 @@ final class Learning implements AutoCloseable {
     private final BinaryOperator<NDArray> ownLoss; // null: the network's
     private final Engine engine;
     private final String name;
-    private final GradientCollector shared; // null: one per lesson
+    private boolean locked;
     private final Queue<NDManager> open = new ConcurrentLinkedQueue<>();
 
     /** @param atOnce the most examples of one pass; the gradients of larger batches are accumulated */
@@ -52,13 +51,13 @@ final class Learning implements AutoCloseable {
         this.network = network;
         engine = network.manager().getEngine();
         name = engine.getEngineName();
-        Network.ENGINE.lock();
-        try {
-            shared = Parallel.concurrent(name) ? engine.newGradientCollector() : null;
-        } catch (RuntimeException | Error failed) {
-            Network.ENGINE.unlock();
-            throw failed;
-        }
+        boolean deterministic = compiled() || (ownLoss == null && Boolean.FALSE.equals(network.draws()));
+        if (!deterministic || !Parallel.concurrent(name)) lock();
+    }
+
+    private void lock() {
+        if (!locked) Network.ENGINE.lock();
+        locked = true;
     }
 
     /** A new manager for a lesson, closed at its end. */
@@ -113,6 +112,7 @@ final class Learning implements AutoCloseable {
 
     /** The gradients of a user's loss. One client at a time, since that code need not be thread-safe. */
     NDArray rowsOf(NDArray X, Lessons lessons, RowLoss loss) {
+        lock();
         NDArray all = X.getManager().create(X.getShape());
         Parallel.inOrder(name, (int) X.size(0), row -> {
             Lesson lesson = lessons.of(row, row + 1);
@@ -120,8 +120,8 @@ final class Learning implements AutoCloseable {
             network.seed(lesson.seed());
             lesson.inParts(
                     atOnce,
-                    (part, share) -> recorded(collector -> {
-                        collector.backward(loss.of(row, leaves, part).mul(share));
+                    (part, share) -> recorded(backward -> {
+                        backward.accept(loss.of(row, leaves, part).mul(share));
                         return null;
                     }));
             NDList parts = new NDList();
@@ -205,14 +205,11 @@ final class Learning implements AutoCloseable {
     private float[] answers(Lesson lesson, long seed) {
         Map<Parameter, NDArray> leaves = leaves(lesson);
         network.seed(seed);
-        return recorded(collector -> network.forward(leaves, lesson).toFloatArray());
+        return recorded(backward -> network.forward(leaves, lesson).toFloatArray());
     }
 
-    private <T> T recorded(Function<GradientCollector, T> work) {
-        if (shared != null) return PinnedOperands.during(() -> work.apply(shared));
-        try (GradientCollector own = engine.newGradientCollector()) {
-            return work.apply(own);
-        }
+    private <T> T recorded(Function<Consumer<NDArray>, T> work) {
+        return Autograd.record(engine, work);
     }
 
     private NDArray gradients(Lesson lesson) {
@@ -227,13 +224,13 @@ final class Learning implements AutoCloseable {
         boolean[] seeded = {false}; // later parts go on with the numbers of the first
         lesson.inParts(
                 atOnce,
-                (part, share) -> recorded(collector -> {
+                (part, share) -> recorded(backward -> {
                     NDArray loss = withGenerator(() -> {
                         if (network.draws() && !seeded[0]) network.seed(lesson.seed());
                         seeded[0] = true;
                         return network.loss(leaves, part, ownLoss == null ? network::loss : ownLoss);
                     });
-                    collector.backward(share == 1 ? loss : loss.mul(share));
+                    backward.accept(share == 1 ? loss : loss.mul(share));
                     return null;
                 }));
     }
@@ -262,10 +259,10 @@ final class Learning implements AutoCloseable {
     @Override
     public void close() {
         try {
-            if (shared != null) shared.close();
+
             open.forEach(NDManager::close);
         } finally {
-            Network.ENGINE.unlock();
+            if (locked) Network.ENGINE.unlock();
         }
     }
 }

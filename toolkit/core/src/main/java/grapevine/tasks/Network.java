@@ -39,13 +39,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A DJL block that computes with any client's parameters, taken from a row of X. The block's own parameters are only
  * the initial model, so several passes can run at the same time.
  */
 final class Network implements AutoCloseable {
-    /** Guards the engine's random number generator, shared by all threads, and PyTorch's only gradient collector. */
+    /** Guards the engine's random number generator, which all threads share. */
     static final ReentrantLock ENGINE = EngineLock.LOCK;
 
     private static final int STACK = 8, LARGEST_STACK = 32; // clients
@@ -67,13 +68,13 @@ final class Network implements AutoCloseable {
     private LayerChain chain; // found when first needed
     private Program program;
     private boolean programTried;
-    private Boolean draws;
+    private volatile Boolean draws;
 
     /**
      * Creates a network with random parameters.
      *
      * @param input the shape of one batch; the batch size does not matter
-     * @param needed the outputs that the task takes
+     * @param needed the outputs that the task takes; null, like the loss, for a network without a task
      */
     Network(NDManager parent, Block block, Shape input, NeededOutputs needed, Loss loss, long seed) {
         if (block == null || block.isInitialized())
@@ -83,14 +84,18 @@ final class Network implements AutoCloseable {
         this.block = block;
         this.loss = loss;
         this.input = input;
-        OutputLayer.fit(block, needed.shape().get(0));
-        adapter = needed.adapter(block, input.get(0), initialize(seed));
+        if (needed != null) OutputLayer.fit(block, needed.shape().get(0));
+        Shape[] made = initialize(seed);
+        adapter = needed == null
+                ? BlockAdapter.plain(block, made[0].slice(1))
+                : needed.adapter(block, input.get(0), made);
+        programTried = needed == null;
         layout = new Layout(slices());
         untrained = new UntrainedParameters(block);
         stack = untrained.isEmpty() ? Stack.of(block) : null;
         outputs = (int) adapter.shape().size();
         try {
-            direct = translated();
+            if (needed != null) direct = translated();
         } catch (UnsupportedLayer unsupported) {
             notDirect = unsupported.getMessage();
         }
@@ -186,7 +191,7 @@ final class Network implements AutoCloseable {
         }
     }
 
-    private static boolean near(float[] said, float... written) {
+    static boolean near(float[] said, float... written) {
         boolean near = said.length == written.length;
         for (int k = 0; near && k < said.length; k++)
             near = Math.abs(said[k] - written[k]) <= 1e-3 * (1 + Math.abs(said[k]));
@@ -235,6 +240,24 @@ final class Network implements AutoCloseable {
 
     Layout layout() {
         return layout;
+    }
+
+    /** The parameters behind the slices of the layout. */
+    List<Parameter> trainedParameters() {
+        return parameters;
+    }
+
+    BlockAdapter adapter() {
+        return adapter;
+    }
+
+    /** The shape of a batch with which the block was initialised. */
+    Shape inputShape() {
+        return input;
+    }
+
+    boolean hasStatistics() {
+        return untrained.size() > 0;
     }
 
     /** The name of each slice of the layout, as in PyTorch. */
@@ -324,7 +347,7 @@ final class Network implements AutoCloseable {
         return program;
     }
 
-    /** Starts computing gradients. Other threads wait until it is closed. */
+    /** Starts computing gradients. Other threads may have to wait until it is closed. */
     Learning learn() {
         return learn(Integer.MAX_VALUE);
     }
@@ -381,7 +404,25 @@ final class Network implements AutoCloseable {
                 .singletonOrThrow());
     }
 
-    private NDArray pass(RowParameters store, NDArray examples, boolean training) {
+    /** The input of the last layer with parameters; none if the block does not tell. */
+    NDList features(RowParameters store, NDArray examples, boolean training) {
+        NDList found = new NDList();
+        FeatureBlock.forward(block, store, adapter.inputs(examples), training, found);
+        return found;
+    }
+
+    /** Does a forward pass with the engine's random numbers from this seed, while other threads wait for theirs. */
+    <T> T seeded(long seed, Supplier<T> forward) {
+        ENGINE.lock();
+        try {
+            seed(seed);
+            return forward.get();
+        } finally {
+            ENGINE.unlock();
+        }
+    }
+
+    NDArray pass(RowParameters store, NDArray examples, boolean training) {
         return adapter.forward(store, channelsLast ? ChannelsLast.of(examples) : examples, training);
     }
 

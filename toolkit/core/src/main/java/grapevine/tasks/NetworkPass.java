@@ -103,6 +103,11 @@ final class NetworkPass implements TrainingPass {
     }
 
     @Override
+    public NDArray inputs() {
+        return lesson.examples();
+    }
+
+    @Override
     public NDArray outputs() {
         return outputs;
     }

@@ -8,6 +8,7 @@ import grapevine.tasks.Models;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** A small task for algorithms that need examples or layers: ten classes of synthetic digits, and an MLP. */
 final class DigitsTask {
@@ -25,7 +26,9 @@ final class DigitsTask {
                         .limit(PER_CLIENT)
                         .toArray())
                 .toList();
-        return new Classification(
+        Classification task = new Classification(
                 new Digits(EXAMPLES, 100, 0).load(), shares, Models.mlp(CLASSES, HIDDEN), Engines.standard(), 0);
+        task.prepareFurtherNetworks(IntStream.range(0, EXAMPLES).toArray(), false);
+        return task;
     }
 }

@@ -80,7 +80,7 @@ public enum Law {
 
     /** Why the law does not apply to an algorithm; empty if it does. */
     Optional<String> exemption(Algorithm<?> algorithm) {
-        if (promise != null && !algorithm.promises().contains(promise))
+        if (promise != null && !Trial.promises(algorithm, promise))
             return Optional.of("The algorithm does not promise this.");
         if (this == SCHEDULE && rateName(algorithm).isEmpty())
             return Optional.of("The algorithm has no component named learningRate.");

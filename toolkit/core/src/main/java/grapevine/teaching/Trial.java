@@ -1,8 +1,10 @@
 package grapevine.teaching;
 
 import grapevine.core.Algorithm;
+import grapevine.core.ClientAlgorithm;
 import grapevine.core.Engines;
 import grapevine.core.NotFinite;
+import grapevine.core.Promise;
 import grapevine.core.RandomStreams;
 import grapevine.core.Records;
 import grapevine.core.Sampler;
@@ -18,6 +20,7 @@ import grapevine.simulation.Training;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -71,7 +74,7 @@ record Trial(Algorithm<?> algorithm, Network network, boolean data) {
     private Trial fitted() {
         String failure = failure(data ? 2 : PROBED_ROUNDS);
         if (failure == null) return this;
-        if (failure.contains("Server needs a server") && network != Network.SERVER)
+        if (failure.toLowerCase(Locale.ROOT).contains("server needs a server") && network != Network.SERVER)
             return new Trial(algorithm, Network.SERVER, data).fitted();
         if (data) return this;
         boolean asks = failure.contains(Bowls.class.getSimpleName());
@@ -90,6 +93,12 @@ record Trial(Algorithm<?> algorithm, Network network, boolean data) {
         } catch (RuntimeException | StackOverflowError failure) {
             return failure.toString();
         }
+    }
+
+    /** A server in phases gives its own model to the clients, so their first mean is no promise, as for the shipped ones. */
+    static boolean promises(Algorithm<?> algorithm, Promise promise) {
+        boolean replaces = algorithm instanceof ClientAlgorithm && of(algorithm).network == Network.SERVER;
+        return algorithm.promises().contains(promise) && (!replaces || promise == Promise.CONSENSUS_STAYS);
     }
 
     /** Whether the algorithm runs on this network with n clients. */

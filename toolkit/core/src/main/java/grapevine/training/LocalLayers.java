@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.core.LocalParameters;
 import grapevine.core.Quoted;
+import grapevine.core.internal.networks.ModelPart;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -55,27 +56,17 @@ public record LocalLayers(int last, List<String> names) implements LocalParamete
     @Override
     public List<String> among(List<String> parameters) {
         List<String> layers =
-                parameters.stream().map(LocalLayers::layer).distinct().toList();
+                parameters.stream().map(ModelPart::layer).distinct().toList();
         for (String name : names)
-            if (parameters.stream().noneMatch(parameter -> covers(name, parameter)))
+            if (parameters.stream().noneMatch(parameter -> ModelPart.covers(name, parameter)))
                 throw new IllegalArgumentException(
                         "LocalLayers(names) needs trained layers or parameters of the model, "
                                 + Quoted.of(String.join(", ", parameters)) + ", got " + Quoted.of(name)
                                 + "; run.model().weights().keySet() lists the names");
         List<String> lastLayers = layers.subList(Math.max(0, layers.size() - last), layers.size());
         return parameters.stream()
-                .filter(parameter -> lastLayers.contains(layer(parameter))
-                        || names.stream().anyMatch(name -> covers(name, parameter)))
+                .filter(parameter -> lastLayers.contains(ModelPart.layer(parameter))
+                        || names.stream().anyMatch(name -> ModelPart.covers(name, parameter)))
                 .toList();
-    }
-
-    /** A parameter without a dot in its name is a layer of its own. */
-    private static String layer(String parameter) {
-        int dot = parameter.lastIndexOf('.');
-        return dot < 0 ? parameter : parameter.substring(0, dot);
-    }
-
-    private static boolean covers(String name, String parameter) {
-        return parameter.equals(name) || parameter.startsWith(name + ".");
     }
 }

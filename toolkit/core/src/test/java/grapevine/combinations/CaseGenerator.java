@@ -27,6 +27,7 @@ import grapevine.channel.Clocks;
 import grapevine.channel.ConstantTime;
 import grapevine.channel.ExponentialTime;
 import grapevine.channel.Quantized;
+import grapevine.channel.RandomK;
 import grapevine.channel.TopK;
 import grapevine.consensus.Bucketing;
 import grapevine.consensus.CentredClipping;
@@ -50,10 +51,18 @@ import grapevine.graph.Topology;
 import grapevine.graph.UnequalParticipation;
 import grapevine.graph.UniformWeights;
 import grapevine.privacy.DpFedAvg;
+import grapevine.privacy.DpSgd;
 import grapevine.schedules.ConstantRate;
 import grapevine.schedules.CosineDecay;
 import grapevine.schedules.InverseDecay;
 import grapevine.schedules.Warmup;
+import grapevine.training.ClassWeights;
+import grapevine.training.GradientClipping;
+import grapevine.training.LocalAdam;
+import grapevine.training.LocalEpochs;
+import grapevine.training.LocalLayers;
+import grapevine.training.Momentum;
+import grapevine.training.WeightDecay;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -112,6 +121,41 @@ final class CaseGenerator {
             if (!drawn.has(option.name())) drawn = drawn.with(option);
         }
         return drawn;
+    }
+
+    /** A case of this algorithm, in which any option may come with any other, also those for training. */
+    Case next(Algorithm<?> algorithm) {
+        Topology graph = graph(algorithm);
+        Problem problem = random.nextInt(4) == 0
+                ? oneOf(Problem.NETWORK, Problem.LARGE_NETWORK, Problem.WIDE_PARABOLAS)
+                : problem(algorithm, graph);
+        Case drawn = new Case(graph, problem, algorithm, List.of(), random.nextInt(100));
+        for (int left = 1 + random.nextInt(6); left > 0; left--) {
+            Option option = random.nextInt(5) == 0
+                    ? furtherOption()
+                    : random.nextBoolean() ? mildOption(drawn) : harshOption(drawn);
+            if (!drawn.has(option.name()) || option.name().equals("trainWith")) drawn = drawn.with(option);
+        }
+        return drawn;
+    }
+
+    private Option furtherOption() {
+        if (random.nextInt(4) == 0)
+            return oneOf(
+                    option("gossipUntil", 0.2),
+                    option("compress", new RandomK(0.5)),
+                    option("consensus", new CentredClipping(0.1).history(true)));
+        return option(
+                "trainWith",
+                new Momentum(0.5),
+                new Momentum(0.5).nesterov(true).reset(true),
+                new LocalAdam(0.9, 0.99, 1, false),
+                new WeightDecay(0.01),
+                new GradientClipping(0.5),
+                new LocalEpochs(2),
+                new LocalLayers(1),
+                new ClassWeights(),
+                new DpSgd(1, 0.5));
     }
 
     private <T> T inTurn(List<T> all) {

@@ -76,6 +76,22 @@ class CombinationsTest {
         assertTrue(failures.isEmpty(), () -> String.join("\n", failures));
     }
 
+    @Test
+    @Tag("slow")
+    void algorithmsWrittenClientByClientEqualTheShippedOnes(@TempDir Path folder) {
+        LongStream.range(FIRST, FIRST + SEEDS)
+                .forEach(seed -> StandardError.linesOf(() -> {
+                    Case drawn = ClientForms.drawn(seed);
+                    if (check(seed, "equal", drawn, ClientForms::check).equals("same"))
+                        check(
+                                seed,
+                                "interrupted",
+                                drawn,
+                                c -> Invariances.interrupted(ClientForms.twin(c), folder.resolve("run")));
+                }));
+        assertTrue(failures.isEmpty(), () -> String.join("\n", failures));
+    }
+
     /** Refused cases are drawn again, so that each seed checks one that runs. */
     private void checkSeed(long seed, Path file) {
         CaseGenerator generator = new CaseGenerator(seed);

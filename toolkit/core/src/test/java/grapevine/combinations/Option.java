@@ -10,6 +10,7 @@ import grapevine.core.Attack;
 import grapevine.core.Compression;
 import grapevine.core.Consensus;
 import grapevine.core.Schedule;
+import grapevine.core.TrainingOption;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.ServerWeights;
 import grapevine.graph.Weights;
@@ -49,6 +50,8 @@ record Option(String name, Object value) {
             case "consensus" -> e.consensus((Consensus) value);
             case "schedule" -> e.schedule((Schedule) value);
             case "localSteps" -> e.localSteps((int) value);
+            case "trainWith" -> e.trainWith((TrainingOption) value);
+            case "gossipUntil" -> e.gossipUntil((double) value);
             case "differentStarts" -> e.differentStarts();
             default -> throw new AssertionError("Bug: no option " + name);
         };

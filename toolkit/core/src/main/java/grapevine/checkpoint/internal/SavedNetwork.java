@@ -59,7 +59,15 @@ public record SavedNetwork(
         /** The server sent it last. */
         ANSWER,
         /** A defence centres on it. */
-        AGGREGATE
+        AGGREGATE,
+        /** An algorithm in phases has put it into a memory. */
+        MEMORY,
+        /** It is a further network of such an algorithm, or its server's model. */
+        WEIGHTS,
+        /** It holds the buffers of the optimizer of one of its networks. */
+        OPTIMIZER,
+        /** It marks one of its networks or messages. */
+        MARK
     }
 
     /**

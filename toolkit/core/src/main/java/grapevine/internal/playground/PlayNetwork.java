@@ -12,6 +12,7 @@ import grapevine.charts.internal.play.NetworkState.Use;
 import grapevine.core.Measurement;
 import grapevine.core.internal.MetricInfo;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.MixedArchitectures;
 import grapevine.graph.Topology;
 import grapevine.internal.running.ClientTable;
 import grapevine.internal.settings.Setup;
@@ -87,6 +88,7 @@ final class PlayNetwork {
         double[][] distances = {null};
         loop.measure(now -> {
             measured[0] = ClientTable.Measured.of(now);
+            MixedArchitectures.refuse(now.task(), "play() shows how far the models are apart, and", "call run(rounds)");
             distances[0] = ClientTable.distances(now);
             plane.ifPresent(inputs -> regions.putAll(inputs.regions(now)));
             return Map.of();

@@ -7,6 +7,8 @@ import grapevine.charts.internal.csv.NumberFormats;
 import grapevine.core.Measurement;
 import grapevine.core.Snapshot;
 import grapevine.core.internal.ColumnNames;
+import grapevine.core.internal.MixedArchitectures;
+import grapevine.core.internal.networks.NetworkTask;
 import grapevine.data.ByClient;
 import grapevine.graph.Topology;
 import grapevine.internal.settings.FromData;
@@ -95,8 +97,17 @@ public final class ClientTable {
             return Map.of();
         });
         perClient.forEach(clients::addMetric);
-        clients.table.addColumns(
-                DoubleColumn.create(ColumnNames.DISTANCE, clients.measured.spread(clients.distances, clients.n)));
+        if (clients.distances == null)
+            clients.table.addColumns(IntColumn.create(
+                    ColumnNames.unique("weights", clients.table.columnNames()),
+                    clients.all().map(i -> ((NetworkTask) loop.task())
+                            .networks()
+                            .ofClient(i)
+                            .layout()
+                            .size())));
+        else
+            clients.table.addColumns(
+                    DoubleColumn.create(ColumnNames.DISTANCE, clients.measured.spread(clients.distances, clients.n)));
         return NumberFormats.brief(clients.table);
     }
 
@@ -118,7 +129,7 @@ public final class ClientTable {
 
     private Map<String, double[]> look(Snapshot now) {
         measured = Measured.of(now);
-        distances = distances(now);
+        if (!MixedArchitectures.in(now.task())) distances = distances(now);
         return Map.of();
     }
 

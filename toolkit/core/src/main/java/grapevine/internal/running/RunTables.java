@@ -9,7 +9,10 @@ import grapevine.core.Records;
 import grapevine.core.internal.ReceivedMessage;
 import grapevine.internal.settings.Setup;
 import grapevine.machine.internal.fusion.SparseRows;
+import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.clients.MemoryTables;
+import grapevine.simulation.internal.rounds.Execution;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
@@ -37,7 +40,30 @@ public final class RunTables {
     }
 
     /** A row for each component of the state. */
-    public static Table state(Map<String, Object> parts) {
+    public static Table state(Simulation<?> loop) {
+        return loop.state(parts -> {
+            memory(loop, parts).written().forEach(parts::putIfAbsent);
+            return state(parts);
+        });
+    }
+
+    public static List<String> stateNames(Simulation<?> loop) {
+        return loop.state(
+                parts -> Stream.concat(parts.keySet().stream(), memory(loop, parts).byClient().keySet().stream())
+                        .toList());
+    }
+
+    private static MemoryTables memory(Simulation<?> loop, Map<String, Object> parts) {
+        NDArray any = (NDArray) parts.values().stream()
+                .filter(NDArray.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+        int n = loop.task().clients();
+        return new MemoryTables(
+                Execution.of(loop).clientMemory, IntStream.range(0, n).toArray(), n, any.getManager());
+    }
+
+    private static Table state(Map<String, Object> parts) {
         Table table = Table.create(
                 "state",
                 StringColumn.create("name"),
@@ -100,7 +126,16 @@ public final class RunTables {
     }
 
     /** One component, with a row for each index of its first axis. */
-    public static double[][] component(Map<String, Object> parts, String name) {
+    public static double[][] component(Simulation<?> loop, String name) {
+        return loop.state(parts -> {
+            memory(loop, parts)
+                    .byClient()
+                    .forEach((kept, rows) -> parts.putIfAbsent(kept, kept.equals(name) ? rows.get() : rows));
+            return component(parts, name);
+        });
+    }
+
+    private static double[][] component(Map<String, Object> parts, String name) {
         Records.require(
                 parts.containsKey(name),
                 "state(name) needs one of " + String.join(", ", parts.keySet()) + ", got " + Quoted.of(name));

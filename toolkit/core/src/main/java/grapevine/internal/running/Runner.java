@@ -32,6 +32,7 @@ import grapevine.metrics.OwnTestScores;
 import grapevine.metrics.PersonalAccuracy;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage;
+import grapevine.simulation.internal.clients.ClientRun;
 import grapevine.simulation.internal.rounds.Execution;
 import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.WholeModel;
@@ -46,6 +47,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The state behind a {@code Run}: its simulation, and what goes on with it through rounds and forks. Its run locks it. */
@@ -61,7 +63,7 @@ public final class Runner implements AutoCloseable {
     public final Checkpointer checkpointer;
     public boolean begunInFormat3;
     public int revision = Corrections.REVISION; // the earliest that has computed some of its rounds
-    private final Supplier<ModelDescription> describe; // null for a task
+    private final List<Supplier<ModelDescription>> describe; // the models that clients have in turn; none for a task
     private final FailedTraining failedTraining;
     private boolean warned; // of the failed training that still lasts
     private WarningLog optionWarnings; // null: nobody is told
@@ -86,7 +88,11 @@ public final class Runner implements AutoCloseable {
         stopping = new Stopping(setup, lineage, loop);
         code = OwnCode.hashes(setup);
         device = Devices.name(Devices.of(Engine.getEngine(setup.runsOn())));
-        describe = setup.learning() instanceof FromData from ? from.description(setup.seed()) : null;
+        describe = setup.learning() instanceof FromData from
+                ? IntStream.range(0, from.architectures())
+                        .mapToObj(i -> from.ofClient(i).description(setup.seed()))
+                        .toList()
+                : List.of();
         checkpointer = new Checkpointer(setup, loop, data, this::copy);
         if (setup.checkpointEvery() == null) return;
         try {
@@ -279,13 +285,18 @@ public final class Runner implements AutoCloseable {
         if (!(setup.learning() instanceof FromData from))
             throw new IllegalArgumentException(
                     call + " needs a run on data, got one on a task; models() has its numbers");
-        ModelDescription description = describe.get();
+
         float[] row = client.isPresent() ? loop.model(client.getAsInt()) : loop.meanModel();
+        ModelDescription description =
+                describe.get(client.orElse(0) % describe.size()).get();
         WholeModel model = ((ModelTask) loop.task()).whole(row, client);
-        TrainedModel trained =
-                new TrainedModel(Predictor.of(description, from.blocks(description), model, setup.runsOn()));
+        TrainedModel trained = new TrainedModel(
+                Predictor.of(description, from.ofClient(client.orElse(0)).blocks(description), model, setup.runsOn()));
         if (client.isEmpty() && setup.training().keepsLayersLocal() && !setup.centralized())
             UserNotes.print("model() also averages the local layers; model(client) is the model that a client uses.");
+        if (ClientRun.hasOwnPrediction(setup.algorithm()))
+            UserNotes.print(
+                    "This is the network alone. The run's scores come from the algorithm's predict(me, inputs).");
         return trained;
     }
 

@@ -33,6 +33,12 @@ public record Choice(String axis, Object value, Object usual) {
     /** Its name in charts: {@code KlAdam}, {@code Dirichlet(0.1)}, {@code drop(0.1)}, {@code batch(8)}. */
     public String label() {
         if (value instanceof FromData.Named model) return model.name();
+        if (value instanceof FromData.PerClient each)
+            return each.architectures().blocks().isEmpty()
+                    ? String.join(
+                            " / ",
+                            each.architectures().names().stream().distinct().toList())
+                    : bare(each.architectures());
         if (value instanceof StartingWeights weights)
             return "from " + weights.file().getFileName();
         if (value instanceof Attackers some) return some.clients() + " x " + bare(some.attack());

@@ -7,8 +7,10 @@ import grapevine.charts.Pictures;
 import grapevine.core.Engines;
 import grapevine.core.Metric;
 import grapevine.core.RandomStreams;
+import grapevine.core.Records;
 import grapevine.core.ScheduledAttack;
 import grapevine.core.Task;
+import grapevine.core.internal.MixedArchitectures;
 import grapevine.data.Corruption;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
@@ -30,6 +32,7 @@ import grapevine.internal.report.ChanceLevel;
 import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import grapevine.simulation.Attackers;
+import grapevine.tasks.Architectures;
 import grapevine.tasks.Autoencoder;
 import grapevine.tasks.Classification;
 import grapevine.tasks.LanguageModelling;
@@ -47,11 +50,15 @@ import grapevine.tasks.internal.SourceEncoder;
 import grapevine.tasks.internal.ValidationScores;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Data split among the clients, and the model that they train.
@@ -89,6 +96,17 @@ public record FromData(
     /** A model built by the user's code. */
     public record Own(Supplier<? extends Block> block) implements Model {}
 
+    /** Models that differ by client. */
+    public record PerClient(Architectures architectures) implements Model {
+        /** The models that the clients have in turn. */
+        List<Model> models() {
+            return Stream.<Model>concat(
+                            architectures.names().stream().map(Named::new),
+                            architectures.blocks().stream().map(Own::new))
+                    .toList();
+        }
+    }
+
     /** Synthetic digits, split at random. */
     public FromData() {
         this(new Digits(), new Iid(), null, null, null, null, false, 0, false, null);
@@ -117,6 +135,23 @@ public record FromData(
         if (startFrom != null && startFrom.architecture() != null) return startFrom.architecture();
         Dataset dataset = source().load();
         return dataset.masked() ? "uNet" : dataset.numeric() ? "mlp(64, 64)" : "mlp(64)";
+    }
+
+    /** The settings with the model of one client. */
+    public FromData ofClient(int client) {
+        if (!(model instanceof PerClient each)) return this;
+        return Records.with(
+                this, "model", each.models().get(client % each.models().size()));
+    }
+
+    /** The number of models that the clients have in turn. */
+    public int architectures() {
+        return model instanceof PerClient each ? each.models().size() : 1;
+    }
+
+    /** Whether the clients' models differ. */
+    public boolean mixed() {
+        return model instanceof PerClient each && Set.copyOf(each.models()).size() > 1;
     }
 
     private Block block() {
@@ -162,6 +197,26 @@ public record FromData(
 
     @Override
     public void check(int clients, String engine) {
+        if (model instanceof PerClient) checkEach(clients, engine);
+        else checkOne(clients, engine);
+    }
+
+    private void checkEach(int clients, String engine) {
+        require(
+                architectures() <= clients,
+                "model(architectures) needs a client for each, got " + architectures() + " architectures for " + clients
+                        + " clients");
+        if (startFrom != null) throw MixedArchitectures.refusal("startFrom(weights)", "leave out one of the two");
+        for (int i = 0; i < architectures(); i++) {
+            FromData own = ofClient(i);
+            own.checkOne(clients, engine);
+            require(
+                    own.encoder().isEmpty() && !(own.block() instanceof Vae),
+                    "model(architectures) needs models that take the examples as they are, got " + own.modelCall());
+        }
+    }
+
+    private void checkOne(int clients, String engine) {
         Dataset dataset = source().load();
         require(
                 Engines.learns(engine),
@@ -205,10 +260,10 @@ public record FromData(
 
     @Override
     public Task task(int clients, boolean pooled, RandomStreams streams, String engine, Attackers attackers) {
-        ModelTask task = modelTask(clients, pooled, streams, engine, attackers);
+        ModelTask task = ofClient(0).modelTask(clients, pooled, streams, engine, attackers);
         if (partition instanceof OwnShare own && own.planned()) task.declareSamples(own.sizes());
         if (localStatistics) task.keepStatisticsLocal();
-        if (localStatistics && !task.statistics().local()) {
+        if (localStatistics && !mixed() && !task.statistics().local()) {
             task.close();
             throw new IllegalArgumentException(
                     "localStatistics() needs a model that estimates statistics for batch normalisation, got one without; leave it out");
@@ -217,7 +272,26 @@ public record FromData(
             ShiftRules.checkOrClose(task);
             task.shift(new ShiftedData(shift, seen(clients, streams), shares(clients, pooled, streams), streams));
         }
+        task.prepareFurtherNetworks(
+                validation == 0 ? new int[0] : validated(streams).stream().toArray(), pyTorchInitialisation);
+        if (mixed()) assignArchitectures(task, streams.seed());
         return task;
+    }
+
+    private void assignArchitectures(ModelTask task, long seed) {
+        Map<Model, Supplier<Block>> blocks = new HashMap<>();
+        try {
+            task.assignArchitectures(
+                    IntStream.range(0, architectures())
+                            .mapToObj(this::ofClient)
+                            .map(own -> blocks.computeIfAbsent(own.model, first -> own::block))
+                            .toList(),
+                    seed);
+        } catch (RuntimeException refused) {
+            task.close();
+            throw refused;
+        }
+        if (shift != null) ShiftRules.checkOrClose(task);
     }
 
     private ModelTask modelTask(

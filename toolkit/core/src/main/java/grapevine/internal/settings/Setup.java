@@ -7,6 +7,7 @@ import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
+import grapevine.core.ClientAlgorithm;
 import grapevine.core.Consensus;
 import grapevine.core.Metric;
 import grapevine.core.Promise;
@@ -17,7 +18,9 @@ import grapevine.core.ScheduledAttack;
 import grapevine.core.Subject;
 import grapevine.core.Task;
 import grapevine.core.internal.Contexts;
+import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.TooFewRowsException;
+import grapevine.core.internal.messages.SendsNothing;
 import grapevine.data.ByClient;
 import grapevine.data.HeldOut;
 import grapevine.data.IndexPartition;
@@ -335,10 +338,26 @@ public record Setup(
             refuse("startFrom(weights) needs all clients to start at these weights", "differentStarts()");
         training.check(algorithm);
         ShiftRules.check(this);
+        if (mixedArchitectures()) checkArchitectures();
         if (observation.evaluateOn() != null && learning instanceof OwnTask own)
             refuse("evaluateOn(examples) needs the test set of data(source)", "the task " + own.task());
         if (centralized) checkPool();
         else checkNetwork();
+    }
+
+    private boolean mixedArchitectures() {
+        return learning instanceof FromData from && from.mixed();
+    }
+
+    private void checkArchitectures() {
+        if (!(algorithm instanceof ClientAlgorithm || algorithm instanceof SendsNothing))
+            throw MixedArchitectures.refusal(
+                    Text.name(algorithm.getClass()) + " keeps all models in one matrix, and",
+                    "write a ClientAlgorithm that sends predictions or common parts, or train alone with new LocalOnly(0.1)");
+        String other = centralized
+                ? "centralized()"
+                : training.gossipsOn() ? gossip() : training.keepsLayersLocal() ? "LocalLayers" : "";
+        if (!other.isEmpty()) throw MixedArchitectures.refusal(other, "leave out one of the two");
     }
 
     private void checkPool() {
@@ -456,7 +475,7 @@ public record Setup(
                 split.isEmpty(),
                 needs + "clients that reach the server, got " + split
                         + "; crash(round, clients) and churn(q) go with it");
-        if (changing() != null) {
+        if (changing() != null && !(algorithm instanceof ClientAlgorithm)) {
             require(
                     algorithm.promises().contains(Promise.ENDS_WITH_EXCHANGE),
                     needs + "an algorithm whose round ends with the exchange, or what others do after it is lost, got "
@@ -546,7 +565,7 @@ public record Setup(
     public Plan plan() {
         check(); // before native memory is allocated
         Setup matched = matched();
-        List<Metric> metrics = new ArrayList<>(STANDARD_METRICS);
+        List<Metric> metrics = new ArrayList<>(mixedArchitectures() ? List.of(new ClientScores()) : STANDARD_METRICS);
         metrics.addAll(learning.metrics(streams()));
         metrics.addAll(observation.metric());
         var task = learning.task(topology.clients(), centralized, streams(), runsOn(), attackers());

@@ -3,11 +3,14 @@ package grapevine.internal.warnings;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
+import grapevine.core.LocalParameters;
+import grapevine.core.LocalWork;
 import grapevine.core.Promise;
 import grapevine.core.Records;
 import grapevine.core.Schedule;
 import grapevine.core.ScheduledAttack;
 import grapevine.core.Task;
+import grapevine.core.TrainingOption;
 import grapevine.core.internal.PlainGossip;
 import grapevine.graph.EpidemicLearning;
 import grapevine.graph.Participants;
@@ -180,6 +183,7 @@ final class IgnoredOptions {
                                     + " has not called round.scheduled(learningRate)."));
         if (idle && training.localSteps() > 1 && setup.timing().compute() == null)
             ignored("localSteps(" + training.localSteps() + ")", "the clients only average");
+        if (usage().complete()) checkPhases(training);
         if (task == null) return;
         String name = Text.name(task.getClass());
         if (training.batch() != new Training().batch()
@@ -187,5 +191,18 @@ final class IgnoredOptions {
             ignored("batch(" + training.batch() + ")", name + " has no examples to draw");
         if (training.differentStarts() && TaskStarts.of(setup, task).fixed())
             ignored("differentStarts()", name + " does not start at random");
+    }
+
+    private void checkPhases(Training training) {
+        String noSteps = " has had no effect, since " + algorithm
+                + " has called neither me.steps() nor train without a number of steps.";
+        if (usage().ignoresSteps() && training.localSteps() > 1)
+            warnings.add("localSteps(" + training.localSteps() + ")" + noSteps);
+        for (TrainingOption option : training.trainWith())
+            if (option instanceof LocalWork && usage().ignoresSteps())
+                warnings.add(Text.name(option.getClass()) + noSteps);
+            else if (usage().ignoresOptions() && !(option instanceof LocalParameters))
+                warnings.add(Text.name(option.getClass()) + " has had no effect, since the clients of " + algorithm
+                        + " have computed no gradients.");
     }
 }

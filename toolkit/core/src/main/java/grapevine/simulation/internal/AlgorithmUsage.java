@@ -2,6 +2,7 @@ package grapevine.simulation.internal;
 
 import grapevine.core.MessageKind;
 import grapevine.core.Records;
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import java.util.List;
 import java.util.function.Predicate;
@@ -19,6 +20,8 @@ import java.util.function.Predicate;
  * @param sendsModels false if attackers have got only updates to forge
  * @param guesses what undeclared messages were taken for
  * @param doubts where the last exchange, which it has declared as a reference, may not be what the run takes for it
+ * @param ignoresSteps whether it is written client by client, and no client has used the experiment's local steps
+ * @param ignoresOptions whether it is written client by client, and no client has computed a gradient
  */
 @Persistent("saved sweeps and claims, and the answers of jobs")
 public record AlgorithmUsage(
@@ -31,7 +34,9 @@ public record AlgorithmUsage(
         int perRound,
         boolean sendsModels,
         List<Guessed> guesses,
-        List<Doubt> doubts) {
+        List<Doubt> doubts,
+        @Added("false") boolean ignoresSteps,
+        @Added("false") boolean ignoresOptions) {
 
     /** A use of a model for which the beginning of the round need not be the last exchange. */
     public enum Doubt {
@@ -80,7 +85,8 @@ public record AlgorithmUsage(
 
     /** What is known of an algorithm before its first round. */
     public static AlgorithmUsage unknown(boolean silent) {
-        return new AlgorithmUsage(List.of(), false, silent, false, false, true, 0, true, List.of(), List.of());
+        return new AlgorithmUsage(
+                List.of(), false, silent, false, false, true, 0, true, List.of(), List.of(), false, false);
     }
 
     /** What is known in the middle of a call, whose later rounds may use more. */

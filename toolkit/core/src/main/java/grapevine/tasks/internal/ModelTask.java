@@ -1,6 +1,7 @@
 package grapevine.tasks.internal;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.nn.Block;
 import grapevine.core.Task;
 import grapevine.core.internal.SiteTests;
 import grapevine.core.internal.evaluation.TestSample;
@@ -9,6 +10,7 @@ import grapevine.data.Samples;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /** A task that trains a DJL block. */
 public interface ModelTask extends Task, SiteTests.Provider, Shiftable, TestSample.Provider {
@@ -44,4 +46,10 @@ public interface ModelTask extends Task, SiteTests.Provider, Shiftable, TestSamp
 
     /** The scores of a shifted task on these examples as each client sees them. */
     Map<String, double[]> evaluateFor(NDArray X, int[] clients, Samples examples);
+
+    /** Gives the clients these architectures in turn, instead of the task's own. Call it after {@link #shift}. */
+    void assignArchitectures(List<? extends Supplier<? extends Block>> blocks, long seed);
+
+    /** Tells which training examples belong to no client, and how the layers of further networks start. */
+    void prepareFurtherNetworks(int[] publicExamples, boolean pyTorchInitialisation);
 }

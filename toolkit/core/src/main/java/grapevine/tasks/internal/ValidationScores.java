@@ -24,9 +24,8 @@ public final class ValidationScores implements Metric {
         ModelTask task = (ModelTask) snapshot.task();
         int[] clients =
                 Arrays.stream(snapshot.testedRows()).map(snapshot::client).toArray();
-        boolean equal = snapshot.disagreement() == 0
-                && !task.shifted()
-                && !task.statistics().local(); // as with a server
+        boolean equal =
+                !task.shifted() && !task.statistics().perClient() && snapshot.disagreement() == 0; // as with a server
         NDArray models =
                 equal ? snapshot.models().get("0:1") : task.statistics().append(snapshot.testedModels(), clients);
         Map<String, double[]> scores = new LinkedHashMap<>();

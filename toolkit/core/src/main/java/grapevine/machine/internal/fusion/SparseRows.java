@@ -19,6 +19,7 @@ import grapevine.machine.internal.MemoryLimit;
 import grapevine.machine.internal.vector.Matrix;
 import grapevine.machine.internal.vector.RowMatrices;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
@@ -38,9 +39,11 @@ import java.util.stream.Stream;
  * not be changed.
  */
 public class SparseRows extends DeferredArray implements RowMatrices {
-    private final Row common;
+    private Row common;
     private final NavigableMap<Integer, Row> written = new TreeMap<>();
     private volatile boolean sparse = true;
+    private int[] sharedColumns = {}; // pairs of bounds; see shareColumns
+    private final BitSet outdated = new BitSet(); // written rows that have yet to take these from the common one
 
     /** An array of shape (1, d) that belongs to no manager, and its memory. */
     private record Row(NDArray array, Matrix numbers) {
@@ -105,6 +108,7 @@ public class SparseRows extends DeferredArray implements RowMatrices {
 
     /** The rows that take memory: the common one, and then the {@link #writtenRows}. They must not be changed or closed. */
     public List<NDArray> distinctRows() {
+        written.keySet().forEach(this::row);
         return Stream.concat(Stream.of(common), written.values().stream())
                 .map(Row::array)
                 .toList();
@@ -127,9 +131,10 @@ public class SparseRows extends DeferredArray implements RowMatrices {
 
     private SparseRows select(int[] rows, boolean copies, NDManager owner) {
         SparseRows some = new SparseRows(common.view(owner), rows.length, owner); // the common row never changes
-        written.forEach((row, own) -> {
+        written.keySet().forEach(row -> {
             int place = Arrays.binarySearch(rows, row);
-            if (place >= 0) some.written.put(place, Row.taking(copies ? own.array.duplicate() : own.view(owner)));
+            if (place >= 0)
+                some.written.put(place, Row.taking(copies ? row(row).array.duplicate() : row(row).view(owner)));
         });
         return some;
     }
@@ -165,6 +170,7 @@ public class SparseRows extends DeferredArray implements RowMatrices {
     /** Writes row r of {@code some} to its place among all, if that place is wanted. */
     public void write(NDArray some, int[] places, IntPredicate wanted) {
         Matrix[] rows = Matrix.rowsOf(some);
+        Arrays.stream(places).filter(wanted).forEach(outdated::clear);
         for (int r = 0; r < places.length; r++)
             if (wanted.test(places[r]))
                 rows[r].copyTo(written.computeIfAbsent(
@@ -172,8 +178,34 @@ public class SparseRows extends DeferredArray implements RowMatrices {
                         .numbers);
     }
 
-    private Row row(int row) {
-        return written.getOrDefault(row, common);
+    /**
+     * Gives all rows some columns of one row, shape (1, d). A written row takes them when it is next read, so that the time
+     * does not grow with their number.
+     *
+     * @param bounds the first column of each range, and the one after its last
+     */
+    public synchronized void shareColumns(NDArray row, int... bounds) {
+        if (!Arrays.equals(bounds, sharedColumns)) written.keySet().forEach(this::row);
+        sharedColumns = bounds.clone();
+        Row before = common;
+        common = Row.taking(before.array.duplicate());
+        before.array.close();
+        copySharedColumns(Matrix.of(row), common);
+        written.keySet().forEach(outdated::set);
+    }
+
+    private void copySharedColumns(Matrix from, Row to) {
+        for (int k = 0; k < sharedColumns.length; k += 2) {
+            int first = sharedColumns[k], count = sharedColumns[k + 1] - first;
+            from.columnRange(first, count).copyTo(to.numbers.columnRange(first, count));
+        }
+    }
+
+    private synchronized Row row(int row) {
+        Row own = written.getOrDefault(row, common);
+        if (outdated.get(row)) copySharedColumns(common.numbers, own);
+        outdated.clear(row);
+        return own;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package grapevine.machine.internal.rows;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDArrays;
+import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.Shape;
@@ -9,6 +11,7 @@ import grapevine.machine.RawMemory;
 import grapevine.machine.Windows;
 import grapevine.machine.Workers;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
@@ -50,5 +53,23 @@ public final class RowCopies {
         int width = from.limit() / places.length;
         for (int r = 0; r < places.length; r++)
             if (wanted.test(places[r])) to.put(places[r] * width, from, r * width, width);
+    }
+
+    /** A new array with a row for each of these arrays, which have one size and type; on any engine and device. */
+    public static NDArray joined(List<NDArray> rows, NDManager owner) {
+        NDArray first = rows.get(0);
+        long bytes = first.size() * first.getDataType().getNumOfBytes() * rows.size();
+        if (!(first instanceof PtNDArray) || !RawMemory.usable(first) || bytes < SHARED || bytes > Integer.MAX_VALUE) {
+            NDArray all = NDArrays.concat(new NDList(
+                    rows.stream().map(row -> row.reshape(1, row.size())).toList()));
+            all.attach(owner);
+            return all;
+        }
+        NDArray all = owner.create(new Shape(rows.size(), first.size()), first.getDataType());
+        ByteBuffer to = all.toByteBuffer(true);
+        List<ByteBuffer> from = rows.stream().map(row -> row.toByteBuffer(true)).toList();
+        int width = to.limit() / rows.size();
+        Workers.eachShort(rows.size(), r -> to.put(r * width, from.get(r), 0, width));
+        return all;
     }
 }

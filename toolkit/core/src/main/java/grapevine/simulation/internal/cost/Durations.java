@@ -46,8 +46,9 @@ public final class Durations {
     public double computing(int row, long rounds, int undeclared) {
         int client = clients[row],
                 declared = plan.steps(client) * plan.algorithm().gradients(client);
-        double time = plan.timing().computing(plan.streams(), client, rounds * declared, declared)
-                + plan.timing().computing(plan.streams(), client, -(rounds + 1) << ROUND_BITS, undeclared);
+        double time = plan.timing()
+                        .computing(plan.streams(), client, rounds * declared, declared + Math.min(0, undeclared))
+                + plan.timing().computing(plan.streams(), client, -(rounds + 1) << ROUND_BITS, Math.max(0, undeclared));
         busy[row] += time;
         return time;
     }

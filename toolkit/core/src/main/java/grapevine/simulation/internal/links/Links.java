@@ -321,13 +321,19 @@ public final class Links implements Averages {
                 .toList());
         double[] w =
                 Arrays.stream(senders).mapToDouble(j -> delivery.weight(0, j)).toArray();
-        NDArray each = column(w, scope, sent).reshape(1, w.length, 1);
-        NDList merged = centre == null
+        return new NDList(mergeOnce(parts, w, how, centre).stream()
+                .map(row -> row.repeat(0, clients))
+                .toList());
+    }
+
+    /** Merges k messages with these weights, from parts of shape (1, k, p), around a server's centre unless that is null. */
+    public static NDList mergeOnce(NDList parts, double[] w, Consensus how, NDArray centre) {
+        NDArray each = column(w, parts.head().getManager(), parts).reshape(1, w.length, 1);
+        return centre == null
                 ? how.merge(parts, each)
                 : how.mergeAtServer(
                         new NDList(centre.expandDims(0).concat(parts.singletonOrThrow(), 1)),
                         each.get(":, 0:1").zerosLike().concat(each, 1));
-        return new NDList(merged.stream().map(row -> row.repeat(0, clients)).toList());
     }
 
     /** The messages that each client receives, as they arrive. */

@@ -85,6 +85,11 @@ public final class Batches {
         return new Batch(clients, samples, seeds, augmentations, classWeights);
     }
 
+    /** The weight of each class in the loss; empty if none are chosen. */
+    public List<Double> classWeights() {
+        return classWeights;
+    }
+
     /** The same mini-batches, with short ones repeated up to the full size. */
     Batch filled(Batch drawn) {
         if (!wholeEpochs) return drawn;

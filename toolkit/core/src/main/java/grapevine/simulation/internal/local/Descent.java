@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * @param batches the mini-batches of the k-th step; it is called once for each
  * @param plain whether the steps follow the task's own gradients, so that it may take them itself
  */
-record Descent(Task task, IntFunction<Batch> batches, double learningRate, boolean plain) {
+public record Descent(Task task, IntFunction<Batch> batches, double learningRate, boolean plain) {
     private static final int SAMPLES = 1 << 16; // drawn ahead; an interrupt waits for no more
     private static final int STEPS = 64; // likewise
 
@@ -27,7 +27,7 @@ record Descent(Task task, IntFunction<Batch> batches, double learningRate, boole
      *
      * @param otherwise takes a step if the task does not descend by itself
      */
-    NDArray from(NDArray X, int steps, BiFunction<NDArray, Batch, NDArray> otherwise) {
+    public NDArray from(NDArray X, int steps, BiFunction<NDArray, Batch, NDArray> otherwise) {
         Batch first = batches.apply(0);
         if (steps == 1) return step(X, first, otherwise);
         long each =

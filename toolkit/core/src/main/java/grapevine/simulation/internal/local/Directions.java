@@ -2,6 +2,7 @@ package grapevine.simulation.internal.local;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.Shape;
 import grapevine.core.GradientTransform;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.RandomStreams;
@@ -13,6 +14,7 @@ import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.TrainingSettings;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.IntPredicate;
 
@@ -43,6 +45,23 @@ public final class Directions {
         this.owner = owner;
     }
 
+    /**
+     * For one network of a client or the server, whose buffers the caller keeps.
+     *
+     * @param done how often it has called transforms in this round
+     * @param buffers of the optimizer, which a step frees; empty without one
+     */
+    public Directions(RunPlan plan, int round, int owner, int done, Optional<NDArray> buffers, NDManager manager) {
+        this(plan, round, null, new int[] {owner}, manager);
+        calls = new int[] {done};
+        this.buffers = buffers.orElse(null);
+    }
+
+    /** The optimizer's buffers after the steps so far. */
+    public Optional<NDArray> buffers() {
+        return Optional.ofNullable(buffers);
+    }
+
     /** Whether the directions are the gradients themselves. */
     boolean plain() {
         return transforms.isEmpty() && optimizer == null;
@@ -54,7 +73,7 @@ public final class Directions {
      * @param G their gradients, in a manager that is closed after the step
      * @param X their models, in the same manager
      */
-    NDArray of(NDArray G, NDArray X, int[] rows) {
+    public NDArray of(NDArray G, NDArray X, int[] rows) {
         return of(G, X, rows, null);
     }
 
@@ -65,7 +84,7 @@ public final class Directions {
     }
 
     /** The models X after a step along the directions, in the same pass through memory. */
-    NDArray descend(NDArray G, NDArray X, int[] rows, double learningRate) {
+    public NDArray descend(NDArray G, NDArray X, int[] rows, double learningRate) {
         // Adding 0 keeps a last factor of D from being combined with the rate, which would round differently.
         return step(G, X, rows, null, (D, models) -> models.sub((Fusion.isLazy(D) ? D.add(0) : D).mul(learningRate)));
     }
@@ -77,7 +96,7 @@ public final class Directions {
                 D = checked(transform, transform.apply(D, fusion.constant(X), context(rows)), G);
             if (penalty != null) D = D.add(fusion.constant(penalty));
             if (optimizer == null) return Fusion.read(result.apply(D, fusion.constant(X)));
-            NDArray M = checked(optimizer, optimizer.buffers(before(rows, fusion, G.getManager()), D), G);
+            NDArray old = before(rows, fusion, G.getManager()), M = checked(optimizer, optimizer.buffers(old, D), old);
             D = checked(optimizer, optimizer.directions(M, D), G);
             NDArray made = result.apply(D, fusion.constant(X)), after = M.duplicate();
             fusion.compute(List.of(after, made));
@@ -97,7 +116,7 @@ public final class Directions {
         try (NDArray M = kept.copy(new int[1], owner)) {
             for (int k = 1; k < distance.length; k++)
                 try (NDManager scratch = owner.newSubManager()) {
-                    NDArray G = scratch.ones(M.getShape(), M.getDataType());
+                    NDArray G = scratch.ones(new Shape(1, kept.weights()), M.getDataType());
                     NDArray next = optimizer.buffers(Rows.view(M, scratch), G);
                     distance[k] = distance[k - 1]
                             + optimizer.directions(next, G).max().toArray()[0].doubleValue();

@@ -19,6 +19,7 @@ import java.util.Map;
  * Repeats a round to find the first client whose numbers are no longer finite, before mixing spreads them.
  */
 public final class DivergenceSearch {
+    private static final double ROUNDING = 1e-5; // of a model's largest weight
     private static final String FINITE = "it was finite in round %d";
     private static final double FELT = 1e-12; // relative to the model's numbers; smaller steps have no effect
 
@@ -57,6 +58,12 @@ public final class DivergenceSearch {
                 .orElse(0);
     }
 
+    /** Whether all rows equal one model, up to rounding. */
+    public static boolean nearlyEqual(NDArray rows, NDArray model) {
+        return largest(rows.sub(model).abs().max())
+                <= ROUNDING * largest(model.abs().max());
+    }
+
     private NotFinite gradient(int row, String word, boolean first) {
         String blame = first ? "" : blame();
         String what = "client " + clients[row] + "'s gradient has " + word;
@@ -87,6 +94,11 @@ public final class DivergenceSearch {
                 throw found("the clients' " + part + " has " + word(rows), FINITE, blame());
             throw client(odd(rows), part, rows);
         }
+    }
+
+    /** Checks the weights of a network that is no part of the state. */
+    public void kept(String what, NDArray weights) {
+        if (!finite(weights)) throw found(what + " has " + word(weights), FINITE, blame());
     }
 
     /** The error if the models are finite, but their distance V is not. */

@@ -1,6 +1,7 @@
 package grapevine.simulation.internal.local;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
@@ -18,6 +19,9 @@ import grapevine.core.internal.EffectiveSteps;
 import grapevine.core.internal.LooksAhead;
 import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.RowBuffers;
+import grapevine.core.internal.networks.Architecture;
+import grapevine.core.internal.networks.ModelPart;
+import grapevine.core.internal.networks.NetworkTask;
 import grapevine.core.internal.shift.Shiftable;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.ClientByClient;
@@ -41,13 +45,13 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     public final int t;
     public final Fusion fusion;
     public final int[] clients;
-    final long[] steps;
+    public final long[] steps;
     public final boolean learning;
     public final DivergenceSearch search;
     private final Batches batches;
     private final StepContext run;
     private final double time;
-    private final LocalRound local;
+    public final LocalRound local;
     private final StepCounts counts;
     private final int h;
     public final NDManager scope;
@@ -239,7 +243,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     }
 
     /** Counts the gradients of mini-batches that are about to be used. */
-    private Batch counted(Batch drawn) {
+    public final Batch counted(Batch drawn) {
         for (int[] samples : drawn.samples()) count(samples.length);
         run.learned(drawn);
         return drawn;
@@ -347,7 +351,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     private NDArray taskGradients(NDArray Y, Batch drawn) {
         return local.privacy() == null
                 ? exactGradients(Y, drawn)
-                : local.privacy().of(Y, drawn, this::exactGradients);
+                : local.privacy().of(Y, drawn, plan.training().loss() != null, this::exactGradients);
     }
 
     private NDArray exactGradients(NDArray Y, Batch drawn) {
@@ -689,6 +693,34 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     @Override
     public Layout layout() {
         return plan.task().layout();
+    }
+
+    @Override
+    public ParameterSubsets part(String... names) {
+        return ModelPart.all(layout(), plan.task().parameterNames())
+                .named(names)
+                .columns(clients.length);
+    }
+
+    @Override
+    public NDArray apply(NDArray X, NDArray inputs, String... part) {
+        String call = "apply(X, inputs, part)";
+        requireBatches(call, inputs);
+        Architecture network = NetworkTask.of(call, plan.task()).architecture();
+        ModelPart layers = network.parameters().named(part);
+        return inScratch(inputs, scratch -> {
+            NDList outputs = new NDList();
+            for (int row = 0; row < clients.length; row++) {
+                NDList parameters = network.split(Rows.window(Fusion.read(X), row, scratch));
+                outputs.add(network.apply(
+                        layers,
+                        parameters,
+                        Rows.window(Fusion.read(inputs), row, scratch).squeeze(0),
+                        false,
+                        steps[row]));
+            }
+            return NDArrays.stack(outputs);
+        });
     }
 
     @Override

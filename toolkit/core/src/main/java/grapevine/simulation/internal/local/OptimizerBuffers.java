@@ -16,21 +16,28 @@ import java.util.stream.IntStream;
 public final class OptimizerBuffers {
     private final NDManager base;
     private final Shape shape;
+    private final int weights;
     private final DataType type;
-    private NDArray kept; // shape (n, d); null without an optimizer, or if it starts each round at zero
+    private NDArray kept; // a row for each client; null without an optimizer, or if it starts each round at zero
 
     /**
      * @param optimizer null: none
      * @param sparse whether a client gets its own row only once it has taken part
      */
-    public OptimizerBuffers(LocalOptimizer optimizer, NDManager base, Shape shape, DataType type, boolean sparse) {
+    public OptimizerBuffers(LocalOptimizer optimizer, NDManager base, Shape models, DataType type, boolean sparse) {
         this.base = base;
-        this.shape = shape;
+        weights = (int) models.get(1);
+        shape = optimizer == null ? models : new Shape(models.get(0), optimizer.bufferSize(weights));
         this.type = type;
         if (optimizer == null || optimizer.reset()) return;
         try (NDArray row = base.zeros(new Shape(1, shape.get(1)), type)) {
             kept = sparse ? SparseRows.repeating(row, shape.get(0)) : base.zeros(shape, type);
         }
+    }
+
+    /** d, the size of a model. */
+    int weights() {
+        return weights;
     }
 
     /** The buffers with which these clients begin a round. */
@@ -69,6 +76,9 @@ public final class OptimizerBuffers {
         SavedRunChecks.requireFit(
                 (saved == null) == (kept == null),
                 saved == null ? "a state without the optimizer's buffers" : "buffers of an optimizer that is not used");
+        SavedRunChecks.requireFit(
+                saved == null || (saved.getShape().equals(shape) && saved.getDataType() == type),
+                "an optimizer's buffers of another shape or type");
     }
 
     public void restore(NDArray saved) {

@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.Statistics;
+import grapevine.core.internal.MixedArchitectures;
 import grapevine.machine.Windows;
 import grapevine.privacy.internal.accounting.NoisyAggregation;
 import grapevine.simulation.internal.plan.RunPlan;
@@ -39,7 +40,7 @@ public final class PrivacyRules {
         PrivacyRules rules = new PrivacyRules(plan, server ? plan.algorithm() : option);
         if (server) rules.checkServer();
         rules.checkData();
-        if (!plan.training().differentStarts() && !Windows.equalRows(start))
+        if (!plan.training().differentStarts() && !MixedArchitectures.in(plan.task()) && !Windows.equalRows(start))
             rules.refuse(
                     "clients that start from a public model, since only what they learn gets noise",
                     "a task that starts them at values of their own",
@@ -76,6 +77,11 @@ public final class PrivacyRules {
             System.err.println("The epsilon of this run may be too small, and only a fork can go on: "
                     + refused.getMessage() + ".");
         }
+    }
+
+    /** Rejects a further network, or options of one, that private gradients do not cover. */
+    public static void checkNetwork(RunPlan plan) {
+        new PrivacyRules(plan, plan.training().privacy()).checkData();
     }
 
     private void warnOfDelta(double delta, int protectedOnes, String what) {

@@ -11,10 +11,10 @@ import grapevine.simulation.internal.RealPeer;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -29,15 +29,25 @@ public final class PrivateGradients {
     private final Batches batches;
     private final int round;
     private final RealPeer peer; // null: a simulation
-    private final Map<Integer, Integer> taken = new HashMap<>();
+    private final Map<Integer, Integer> taken;
     private RandomGenerator secret; // a real peer's; null: all follows from the seed
 
     public PrivateGradients(RunPlan plan, Batches batches, int round, RealPeer peer) {
+        this(plan, batches, round, peer, new ConcurrentHashMap<>());
+    }
+
+    private PrivateGradients(RunPlan plan, Batches batches, int round, RealPeer peer, Map<Integer, Integer> taken) {
+        this.taken = taken;
         this.peer = peer;
         this.plan = plan;
         this.batches = batches;
         this.round = round;
         privacy = plan.training().privacy();
+    }
+
+    /** The gradients of another network or loss, which count together with these. */
+    public PrivateGradients under(RunPlan other, Batches ofOther) {
+        return new PrivateGradients(other, ofOther, round, peer, taken);
     }
 
     /** How many gradients each client has taken in this round. */
@@ -46,7 +56,7 @@ public final class PrivateGradients {
     }
 
     /** New Poisson batches for these clients, each of which counts as a gradient. */
-    Batch draw(int[] clients) {
+    public Batch draw(int[] clients) {
         int[][] samples = new int[clients.length][];
         long[] seeds = new long[clients.length];
         for (int r = 0; r < clients.length; r++) {
@@ -85,12 +95,13 @@ public final class PrivateGradients {
      * The noisy mean of the clipped gradients, in Y's manager.
      *
      * @param drawn by {@link #draw}
+     * @param ownLoss whether the loss is another than the task's
      * @param gradients of the task, in the manager of the models
      */
-    NDArray of(NDArray Y, Batch drawn, BiFunction<NDArray, Batch, NDArray> gradients) {
+    public NDArray of(NDArray Y, Batch drawn, boolean ownLoss, BiFunction<NDArray, Batch, NDArray> gradients) {
         try (NDManager scratch = Y.getManager().newSubManager()) {
             NDArray models = Rows.view(Y, scratch);
-            Optional<NDArray> atOnce = plan.training().loss() == null && plan.task() instanceof ClippedGradients task
+            Optional<NDArray> atOnce = !ownLoss && plan.task() instanceof ClippedGradients task
                     ? task.clippedSums(models, drawn, privacy.clip())
                     : Optional.empty();
             // A shortcut may overflow for the model itself, and whether it does must not show who is in the batch.

@@ -77,6 +77,11 @@ public final class Requests {
             throw refusal(optimizer, "computes one mini-batch gradient per local step", "computes " + computes);
     }
 
+    /** A row's client has computed so many gradients in all phases of the round. */
+    public void computedInPhases(int row, int count) {
+        computed(new int[] {row}, count);
+    }
+
     /** The clients of these rows compute this many gradients each. */
     void computed(int[] rows, int count) {
         if (plan.timing().compute() != null) for (int row : rows) computed.merge(row, count, Integer::sum);
@@ -84,7 +89,7 @@ public final class Requests {
 
     /**
      * How many more gradients each row's client has computed than the algorithm declares. An algorithm that declares
-     * different numbers may compute the largest for all rows, and discard the rest.
+     * different numbers may compute the largest for all rows, and discard the rest. Clients in phases may also compute fewer.
      */
     public int[] undeclared(int[] clients) {
         int[] more = new int[clients.length];
@@ -92,7 +97,8 @@ public final class Requests {
         int most = Arrays.stream(clients).map(plan.algorithm()::gradients).max().orElseThrow();
         computed.forEach((row, count) -> {
             int own = plan.steps(clients[row]);
-            if (count > own * most) more[row] = count - own * plan.algorithm().gradients(clients[row]);
+            if (count > own * most || (plan.phased() && most == 1))
+                more[row] = count - own * plan.algorithm().gradients(clients[row]);
         });
         return more;
     }

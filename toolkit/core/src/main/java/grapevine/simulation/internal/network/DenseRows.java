@@ -47,7 +47,7 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
             if (A.getShape().dimension() != 2 || A.size(0) != clients.length)
                 throw new IllegalArgumentException(
                         "mix(A) needs one row per client, shape (" + clients.length + ", ...), got " + A.getShape());
-        MessageId id = way.next(1);
+        MessageId id = way.next(1).as(rules.spec());
         exchange.sending(id, this::look);
         List<PartReference> references = exchange.references.ofRows(id, parts, rules);
         MessageEncoder encoder = new MessageEncoder(exchange, rules);

@@ -1,5 +1,6 @@
 package grapevine.simulation.internal.network;
 
+import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import grapevine.checkpoint.internal.SavedNetwork.Kept;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The payload of messages that each have one receiver: a neighbour, the server, or one of its participants. */
@@ -60,9 +62,22 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
     }
 
     private Envelope upload(Envelope one, MessageEncoder encoder) {
-        List<PartReference> references = exchange.references.ofUpload(one, rules);
+        List<PartReference> references = referencesOfUpload(one);
         ofUploads.put(one.sender(), references);
         return one.as(encoder.upload(id, one.rows(), references, new int[] {exchange.clients[one.sender()]}));
+    }
+
+    List<PartReference> referencesOfUpload(Envelope one) {
+        return exchange.references.ofUpload(one, rules);
+    }
+
+    Optional<NDArray> referenceOfSender(Envelope one, int part) {
+        return exchange.references.ofSender(one, part, rules);
+    }
+
+    /** Notes a server's message, to which uploads may be relative. */
+    void answered(Envelope one) {
+        exchange.references.answered(one);
     }
 
     private Envelope toNeighbour(Envelope one, MessageEncoder encoder, boolean linked) {
@@ -100,7 +115,7 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
                                 ? Objects.requireNonNull(ofUploads.get(one.sender()))
                                         .get(part)
                                         .rows()
-                                : exchange.references.ofSender(one, part, rules));
+                                : referenceOfSender(one, part));
     }
 
     /** A message for which there is no link is not sent. */
@@ -154,7 +169,7 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
     }
 
     private List<Kept> atParticipants(List<Envelope> sent) {
-        sent.forEach(exchange.references::answered);
+        sent.forEach(this::answered);
         return sent.stream()
                 .map(one -> inTime(Message.SERVER, exchange.clients[one.receiver()], 1, one))
                 .toList();

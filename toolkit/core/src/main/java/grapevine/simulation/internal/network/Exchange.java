@@ -4,11 +4,13 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
+import grapevine.core.Consensus;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.internal.messages.MessageShape;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.Transfer;
+import grapevine.simulation.internal.links.Links;
 import grapevine.simulation.internal.links.Post;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
@@ -146,8 +148,8 @@ public final class Exchange implements Network {
     }
 
     /** The identity of a named message, whose name is noted. */
-    private MessageId id(MessageRules rules) {
-        MessageId id = new MessageId(rules.spec().name(), 0);
+    MessageId id(MessageRules rules) {
+        MessageId id = new MessageId(rules.spec().name(), 0).as(rules.spec());
         if (id.named()) names.add(id.name());
         return id;
     }
@@ -202,6 +204,14 @@ public final class Exchange implements Network {
     /** The exchange under each name under which something went to all neighbours. */
     public void forEachName(BiConsumer<String, Post> action) {
         byName.forEach((name, one) -> action.accept(name, one.now));
+    }
+
+    /** What the experiment's defence makes of k messages, shape (k, p). A client's own comes first; a server may have a centre. */
+    public NDArray defended(NDArray rows, double[] weights, Optional<NDArray> centre) {
+        Consensus how = plan.consensus()
+                .seeded(plan.streams().of("consensus", now.path()).nextLong());
+        return Links.mergeOnce(new NDList(rows.expandDims(0)), weights, how, centre.orElse(null))
+                .singletonOrThrow();
     }
 
     /** The models before the round, if the attack takes a context. */

@@ -8,6 +8,7 @@ import grapevine.core.Records;
 import grapevine.core.internal.NumberText;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * All that a sender declares about a message.
@@ -15,13 +16,20 @@ import java.util.Optional;
  * @param name empty if it has none
  * @param kinds one for each part; none makes them models
  * @param references one for each part, or one for all; none leaves them to a {@link RunRules#guess}
+ * @param position among the messages of its round, if it takes the random numbers of the unnamed message there
  */
-public record MessageSpec(String name, List<MessageKind> kinds, List<MessageReference> references) {
-    public static final MessageSpec UNDECLARED = new MessageSpec(MessageId.UNNAMED, List.of(), List.of());
+public record MessageSpec(
+        String name, List<MessageKind> kinds, List<MessageReference> references, OptionalInt position) {
+    public static final MessageSpec UNDECLARED =
+            new MessageSpec(MessageId.UNNAMED, List.of(), List.of(), OptionalInt.empty());
+
+    public MessageSpec at(int place) {
+        return new MessageSpec(name, kinds, references, OptionalInt.of(place));
+    }
 
     public MessageSpec named(String other) {
         Records.require(other != null && !other.isBlank(), "named(name) needs a name, got none; \"model\" is one");
-        return new MessageSpec(other, kinds, references);
+        return new MessageSpec(other, kinds, references, position);
     }
 
     /** Rejects kinds that cannot be sent together. */
@@ -32,14 +40,14 @@ public record MessageSpec(String name, List<MessageKind> kinds, List<MessageRefe
         if (all.contains(MessageKind.SHARES) && (all.contains(MessageKind.MODEL) || all.contains(MessageKind.POSITIVE)))
             throw new IllegalArgumentException(
                     "a message of shares needs only shares and counters, got " + all + "; send two messages");
-        return new MessageSpec(name, all, references);
+        return new MessageSpec(name, all, references, position);
     }
 
     public MessageSpec relativeTo(MessageReference... declared) {
         Records.require(
                 complete(declared) && declared.length > 0,
                 "relativeTo(references) needs a reference, got none; MessageReference.LAST_EXCHANGE is that of a model");
-        return new MessageSpec(name, kinds, List.of(declared));
+        return new MessageSpec(name, kinds, List.of(declared), position);
     }
 
     private static boolean complete(Object[] values) {

@@ -17,6 +17,7 @@ import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Merges the {@link DenseRows} that have arrived with each client's own, as {@link MessageRules} decides. */
@@ -52,6 +53,11 @@ public final class Mixer {
             }
 
             @Override
+            public List<List<Message>> inboxes() {
+                return messages();
+            }
+
+            @Override
             public Optional<NDArray> balanced() {
                 return balanced.map(Supplier::get);
             }
@@ -73,6 +79,10 @@ public final class Mixer {
     /** The messages of each client, with CHOCO's step in the parts that take it. */
     List<List<Message>> inboxes() {
         ended(new NDList(), false);
+        return messages();
+    }
+
+    private List<List<Message>> messages() {
         if (arrived.isEmpty()) return Envelopes.emptyInboxes(exchange.clients.length);
         Arrival arrival = arrived.get();
         List<List<Message>> inboxes = arrival.links().received(arrival.received(), arrival.damaged());
@@ -160,12 +170,23 @@ public final class Mixer {
     private NDArray defended(Arrival arrival, int part, Optional<NDArray> around) {
         Consensus how = seeded();
         NDList uploads = new NDList(arrival.received().get(part));
-        if (around.isEmpty() || part > 0 || !how.centresOnLastAggregate())
-            return arrival.links().byServer(uploads, how, around.orElse(null)).singletonOrThrow();
+        return centred(exchange, encoded.id(), part, around, centre -> arrival.links()
+                .byServer(uploads, how, centre.orElse(null))
+                .singletonOrThrow());
+    }
+
+    /** Lets a server's defence merge a part around its reference, which the last aggregate moves if the defence asks for that. */
+    static NDArray centred(
+            Exchange exchange,
+            MessageId id,
+            int part,
+            Optional<NDArray> around,
+            Function<Optional<NDArray>, NDArray> merge) {
+        if (around.isEmpty() || part > 0 || !exchange.plan.centresOnLastAggregate()) return merge.apply(around);
         NDArray centre = around.get();
-        StoreKey key = encoded.id().key(Use.AGGREGATE, MessageId.ALL, part);
-        NDArray moved = exchange.store.row(key, centre).map(centre::add).orElse(centre);
-        NDArray merged = arrival.links().byServer(uploads, how, moved).singletonOrThrow();
+        StoreKey key = id.key(Use.AGGREGATE, MessageId.ALL, part);
+        NDArray merged =
+                merge.apply(exchange.store.row(key, centre).map(centre::add).or(() -> around));
         exchange.store.put(key, new NDList(merged.get(Rows.at(0)).sub(centre)));
         return merged;
     }

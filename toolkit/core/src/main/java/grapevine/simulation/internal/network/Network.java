@@ -15,6 +15,11 @@ public interface Network {
     interface Mixed {
         NDList rows();
 
+        /** The single messages behind the merge, as {@link Network#received} gives them. */
+        default List<List<Message>> inboxes() {
+            return Envelopes.emptyInboxes((int) rows().head().size(0));
+        }
+
         /** See {@link grapevine.core.Messages#balanced}; empty if the average has kept the sum. */
         default Optional<NDArray> balanced() {
             return Optional.empty();

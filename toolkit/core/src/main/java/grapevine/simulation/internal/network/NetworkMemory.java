@@ -8,6 +8,7 @@ import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.Algorithm;
 import grapevine.simulation.internal.SavedRunChecks;
 import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * All that the network remembers between rounds, by the name of the message.
@@ -87,7 +89,8 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
                         .toList(),
                 new SavedNetwork(
                         named,
-                        store.save(),
+                        Stream.concat(store.save().stream(), run.network().entries().stream())
+                                .toList(),
                         pattern.last,
                         run.network().clients(),
                         run.network().irregular(),
@@ -124,7 +127,9 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
         Map<String, SavedNetwork.Broadcasts> all = broadcasts(saved);
         byName.keySet().retainAll(all.keySet());
         all.forEach((name, sent) -> of(name).restore(round, sent));
-        store.restore(saved.network().entries());
+        store.restore(saved.network().entries().stream()
+                .filter(entry -> ClientMemory.Kind.of(entry).isEmpty())
+                .toList());
         pattern.last = saved.network().pattern();
     }
 
@@ -153,6 +158,7 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
             case COPY, RESIDUAL -> plan.channel().remembers();
             case REFERENCE, ANSWER -> history.keepsReferences();
             case AGGREGATE -> plan.centresOnLastAggregate();
+            case MEMORY, WEIGHTS, OPTIMIZER, MARK -> false; // the clients keep these
         };
     }
 }

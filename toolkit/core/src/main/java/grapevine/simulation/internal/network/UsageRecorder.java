@@ -40,6 +40,7 @@ public final class UsageRecorder {
     private final Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
     private int declaredInStep; // whole models with that reference
     private boolean stepsAfter;
+    private boolean usedSteps, trained; // by an algorithm in phases
     private int changes;
 
     /** All on which the description of a message depends. */
@@ -91,6 +92,13 @@ public final class UsageRecorder {
         scheduled = true;
     }
 
+    /** A client of an algorithm in phases has taken or asked for its local steps, or has computed a gradient. */
+    public void worked(boolean steps, boolean gradients) {
+        if ((steps && !usedSteps) || (gradients && !trained)) changes++;
+        usedSteps |= steps;
+        trained |= gradients;
+    }
+
     /** The participants' share is 1 under all weights if nobody is ever missing. */
     public void readShare() {
         weighted |= !plan.mixing().complete() || plan.channel().drop() > 0;
@@ -134,6 +142,11 @@ public final class UsageRecorder {
                                         || (rules.route() == Route.MODELS
                                                 && Route.onlyShares(
                                                         plan.mixing().usual()))));
+    }
+
+    /** The step sends models that each bring their own reference. */
+    public void declaredModels() {
+        declaredModels = true;
     }
 
     /** Notes which parts of a message may hold models. */
@@ -211,7 +224,9 @@ public final class UsageRecorder {
                 perRound,
                 sendsModels,
                 guessed,
-                List.copyOf(doubts));
+                List.copyOf(doubts),
+                plan.phased() && !usedSteps,
+                plan.phased() && !trained);
     }
 
     private static String words(Part key) {

@@ -22,7 +22,7 @@ public record LocalColumns(List<Span> spans) {
     record Span(int from, int to, boolean local) {}
 
     /** @param local whether the slice at a position is local */
-    static LocalColumns of(Layout layout, IntPredicate local) {
+    public static LocalColumns of(Layout layout, IntPredicate local) {
         List<Span> spans = new ArrayList<>();
         for (int p = 0; p < layout.slices().size(); p++) {
             Layout.Slice slice = layout.slices().get(p);

@@ -5,6 +5,7 @@ import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
 import grapevine.core.Attack;
+import grapevine.core.ClientAlgorithm;
 import grapevine.core.Consensus;
 import grapevine.core.OnUpdates;
 import grapevine.core.RandomStreams;
@@ -39,6 +40,28 @@ public record RunPlan(
     /** Whether the algorithm is one of the toolkit's, whose tests cover what a run would otherwise have to check. */
     public boolean shipped() {
         return algorithm.getClass().getProtectionDomain() == Algorithm.class.getProtectionDomain();
+    }
+
+    /** Whether the algorithm is written client by client. */
+    public boolean phased() {
+        return algorithm instanceof ClientAlgorithm;
+    }
+
+    /** The plan by which one network of such an algorithm is trained. */
+    public RunPlan with(Task network, TrainingSettings options) {
+        return new RunPlan(
+                algorithm,
+                mixing,
+                network,
+                channel,
+                timing,
+                consensus,
+                attackers,
+                options,
+                keepsDraws,
+                streams,
+                engine,
+                rules);
     }
 
     /** Whether clients exchange through a server. */

@@ -5,7 +5,9 @@ import static grapevine.core.Records.require;
 import grapevine.core.Algorithm;
 import grapevine.core.Augmentation;
 import grapevine.core.ClassWeighting;
+import grapevine.core.ClientAlgorithm;
 import grapevine.core.GradientPrivacy;
+import grapevine.core.GradientTransform;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.LocalParameters;
 import grapevine.core.LocalWork;
@@ -16,8 +18,12 @@ import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.gradients.PassTask;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Looks up a run's training options by their kind. The components are those of the public record {@code Training}. */
@@ -28,6 +34,47 @@ public record TrainingSettings(
         double gossipUntil,
         boolean differentStarts,
         List<TrainingOption> trainWith) {
+
+    public static final int MOST_SAMPLES = 10_000_000; // in a batch; more than memory holds
+    private static final List<Class<?>> KINDS = List.of(
+            LocalWork.class,
+            Augmentation.class,
+            ClassWeighting.class,
+            LossFunction.class,
+            GradientPrivacy.class,
+            GradientTransform.class,
+            LocalOptimizer.class,
+            LocalParameters.class);
+
+    /** The options in the order in which they act; a later one replaces one of its class or kind. */
+    public static List<TrainingOption> ordered(List<TrainingOption> options) {
+        require(
+                options != null && options.stream().allMatch(Objects::nonNull),
+                "trainWith(options) needs options, got null");
+        Map<String, TrainingOption> latest = new TreeMap<>();
+        for (TrainingOption option : options) {
+            Class<?> kind = kind(option);
+            require("trainWith(options)", option, kind.getSimpleName());
+            boolean single = !kind.equals(Augmentation.class) && !kind.equals(GradientTransform.class);
+            latest.put((single ? kind : option.getClass()).getSimpleName(), option);
+        }
+        return latest.values().stream()
+                .sorted(Comparator.<TrainingOption>comparingInt(option -> KINDS.indexOf(kind(option)))
+                        .thenComparingInt(TrainingOption::order))
+                .toList();
+    }
+
+    private static Class<?> kind(TrainingOption option) {
+        return KINDS.stream()
+                .filter(kind -> kind.isInstance(option))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** A copy with another batch size and other options. */
+    public TrainingSettings with(int size, List<TrainingOption> options) {
+        return new TrainingSettings(size, localSteps, schedule, gossipUntil, differentStarts, ordered(options));
+    }
 
     /** The options of one kind. */
     public <T> List<T> options(Class<T> kind) {
@@ -168,7 +215,11 @@ public record TrainingSettings(
                     name(option) + " needs an algorithm that "
                             + (option instanceof LocalOptimizer ? "takes plain gradient steps" : "accepts it")
                             + ", got " + name(algorithm) + "; leave out one of the two");
-        if (optimizer() != null && optimizer().reset() && work() == null && localSteps == 1)
+        if (optimizer() != null
+                && optimizer().reset()
+                && work() == null
+                && localSteps == 1
+                && !(algorithm instanceof ClientAlgorithm))
             throw new IllegalArgumentException(name(optimizer()) + " with a reset in each round needs several local"
                     + " steps, got 1; call localSteps(steps) or trainWith(new LocalEpochs(1))");
     }

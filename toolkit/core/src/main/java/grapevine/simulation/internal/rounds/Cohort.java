@@ -7,6 +7,7 @@ import grapevine.channel.Channel;
 import grapevine.core.Promise;
 import grapevine.core.Records;
 import grapevine.core.internal.CommonStart;
+import grapevine.core.internal.MixedArchitectures;
 import grapevine.graph.MixingMatrix;
 import grapevine.machine.Windows;
 import grapevine.machine.internal.fusion.Fusion;
@@ -15,6 +16,7 @@ import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.local.DivergenceSearch;
+import grapevine.simulation.internal.local.SharedWeights;
 import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Arrays;
@@ -37,13 +39,12 @@ import java.util.stream.IntStream;
  * @param clients in ascending order
  * @param weights W among them
  * @param taking whether each of all clients takes part
- * @param served whether there is a server
+ * @param served whether a server's model stands for all rows
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared or changed
 record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean served) {
     private static final int MANY = 50; // clients; with a server and so many, W is dense and a cohort always pays
     private static final int MOST = 10_000; // rows of a round with a server
-    private static final double ROUNDING = 1e-5; // of a model's largest weight
 
     /**
      * The cohort of a round; empty if the round needs the rows of all clients.
@@ -56,10 +57,15 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
         if (clients.length == 0 && !plan.served()) return Optional.empty();
         // An array of one row would be the server's, so clients that do not take part come along.
         if (clients.length < 2) clients = new int[] {0, clients.length == 0 ? 1 : Math.max(1, clients[0])};
-        if (clients.length >= taking.length || !allowed(plan) || (plan.served() && !equalModels.getAsBoolean()))
+        if (clients.length >= taking.length || !allowed(plan) || (oneModel(plan) && !equalModels.getAsBoolean()))
             return Optional.empty();
         MixingMatrix W = plan.mixing().among(clients, taking, plan.streams(), round, Route.MODELS);
-        return Optional.of(new Cohort(clients, W, taking, plan.served()));
+        return Optional.of(new Cohort(clients, W, taking, oneModel(plan)));
+    }
+
+    /** Whether a server's model stands for all rows. An algorithm in phases says itself what its server shares. */
+    static boolean oneModel(RunPlan plan) {
+        return plan.served() && !plan.phased();
     }
 
     /** Whether rounds without all clients may compute only the rows of those that take part. */
@@ -76,8 +82,8 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
                 && !plan.mixing().complete()
                 && (plan.task().layout().size() >= Rows.WIDE || (plan.served() && plan.clients() >= MANY))
                 && !plan.training().gossipsOn()
-                && !(plan.served() && plan.training().keepsLayersLocal()) // no one model stands for all rows
-                && (!plan.served() || plan.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE));
+                && !(oneModel(plan) && plan.training().keepsLayersLocal()) // no one model stands for all rows
+                && (!oneModel(plan) || plan.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE));
     }
 
     /** Refuses a run whose rounds would need a server's W for more clients than it can have. */
@@ -100,6 +106,7 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
         return plan.served()
                 && allowedIfSeparable(plan)
                 && plan.task() instanceof CommonStart
+                && !MixedArchitectures.in(plan.task())
                 && !plan.training().differentStarts()
                 && plan.task().layout().size() >= Rows.WIDE
                 && SparseRows.possibleOn(manager);
@@ -119,7 +126,7 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
         return States.changed(all, (name, value) -> {
             if (!perClient(value)) return value;
             NDArray A = (NDArray) value;
-            if (fromServer(name)) return serverModels(A, scope);
+            if (fromServer(name) || (name.equals("models") && SparseRows.isOneRow(A))) return serverModels(A, scope);
             return writable.contains(A) && SparseRows.of(A).isEmpty() && RowCopies.possible(A)
                     ? RowCopies.read(A, clients, scope)
                     : Rows.some(A, clients, scope);
@@ -172,9 +179,7 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
      */
     void requireOneModel(NDArray models, String algorithm, boolean repeated) {
         if (!answered() || SparseRows.isOneRow(models) || Windows.equalRows(models)) return;
-        NDArray first = models.get(Rows.at(0));
-        if (DivergenceSearch.largest(models.sub(first).abs().max()) <= ROUNDING * DivergenceSearch.largest(first))
-            return;
+        if (DivergenceSearch.nearlyEqual(models, models.get(Rows.at(0)))) return;
         throw new IllegalArgumentException(algorithm
                 + ".step needs to leave all clients with the server's model if it is separable(), got different models; "
                 + (repeated ? "say stepsItself() if it needs the model with which the round began, " : "")
@@ -213,9 +218,6 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
 
     /** The first of the cohort's models for all clients. */
     private NDArray forAll(NDArray models) {
-        NDArray first = models.get(Rows.at(0));
-        return SparseRows.possible(first) && first.size() >= Rows.WIDE
-                ? SparseRows.repeating(first, taking.length)
-                : first.duplicate().broadcast(new Shape(taking.length, first.size()));
+        return SharedWeights.forAll(models.get(Rows.at(0)), taking.length);
     }
 }

@@ -13,6 +13,7 @@ import grapevine.core.Records;
 import grapevine.core.Snapshot;
 import grapevine.core.internal.Activity;
 import grapevine.core.internal.CommonStart;
+import grapevine.core.internal.networks.NetworkTask;
 import grapevine.core.internal.shift.Shiftable;
 import grapevine.machine.Windows;
 import grapevine.machine.internal.fusion.InitialRows;
@@ -21,10 +22,13 @@ import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.RealPeer;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
+import grapevine.simulation.internal.clients.ClientRun;
+import grapevine.simulation.internal.clients.MemoryTables;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.TrafficTotals;
 import grapevine.simulation.internal.links.FaultDraws;
 import grapevine.simulation.internal.local.Batches;
+import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.local.Directions;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.LocalRound;
@@ -76,6 +80,8 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     public final AbsentClientsTime absentTime;
     final Batches batches;
     public final OptimizerBuffers buffers;
+    public final ClientMemory clientMemory;
+    final Optional<ClientRun> clientRun; // if the algorithm is written client by client
     public final PrivacyLedger ledger; // null: the plan promises no privacy
     public final DataType type;
     final LocalColumns localColumns;
@@ -155,10 +161,15 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         watched = components.keySet().stream()
                 .filter(name -> DivergenceSearch.finite(components.get(name)))
                 .toList();
-        buffers = new OptimizerBuffers(plan.training().optimizer(), base, shape, type, Cohort.sharesRows(plan, base));
+        buffers = new OptimizerBuffers(
+                plan.phased() ? null : plan.training().optimizer(), base, shape, type, Cohort.sharesRows(plan, base));
         try (NDManager scratch = base.newSubManager()) {
             batches = new Batches(plan.task(), plan.training(), plan.streams(), scratch);
         }
+        clientMemory = new ClientMemory(base);
+        clientRun = plan.phased()
+                ? Optional.of(new ClientRun(this, clientMemory, localColumns, type, base))
+                : Optional.empty();
     }
 
     /** The algorithm's first state at these models. */
@@ -297,8 +308,8 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
 
     /** The state of the run without its messages. */
     final RunState<S> saved(List<NDArray> draws, RunState.Upcoming upcoming, boolean irregular) {
-        SavedNetwork counts =
-                new SavedNetwork(Map.of(), List.of(), List.of(), traffic.ofClients(), irregular, !earlierRelease);
+        SavedNetwork counts = new SavedNetwork(
+                Map.of(), clientMemory.save(), List.of(), traffic.ofClients(), irregular, !earlierRelease);
         return new RunState<>(
                 state,
                 draws,
@@ -326,7 +337,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     final void checkRound(LocalRound local, boolean whole) {
         if (usage.changes() != checkedChanges) usageCheck.accept(usage.usage().soFar());
         checkedChanges = usage.changes();
-        if (optionsChecked || !whole) return;
+        if (optionsChecked || !whole || plan.phased()) return;
         local.requests().requireGradients();
         local.requests().requireCountedSteps();
         if (localColumns.any() && plan.clients() > 1) {
@@ -395,12 +406,14 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         Directions directions = new Directions(plan, round, buffers, clients, owner);
         PrivateGradients privacy =
                 plan.training().privacy() == null ? null : new PrivateGradients(plan, batches, round, peer);
-        return new LocalRound(clients, counts, directions, new Requests(plan, counts.most()), privacy);
+        return new LocalRound(
+                clients, counts, directions, new Requests(plan, counts.most()), privacy, clientMemory.changes(owner));
     }
 
     /** Keeps what the local steps of a round leave behind, once it has succeeded. */
     final void succeeded(LocalRound local, IntPredicate taking, IntPredicate keeping) {
         local.directions().keep(keeping);
+        local.memory().commit(keeping);
         if (ledger != null) ledger.charge(local, taking);
     }
 
@@ -491,8 +504,16 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         UnaryOperator<NDArray> shared = localColumns.any() ? localColumns::shared : null;
         boolean keeps = plan.keepsDraws();
         plan.poisonIn(round - 1);
+        if (plan.task() instanceof NetworkTask task)
+            task.networks().predictBy(clientRun.flatMap(ClientRun::predictionRule));
         return new Snapshot(part, plan.algorithm(), plan.task(), draws, keeps, clients, buffers.save(), shared)
                 .withRound(round, plan.streams())
+                .withMemory(() -> new MemoryTables(
+                                clientMemory,
+                                clients == null ? honest() : clients,
+                                plan.clients(),
+                                part.models().getManager())
+                        .byClient())
                 .withTraffic(() -> traffic.measure(clients));
     }
 

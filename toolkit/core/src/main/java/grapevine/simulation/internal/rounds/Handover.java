@@ -43,6 +43,9 @@ public final class Handover<S extends Record & Algorithm.State> {
         to.traffic.replace(from.traffic.messages, from.traffic.bytes, from.traffic.ofClients());
         if (!kept) notes.add(restart());
         carryBuffers(kept);
+        if (kept) to.clientMemory.restore(from.clientMemory.save());
+        else if (from.clientMemory.bytes() > 0)
+            notes.add("The earlier algorithm's memory and further networks are left behind.");
         if (to.ledger != null) to.ledger.restore(from.ledger.save());
         boolean messages = kept && sameMessages();
         to.earlierRelease = kept && from.earlierRelease;

@@ -119,7 +119,9 @@ public final class MemoryCheck {
 
     private double buffers() {
         LocalOptimizer optimizer = plan.training().optimizer();
-        return optimizer == null || optimizer.reset() || shared ? 0 : models;
+        return optimizer == null || optimizer.reset() || shared || plan.phased()
+                ? 0
+                : models * optimizer.bufferSize((int) weights) / (double) weights;
     }
 
     /** Pairwise exchanges begin with a copy of the state. */
@@ -154,7 +156,7 @@ public final class MemoryCheck {
                 .mapToDouble(A -> (double) participants() * A.size(1) * Float.BYTES)
                 .sum();
         else models = (double) run.state.models().size() * (heap ? Double.BYTES : run.type.getNumOfBytes());
-        state = all.stream().mapToDouble(this::bytes).sum();
+        state = all.stream().mapToDouble(this::bytes).sum() + (double) run.clientMemory.bytes();
         held = state + buffers();
     }
 
@@ -165,7 +167,7 @@ public final class MemoryCheck {
 
     /** Checks the first round, or each if the state grows with the clients that have taken part. Warns close to the limit. */
     public void beforeRound(Execution<?> run) {
-        if (shared) measure(run);
+        if (shared || plan.phased()) measure(run);
         else if (roundsFit) return;
         require(inRound());
         if (2 * inRound() + others() > limit.bytes()) warn(inRound());

@@ -6,10 +6,13 @@ import grapevine.core.Compression;
 import grapevine.core.Local;
 import grapevine.core.Records;
 import grapevine.core.Round;
+import grapevine.core.internal.PhasedRound;
 import grapevine.core.internal.UploadEffects;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
+import grapevine.simulation.internal.clients.ClientRun;
+import grapevine.simulation.internal.clients.Phases;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.LocalRound;
 import grapevine.simulation.internal.local.LocalStep;
@@ -22,7 +25,7 @@ import java.util.function.UnaryOperator;
 
 /** One step of the clients that are active in it, all at once: the {@link Round} that an algorithm gets. */
 @SuppressWarnings("deprecation") // Round has deprecated copies of methods of Local
-public final class Step extends LocalStep implements Round, UploadEffects {
+public final class Step extends LocalStep implements Round, UploadEffects, PhasedRound {
     final Execution<?> execution;
     final Network network;
     private final StepMessages messages;
@@ -77,6 +80,22 @@ public final class Step extends LocalStep implements Round, UploadEffects {
     /** Called once the algorithm has returned or failed. */
     public void end() {
         fusion.close();
+    }
+
+    @Override
+    public NDArray phases(NDArray models) {
+        ClientRun run = execution.clientRun.orElseThrow(() -> new IllegalArgumentException(
+                "a ClientAlgorithm needs to be the experiment's algorithm, got a call of its step from "
+                        + plan.algorithm().getClass().getSimpleName()
+                        + "; call its round(all) from another ClientAlgorithm"));
+        return new Phases(
+                        run,
+                        this,
+                        messages,
+                        network,
+                        execution.transport.simulated(),
+                        plan.served() && !(plan.mixing().graphs() instanceof ProtocolRounds))
+                .run(Fusion.read(models), execution.state.models());
     }
 
     @Override

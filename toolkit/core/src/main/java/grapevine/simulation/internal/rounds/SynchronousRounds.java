@@ -119,7 +119,8 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
                     : protocol.duration(round, sent);
             if (protocol != null) protocol.warnIfStopped(round);
             if (cohort == null) writable.clear();
-            else next = merged(cohort, next);
+            else next = local.memory().sharesAll() ? state : merged(cohort, next);
+            next = withShared(next);
             taken = participating();
             boolean[] counted = counted();
             succeeded(local, client -> participating()[client], client -> counted[client]);
@@ -146,6 +147,14 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
                 + " is not finite; choose a smaller learning rate, or simulate the experiment to find the cause");
     }
 
+    /** The state after the server of an algorithm in phases has given all clients the weights that it shares. */
+    private S withShared(S all) {
+        return local.memory()
+                .shared()
+                .map(weights -> States.changed(all, (name, X) -> weights.in((NDArray) X)))
+                .orElse(all);
+    }
+
     private int[] active(Cohort cohort) {
         return cohort == null ? clients : cohort.clients();
     }
@@ -158,7 +167,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         if (!plan.shipped() && !earlierRelease && plan.consensus() == null)
             kept.requireOneModel(after.models(), name, plan.calls(local.counts().most()) > 1);
         S merged = kept.merged(state, after, writable);
-        if (plan.served()) fromServer = Optional.of(merged.models());
+        if (cohort.served()) fromServer = Optional.of(merged.models());
         return merged;
     }
 
@@ -237,10 +246,11 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
             own[peer.client()] = true;
             return States.where(own, after, name -> true, state);
         }
-        if (plan.mixing().complete() && !plan.served()) return after;
+        if ((plan.mixing().complete() && !plan.served()) || local.memory().sharesAll()) return after;
         boolean[] there = counted();
         if (Rows.all(there)) return after;
-        boolean answered = plan.served() && IntStream.range(0, there.length).anyMatch(i -> there[i]);
+        boolean answered =
+                Cohort.oneModel(plan) && IntStream.range(0, there.length).anyMatch(i -> there[i]);
         S kept = States.where(there, after, name -> !(answered && name.equals("models")), state);
         if (!answered || !localColumns.any()) return kept;
         NDArray own = Rows.where(there, localColumns.local(after.models()), localColumns.local(state.models()));

@@ -1,0 +1,48 @@
+package grapevine.core;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import java.util.List;
+
+/**
+ * One client in a phase of a {@link ClientAlgorithm}. It sees only its own data, its own memory and its inboxes.
+ *
+ * <p>A message consists of arrays of any shapes and types, which are copied and counted at their true size. One without
+ * arrays, such as a request, takes one byte.
+ */
+public interface Client extends Party {
+
+    /** Its number i, from 0 to n - 1. */
+    int id();
+
+    /** N_i, the number of its training examples. */
+    int samples();
+
+    /** The number of its training examples of each class, shape (classes). */
+    NDArray classCounts();
+
+    /** H_i, the local steps that the experiment gives it in a round, by {@code localSteps} or {@code LocalEpochs}. */
+    int steps();
+
+    /** The clients to which it can send in this round, in ascending order; none with a server. */
+    List<Integer> neighbors();
+
+    /** Whether its clock started this pairwise exchange. In synchronous rounds it is true for all. */
+    boolean initiates();
+
+    /** Sends the same message to all neighbours. A server answers with the mean of all such messages. */
+    SentMessage sendToNeighbors(String name, NDArray... parts);
+
+    /**
+     * Sends a message to one neighbour, or nothing if that one is absent or cut off.
+     *
+     * @throws IllegalArgumentException if the client is no neighbour
+     */
+    SentMessage sendTo(int neighbor, String name, NDArray... parts);
+
+    /** Uploads a message. If the upload is dropped, the client counts as absent, and keeps nothing of this round. */
+    SentMessage sendToServer(String name, NDArray... parts);
+
+    /** Its upload from an earlier phase of this round after compression, for a method that tracks what the server got. */
+    NDList uploaded(String name);
+}

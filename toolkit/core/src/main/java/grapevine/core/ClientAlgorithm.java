@@ -1,0 +1,60 @@
+package grapevine.core;
+
+import ai.djl.ndarray.NDArray;
+import grapevine.core.internal.PhasedRound;
+
+/**
+ * An algorithm that is written client by client, as in a paper's pseudocode. This is gossip SGD:
+ *
+ * <pre>{@code
+ * record Gossip(double learningRate) implements ClientAlgorithm {
+ *     public void round(Federation all) {
+ *         all.clients(me -> {
+ *             me.model().train(learningRate);
+ *             me.sendToNeighbors("model", me.model().weights());
+ *         });
+ *         all.clients(me -> me.model().set(me.inbox("model").weightedMean()));
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>The record holds only hyperparameters. Whatever a later phase or round needs goes into a {@link Memory} or a {@link
+ * Learner}, which are saved and forked with the run. For a method that is matrix algebra, implement {@link Algorithm}.
+ */
+public interface ClientAlgorithm extends Algorithm<ClientModels> {
+
+    /** One round, with all its local steps. With {@code asynchronous()}, it is one exchange between two clients. */
+    void round(Federation all);
+
+    /**
+     * The outputs with which a client is tested, before any softmax; by default those of its model. The client has its
+     * memory and networks here, but no messages, and nothing that it changes is kept.
+     *
+     * @param inputs some test examples, shape (b, ...)
+     * @return an array shaped like the model's outputs, such as (b, classes)
+     */
+    default NDArray predict(Client me, NDArray inputs) {
+        return me.model().apply(inputs);
+    }
+
+    @Override
+    default boolean stepsItself() {
+        return true;
+    }
+
+    @Override
+    default boolean separable() {
+        return true;
+    }
+
+    @Override
+    default ClientModels init(NDArray X0) {
+        return new ClientModels(X0);
+    }
+
+    @Override
+    default ClientModels step(ClientModels state, Round round) {
+        if (round instanceof PhasedRound phased) return new ClientModels(phased.phases(state.models()));
+        throw new UnsupportedOperationException("a ClientAlgorithm needs the round of an experiment, got " + round);
+    }
+}

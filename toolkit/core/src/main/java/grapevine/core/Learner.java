@@ -1,0 +1,94 @@
+package grapevine.core;
+
+import ai.djl.ndarray.NDArray;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
+/**
+ * A network of a client or the server, or a part of one, with the options by which it is trained. A client's networks
+ * have the experiment's training options, and the server's have none.
+ *
+ * <pre>{@code me.model().part("head").with(new LocalEpochs(5), new Momentum(0.5)).train(0.1);}</pre>
+ *
+ * <p>{@link #part}, {@link #with} and the like return another view of the same weights. An optimizer keeps its buffers
+ * for each part by itself. Learning rates are multiplied by the experiment's schedule.
+ */
+public interface Learner {
+
+    /** A copy of the weights, shape (d). Inside a loss that trains them, the gradient passes through it. */
+    NDArray weights();
+
+    /** Replaces the weights by a copy of d numbers. */
+    void set(NDArray weights);
+
+    /** The parameters behind {@link #weights}: their names for {@link #part}, their shapes and their offsets. */
+    Layout layout();
+
+    /**
+     * Some of the parameters: {@code "head"} is the last layer that has any, and {@code "body"} is all others. Layers and
+     * parameters also go by the names in the {@link #layout}, such as {@code "3"} or {@code "3.bias"}.
+     */
+    Learner part(String... names);
+
+    /** All parameters of the network that are not in this part. */
+    Learner rest();
+
+    /** A view with further training options, each of which replaces one of its kind as in {@code trainWith}. */
+    Learner with(TrainingOption... options);
+
+    /** A view without the options of a class, such as {@code Momentum.class}; {@code TrainingOption.class} removes all. */
+    Learner without(Class<? extends TrainingOption> kind);
+
+    /** A view that draws mini-batches of this size. */
+    Learner batch(int size);
+
+    /** A view that uses the network's last mini-batch of this round again. Private gradients always draw a new one. */
+    Learner sameBatch();
+
+    /** A view whose loss also trains another network or part, with that one's own optimizer. */
+    Learner and(Learner other);
+
+    /** A temporary copy with other weights, such as a teacher or a neighbour's model. */
+    Learner at(NDArray weights);
+
+    /** Takes the local steps of a round on the client's data: those of {@code localSteps(H)}, or of {@code LocalEpochs}. */
+    void train(double learningRate);
+
+    /** Takes so many steps on the client's data, each on a new mini-batch. */
+    void train(double learningRate, int steps);
+
+    /** Takes the local steps of a round with a loss such as {@code pass -> pass.loss().add(term)}. */
+    void train(double learningRate, Function<TrainingPass, NDArray> loss);
+
+    /** Takes so many steps on the client's data with a loss such as {@code pass -> pass.loss().add(term)}. */
+    void train(double learningRate, int steps, Function<TrainingPass, NDArray> loss);
+
+    /**
+     * Takes steps on a loss that needs no client's data, as for a generator or for distillation.
+     *
+     * @param loss gives one number for the step k = 0, 1, ..., which it computes from {@link #apply} or {@link #weights}
+     */
+    void minimize(double learningRate, int steps, IntFunction<NDArray> loss);
+
+    /** The gradient on the client's next mini-batch, shape (d), after clipping, weight decay and momentum. */
+    NDArray gradient();
+
+    /** The gradient of this loss on the client's next mini-batch, after clipping, weight decay and momentum. */
+    NDArray gradient(Function<TrainingPass, NDArray> loss);
+
+    /**
+     * The outputs for inputs of shape (b, ...), before any softmax. A part must consist of successive layers: the body gives
+     * the features, and the head takes them. Dropout acts only inside a loss that trains this network.
+     */
+    NDArray apply(NDArray inputs);
+
+    /** The mean loss of the whole network on all of the client's training examples. */
+    double loss();
+
+    /**
+     * A sum over all of the client's training examples, without gradients or augmentation.
+     *
+     * @param sum the sum over the examples of one pass, such as that of the features of each class
+     */
+    NDArray sumOverExamples(Function<TrainingPass, NDArray> sum);
+}

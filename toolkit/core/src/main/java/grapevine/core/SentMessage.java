@@ -1,0 +1,23 @@
+package grapevine.core;
+
+import ai.djl.ndarray.NDArray;
+
+/**
+ * A message that a {@link Client} has just sent, and what it can declare about it until the phase ends.
+ *
+ * <pre>{@code me.sendToNeighbors("tracker", y).as(MessageKind.SHARES);}</pre>
+ */
+public interface SentMessage {
+
+    /** Says what its arrays are: one kind for all, or one for each. By default they are treated as models. */
+    SentMessage as(MessageKind... kinds);
+
+    /**
+     * Says from what its first arrays differ, so that compressed uploads, attacks on updates and a server's defence act on
+     * that difference. The result of {@link Learner#weights} is relative to the weights that were last received or began
+     * the round. Any other array is by default taken as it is.
+     *
+     * @param references arrays that the receiver knows already, in the order of the parts
+     */
+    SentMessage relativeTo(NDArray... references);
+}

@@ -1,0 +1,43 @@
+package grapevine.core;
+
+import ai.djl.ndarray.NDArray;
+import java.util.List;
+
+/**
+ * The server in a phase of a {@link ClientAlgorithm}. All that it sends to a client in one phase travels as one message,
+ * which is neither compressed nor dropped. This is a round of FedAvg:
+ *
+ * <pre>{@code
+ * all.server(server -> server.shareModel());
+ * all.clients(me -> {
+ *     me.model().train(learningRate);
+ *     me.sendToServer("model", me.model().weights());
+ * });
+ * all.server(server -> server.model().set(server.inbox("model").weightedMean()));
+ * }</pre>
+ */
+public interface Server extends Party {
+
+    /**
+     * Sends its model to the participants, whose models take these weights. The weights are thereby declared global: when
+     * the round ends, all clients have the server's latest ones instead of their own, and are tested with them.
+     *
+     * @param parts only these {@linkplain Learner#part parts}, such as {@code "body"}; by default all but local layers
+     */
+    void shareModel(String... parts);
+
+    /** Sends the same message to all participants. */
+    void sendToClients(String name, NDArray... parts);
+
+    /** Sends a message to one client, or nothing if it sits out this round. */
+    void sendTo(int client, String name, NDArray... parts);
+
+    /** The clients that take part in this round, in ascending order. */
+    List<Integer> participants();
+
+    /**
+     * The weight, among all clients, of the participants whose uploads arrive: by default their share of the data.
+     * Multiplied by their weighted mean, it gives their part of the mean over all clients.
+     */
+    double participantsShare();
+}

@@ -1,0 +1,42 @@
+package grapevine.core.internal.networks;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import grapevine.core.Batch;
+import grapevine.core.Task;
+import grapevine.core.internal.gradients.PassTask;
+import java.util.function.ObjDoubleConsumer;
+
+/** A task that trains a neural network on examples, and can train further ones on them. */
+public interface NetworkTask extends Task {
+
+    Architecture architecture();
+
+    /** The further networks, and the networks with which clients are tested. */
+    TaskNetworks networks();
+
+    /**
+     * Shows one client's examples to a function, in as many passes as memory needs, on the calling thread.
+     *
+     * @param model shape (1, d); its manager owns all that is computed
+     * @param parameters its arrays, from {@link Architecture#split}
+     * @param use gets the function's result, as a loss in training, and the pass's share of the examples
+     */
+    void passes(
+            NDArray model,
+            NDList parameters,
+            Batch batch,
+            PassTask.Request request,
+            boolean training,
+            ObjDoubleConsumer<NDArray> use);
+
+    /** The outputs of a part of a client's model in a test, where batch normalisation has estimated statistics. */
+    NDArray testOutputs(int client, ModelPart part, NDArray model, NDArray inputs);
+
+    /** Refuses a task without a network, for the sake of this call. */
+    static NetworkTask of(String call, Task task) {
+        if (task instanceof NetworkTask network) return network;
+        throw new IllegalArgumentException(call + " needs a task with examples and a model, got "
+                + task.getClass().getSimpleName());
+    }
+}

@@ -1,0 +1,34 @@
+package grapevine.simulation.internal.clients;
+
+import grapevine.core.Batch;
+import grapevine.simulation.internal.local.Batches;
+import grapevine.simulation.internal.plan.TrainingSettings;
+import java.util.Optional;
+
+/**
+ * The next mini-batch of one network in a round. The first H are those of the matrix form. Each further H, and those after
+ * a change of the batch size or of H, are a pass with an order of its own.
+ */
+final class BatchCursor {
+    private int pass = -1, place, steps, size;
+    private Optional<Batch> last = Optional.empty();
+
+    Batch next(RoundClient client, TrainingSettings options) {
+        int H = options.steps(client.id, client.samples());
+        if (place == steps || H != steps || options.batch() != size) {
+            pass++;
+            place = 0;
+            steps = H;
+            size = options.batch();
+        }
+        Batches batches = client.round.run().batches(options);
+        synchronized (batches) { // several tests of one client may run at once
+            last = Optional.of(batches.at(new int[] {client.id}, new long[] {client.rounds * H + place++}, pass));
+        }
+        return last.get();
+    }
+
+    Optional<Batch> last() {
+        return last;
+    }
+}

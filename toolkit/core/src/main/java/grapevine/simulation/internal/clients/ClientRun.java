@@ -1,0 +1,151 @@
+package grapevine.simulation.internal.clients;
+
+import static grapevine.core.Records.require;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.DataType;
+import ai.djl.ndarray.types.Shape;
+import grapevine.core.Algorithm;
+import grapevine.core.Augmentation;
+import grapevine.core.ClassWeighting;
+import grapevine.core.Client;
+import grapevine.core.ClientAlgorithm;
+import grapevine.core.internal.MixedArchitectures;
+import grapevine.core.internal.networks.ModelPart;
+import grapevine.core.internal.networks.NetworkTask;
+import grapevine.core.internal.networks.TaskNetworks;
+import grapevine.machine.internal.fusion.LazyCopy;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.local.Batches;
+import grapevine.simulation.internal.local.ClientMemory;
+import grapevine.simulation.internal.local.StepContext;
+import grapevine.simulation.internal.plan.LocalColumns;
+import grapevine.simulation.internal.plan.RunPlan;
+import grapevine.simulation.internal.plan.TrainingSettings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What all rounds and tests of an algorithm in phases share. */
+public final class ClientRun {
+    final StepContext context;
+    final RunPlan plan;
+    final ClientAlgorithm algorithm;
+    final LocalColumns localColumns;
+    final DataType type;
+    private final ClientMemory memory;
+    private final NDManager base;
+    private final NetworkType common;
+    private final Map<List<?>, Batches> batches = new HashMap<>();
+
+    public ClientRun(
+            StepContext context, ClientMemory memory, LocalColumns localColumns, DataType type, NDManager base) {
+        this.context = context;
+        this.memory = memory;
+        this.localColumns = localColumns;
+        this.type = type;
+        this.base = base;
+        plan = context.plan();
+        algorithm = (ClientAlgorithm) plan.algorithm();
+        common = NetworkType.of(plan.task());
+        require(
+                algorithm.stepsItself(),
+                name()
+                        + " needs to take its local steps in round(all), got stepsItself() = false; leave that method out");
+        batches.put(drawing(plan.training()), context.batches());
+    }
+
+    String name() {
+        return algorithm.getClass().getSimpleName();
+    }
+
+    /** The type of a client's model. */
+    NetworkType model(int client) {
+        return MixedArchitectures.in(plan.task())
+                ? NetworkType.of(networks("model()").ofClient(client))
+                : common;
+    }
+
+    TaskNetworks networks(String call) {
+        return NetworkTask.of(call, plan.task()).networks();
+    }
+
+    /** The mini-batches under some options. */
+    synchronized Batches batches(TrainingSettings options) {
+        return batches.computeIfAbsent(drawing(options), first -> {
+            options.check(plan.task());
+            try (NDManager scratch = base.newSubManager()) {
+                return new Batches(plan.task(), options, plan.streams(), scratch);
+            }
+        });
+    }
+
+    /** All of the options on which mini-batches depend. */
+    private static List<?> drawing(TrainingSettings options) {
+        return List.of(
+                options.batch(),
+                options.work() != null,
+                options.options(Augmentation.class),
+                options.options(ClassWeighting.class));
+    }
+
+    /** The parameters that the experiment's options do not keep local. */
+    ModelPart sharedPart() {
+        if (!localColumns.any()) return common.parameters();
+        List<String> local = plan.training().localParameters().among(plan.task().parameterNames());
+        return common.parameters().where(name -> !local.contains(name));
+    }
+
+    /** The parts of a message to or from a server, with zeros for the local layers that were left out. */
+    NDList withLocalZeros(NDList parts) {
+        if (!localColumns.any()) return parts;
+        return new NDList(parts.stream()
+                .map(part -> localColumns
+                        .joined(
+                                part.reshape(1, -1),
+                                part.getManager().zeros(new Shape(1, common.size() - part.size()), part.getDataType()))
+                        .reshape(-1))
+                .toList());
+    }
+
+    /** Whether an algorithm says itself how its clients predict. */
+    public static boolean hasOwnPrediction(Algorithm<?> algorithm) {
+        try {
+            return algorithm instanceof ClientAlgorithm
+                    && algorithm
+                                    .getClass()
+                                    .getMethod("predict", Client.class, NDArray.class)
+                                    .getDeclaringClass()
+                            != ClientAlgorithm.class;
+        } catch (NoSuchMethodException missing) {
+            throw new IllegalStateException("Bug: an algorithm without predict(me, inputs)", missing);
+        }
+    }
+
+    /** The algorithm's rule for tests, if it has its own. */
+    public Optional<TaskNetworks.PredictionRule> predictionRule() {
+        Thread caller = Thread.currentThread();
+        return hasOwnPrediction(algorithm)
+                ? Optional.of((client, row, inputs) -> predict(client, row, inputs, caller))
+                : Optional.empty();
+    }
+
+    private NDArray predict(int client, NDArray row, NDArray inputs, Thread caller) {
+        try (NDManager scope = base.newSubManager()) {
+            int t = context.round();
+            RoundScope round = new RoundScope(
+                    this, t, memory.changes(scope), scope, true, Optional.empty(), Optional.empty(), caller);
+            RoundClient me = new RoundClient(round, client, t, false, () -> Rows.view(row, scope));
+            NDList outputs = new NDList();
+            me.runPhase("predict after round " + t, () -> {
+                NDArray made = algorithm.predict(me, LazyCopy.copy(inputs, inputs.getShape(), me.manager()));
+                require(made != null, "predict(me, inputs) needs to return outputs, got null");
+                outputs.add(LazyCopy.copy(made, made.getShape(), inputs.getManager()));
+            });
+            return outputs.head();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package grapevine.simulation.internal.clients;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.Shape;
+import grapevine.core.LocalOptimizer;
+import grapevine.core.internal.networks.ModelPart;
+import grapevine.machine.internal.fusion.LazyCopy;
+import grapevine.simulation.internal.local.ClientMemory.Key;
+import grapevine.simulation.internal.local.ClientMemory.Kind;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The weights of one party's network during a round, with the buffers of its optimizers. No array is ever changed. */
+final class NetworkState {
+    final String name;
+    final NetworkType type;
+    final boolean temporary;
+    final BatchCursor cursor;
+    final NDManager manager;
+    boolean changed;
+    boolean closed; // see PrivacyGuard; only for a temporary one
+    Optional<NDList> leaves = Optional.empty(); // its parameters while a loss is differentiated
+    Optional<NDArray> mix = Optional.empty(); // the array of which the weights are the client's row
+    private final RoundScope round;
+    private final int owner;
+    private final Map<Slot, NDArray> buffers = new HashMap<>();
+    private NDArray weights, reference;
+
+    private record Slot(String name, boolean reset) {}
+
+    NetworkState(RoundScope round, int owner, String name, NetworkType type, NDArray start) {
+        this(round, owner, name, type, start, Optional.empty());
+    }
+
+    private NetworkState(
+            RoundScope round,
+            int owner,
+            String name,
+            NetworkType type,
+            NDArray start,
+            Optional<BatchCursor> ofOriginal) {
+        this.round = round;
+        this.owner = owner;
+        this.name = name;
+        this.type = type;
+        temporary = ofOriginal.isPresent();
+        cursor = ofOriginal.orElseGet(BatchCursor::new);
+        manager = round.manager();
+        weights = temporary ? start : LazyCopy.view(start, start.getShape(), manager);
+        reference = weights;
+    }
+
+    /** A network at other weights, which stay in their manager. It goes on with the same mini-batches. */
+    NetworkState temporary(NDArray start) {
+        return new NetworkState(round, owner, name, type, start, Optional.of(cursor));
+    }
+
+    /** Its weights, shape (1, d). */
+    NDArray weights() {
+        return weights;
+    }
+
+    /** The weights as they were last received, or began the round. */
+    NDArray reference() {
+        return reference;
+    }
+
+    /**
+     * Takes over new weights for a part, shape (1, p).
+     *
+     * @param received whether they come from a message, so that later ones are relative to them
+     */
+    void replace(ModelPart part, NDArray packed, boolean received) {
+        NDArray before = weights;
+        boolean needed = before == reference; // by messages
+        weights = with(before, part, packed);
+        if (received) reference = needed || part.isWhole() ? weights : with(reference, part, packed);
+        if (!needed) before.close();
+        changed = true;
+        mix = Optional.empty();
+    }
+
+    private NDArray with(NDArray model, ModelPart part, NDArray packed) {
+        NDArray made = part.isWhole()
+                ? packed
+                : part.unpack(packed, LazyCopy.view(model, model.getShape(), packed.getManager()));
+        made.attach(manager);
+        return made;
+    }
+
+    /** The buffers of an optimizer for a part, which the caller takes over. */
+    NDArray takeBuffers(ModelPart part, LocalOptimizer optimizer) {
+        Slot slot = slot(part, optimizer);
+        Shape shape = new Shape(1, optimizer.bufferSize(part.layout().size()));
+        return Optional.ofNullable(buffers.remove(slot))
+                .or(() -> round.memory()
+                        .get(key(slot))
+                        .filter(kept -> lasts(slot))
+                        .map(kept -> LazyCopy.copy(kept, shape, manager)))
+                .orElseGet(() -> manager.zeros(shape, weights.getDataType()));
+    }
+
+    void putBuffers(ModelPart part, LocalOptimizer optimizer, NDArray next) {
+        buffers.put(slot(part, optimizer), next);
+    }
+
+    void keepBuffers() {
+        buffers.forEach((slot, array) -> {
+            if (lasts(slot)) round.memory().put(key(slot), array);
+        });
+    }
+
+    private boolean lasts(Slot slot) {
+        return !temporary && !slot.reset;
+    }
+
+    private Slot slot(ModelPart part, LocalOptimizer optimizer) {
+        return new Slot(
+                optimizer.getClass().getSimpleName()
+                        + (part.isWhole() ? "" : part.slices())
+                        + (name.isEmpty() ? "" : "." + name),
+                optimizer.reset());
+    }
+
+    private Key key(Slot slot) {
+        return new Key(Kind.OPTIMIZER, slot.name, owner);
+    }
+}

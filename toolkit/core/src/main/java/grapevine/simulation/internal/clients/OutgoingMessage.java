@@ -1,0 +1,160 @@
+package grapevine.simulation.internal.clients;
+
+import static grapevine.core.Records.require;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.types.DataType;
+import ai.djl.ndarray.types.Shape;
+import grapevine.core.Layout;
+import grapevine.core.MessageKind;
+import grapevine.core.Quoted;
+import grapevine.core.SentMessage;
+import grapevine.core.internal.networks.ModelPart;
+import grapevine.machine.internal.fusion.LazyCopy;
+import grapevine.simulation.internal.network.MessageSpec;
+import grapevine.simulation.internal.plan.LocalColumns;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A message between the call that sends it and the end of its phase. */
+final class OutgoingMessage implements SentMessage {
+    static final int TO_SERVER = -1, TO_ALL = -2;
+
+    final RoundParty sender;
+    final int receiver;
+    final String name;
+    final NDList parts = new NDList();
+    final List<Optional<PhaseArrays.WeightsOf>> weights = new ArrayList<>(); // for each part that holds a network's
+    private final PhaseArrays phase;
+    private final NDList references = new NDList();
+    private List<MessageKind> kinds = List.of();
+
+    OutgoingMessage(RoundParty sender, String call, int receiver, String name, NDArray... given) {
+        this.sender = sender;
+        this.receiver = receiver;
+        this.name = RoundParty.named(call, name);
+        phase = sender.outsideLoss(call);
+        require(given != null, call + " needs arrays, got null");
+        for (NDArray part :
+                given.length == 0 ? new NDArray[] {phase.manager.ones(new Shape(1), DataType.INT8)} : given) {
+            parts.add(LazyCopy.constant(PhaseArrays.given(call, part), part.getShape(), sender.round.manager()));
+            weights.add(phase.origin(part, PhaseArrays.WeightsOf.class));
+        }
+        if (given.length == 0) kinds = List.of(MessageKind.COUNTER);
+        if (columns().any()
+                && !parts.stream().allMatch(part -> part.getShape()
+                        .equals(new Shape(sender.plan.task().layout().size()))))
+            throw sender.plan.localLayersRefusal("sends only arrays of the shape of the model", "sends others", false);
+    }
+
+    private LocalColumns columns() {
+        return sender.round.run().localColumns;
+    }
+
+    /** Adds it to what its sender sends in this phase. */
+    OutgoingMessage addTo(Map<String, Map<Integer, OutgoingMessage>> outbox) {
+        Map<Integer, OutgoingMessage> same = outbox.computeIfAbsent(name, first -> new TreeMap<>());
+        if (same.containsKey(receiver) || same.containsKey(TO_ALL) || (receiver == TO_ALL && !same.isEmpty()))
+            throw new IllegalArgumentException("a phase needs another name for each message to a receiver, got \""
+                    + Quoted.of(name) + "\" twice; send both arrays in one call");
+        same.put(receiver, this);
+        return this;
+    }
+
+    @Override
+    public SentMessage as(MessageKind... declared) {
+        requireUnsent("as(kinds)");
+        List<MessageKind> all = MessageSpec.UNDECLARED.of(declared).kinds();
+        require(
+                all.size() == 1 || all.size() == parts.size(),
+                "as(kinds) needs one kind, or one for each of " + parts.size() + " parts, got " + all);
+        kinds = all.size() == 1 ? Collections.nCopies(parts.size(), all.get(0)) : all;
+        return this;
+    }
+
+    @Override
+    public SentMessage relativeTo(NDArray... given) {
+        String call = "relativeTo(references)";
+        requireUnsent(call);
+        require(
+                given != null && given.length >= 1 && given.length <= parts.size(),
+                call + " needs from 1 to " + parts.size() + " arrays, got " + (given == null ? "null" : given.length));
+        references.clear();
+        for (NDArray reference : given) {
+            NDArray part = parts.get(references.size());
+            require(
+                    PhaseArrays.given(call, reference).size() == part.size(),
+                    call + " needs the shape " + part.getShape() + ", got " + reference.getShape());
+            references.add(LazyCopy.constant(reference, new Shape(1, part.size()), sender.round.manager())
+                    .toType(part.getDataType(), false));
+        }
+        return this;
+    }
+
+    private void requireUnsent(String call) {
+        require(
+                sender.outsideLoss(call) == phase,
+                call + " needs a message of this phase, got one that has been delivered");
+    }
+
+    /** The kinds that were declared; none makes all parts models. */
+    List<MessageKind> kinds() {
+        return kinds;
+    }
+
+    /** Whether a part is its sender's whole model, with no reference of the algorithm's choice. */
+    boolean isModel(int part) {
+        return part >= references.size()
+                && weights.get(part)
+                        .filter(of -> of.model() && of.part().isWhole())
+                        .isPresent();
+    }
+
+    boolean hasReference(int part) {
+        boolean exempt =
+                !kinds.isEmpty() && (kinds.get(part) == MessageKind.COUNTER || kinds.get(part) == MessageKind.POSITIVE);
+        return !exempt
+                && parts.get(part).getDataType().isFloating()
+                && (part < references.size() || weights.get(part).isPresent());
+    }
+
+    /** What a part is relative to, shape (1, p), without local layers. */
+    Optional<NDArray> reference(int part) {
+        if (!hasReference(part)) return Optional.empty();
+        return (part < references.size()
+                        ? Optional.of(references.get(part))
+                        : weights.get(part).map(of -> of.part().pack(of.reference())))
+                .map(columns()::shared);
+    }
+
+    /** The parts without local layers. */
+    NDList sharedParts() {
+        return columns().any()
+                ? new NDList(parts.stream()
+                        .map(part -> columns().shared(part.reshape(1, -1)).reshape(-1))
+                        .toList())
+                : parts;
+    }
+
+    /** Whether both hold weights whose parameters have different shapes, which no mean can combine. */
+    boolean clashesWith(OutgoingMessage other) {
+        for (int k = 0; k < Math.min(parts.size(), other.parts.size()); k++) {
+            Optional<ModelPart> own = weights.get(k).map(PhaseArrays.WeightsOf::part),
+                    theirs = other.weights.get(k).map(PhaseArrays.WeightsOf::part);
+            if (own.isPresent()
+                    && theirs.isPresent()
+                    && !own.equals(theirs)
+                    && !shapes(own.get()).equals(shapes(theirs.get()))) return true;
+        }
+        return false;
+    }
+
+    private static List<List<Long>> shapes(ModelPart part) {
+        return part.layout().slices().stream().map(Layout.Slice::shape).toList();
+    }
+}

@@ -1,0 +1,230 @@
+package grapevine.simulation.internal.clients;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import grapevine.core.Inbox;
+import grapevine.core.MessageKind;
+import grapevine.core.Messages.Message;
+import grapevine.core.Quoted;
+import grapevine.machine.internal.rows.RowCopies;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.local.ClientMemory;
+import grapevine.simulation.internal.plan.LocalColumns;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/** One party's view of the messages with a name. */
+record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) implements Inbox {
+    private static final PhaseArrays.Received RECEIVED = new PhaseArrays.Received(Optional.empty());
+
+    private List<Message> arrived() {
+        party.arrays();
+        return delivered.inbox().apply(party.id);
+    }
+
+    private boolean atServer() {
+        return party.id == ClientMemory.NOBODY;
+    }
+
+    private LocalColumns columns() {
+        return party.round.run().localColumns;
+    }
+
+    @Override
+    public int size() {
+        return arrived().size();
+    }
+
+    @Override
+    public Iterator<Message> iterator() {
+        boolean counters =
+                !delivered.kinds().isEmpty() && delivered.kinds().stream().allMatch(MessageKind.COUNTER::equals);
+        if (delivered.defence().isPresent() && !counters)
+            throw new IllegalArgumentException(
+                    "consensus(operator) needs an algorithm that merges by weightedMean(), got one that reads each message of "
+                            + this + "; leave out the defence, or send numbers that need none as(MessageKind.COUNTER)");
+        return single().stream()
+                .map(one -> new Message(one.sender(), lent(one.parts()), one.weight()))
+                .iterator();
+    }
+
+    /** The messages, if they have a meaning one by one. */
+    private List<Message> single() {
+        if (delivered.mixed().isPresent()) {
+            if (columns().any())
+                throw party.plan.localLayersRefusal("merges by weightedMean()", "reads each message itself", false);
+            if (party.plan.served())
+                throw refusal(
+                        "clients with neighbours to read each message",
+                        "a server, which answers with the mean",
+                        "use sendToServer and all.server, or a graph such as Experiment.complete(clients)");
+            if (delivered.areShares())
+                throw refusal(
+                        "weightedMean() for shares to all neighbours",
+                        "a look at single messages",
+                        "divide the shares yourself, and send them with sendTo");
+        }
+        return arrived();
+    }
+
+    private NDList lent(NDList parts) {
+        return new NDList(party.round.run().withLocalZeros(parts).stream()
+                .map(part -> party.arrays().lend(part, part.getShape(), RECEIVED))
+                .toList());
+    }
+
+    @Override
+    public NDArray value() {
+        List<Message> all = stream().toList();
+        if (all.size() != 1)
+            throw refusal(
+                    "one message for value()",
+                    all.isEmpty() ? "none" : "" + all.size(),
+                    all.isEmpty()
+                            ? "check the name, or call valueOr(otherwise)"
+                            : "call weightedMean(), or loop over the inbox");
+        return only(all.get(0).parts(), "loop over the inbox, and read message.part(k)");
+    }
+
+    @Override
+    public NDArray valueOr(NDArray otherwise) {
+        return isEmpty() ? otherwise : value();
+    }
+
+    private NDArray only(NDList parts, String remedy) {
+        if (parts.size() != 1) throw refusal("messages of one array", parts.size() + " in each", remedy);
+        return parts.head();
+    }
+
+    @Override
+    public NDArray weightedMean() {
+        return only(weightedMeans(), "call weightedMeans()");
+    }
+
+    @Override
+    public NDArray weightedMean(NDArray own) {
+        PhaseArrays.given("weightedMean(own)", own);
+        return weighsNothing(single())
+                ? own
+                : only(
+                        mean(arrived(), atServer() ? Optional.empty() : Optional.of(new NDList(own))),
+                        "call weightedMeans()");
+    }
+
+    @Override
+    public NDList weightedMeans() {
+        if (delivered.mixed().isPresent()) return rowsOf(delivered.mixed().get());
+        List<Message> all = arrived();
+        if (atServer()) {
+            if (!party.round.router("inbox(name)").clientsHaveRun())
+                throw refusal(
+                        "an earlier phase in which clients can upload",
+                        "none in this round",
+                        "keep what the next round needs in server.model() or server.memory()");
+            if (weighsNothing(all)) throw new RoundServer.NoUploadsException();
+            return mean(all, Optional.empty());
+        }
+        if (!all.isEmpty() && all.get(0).sender() == Message.SERVER)
+            return lent(all.get(0).parts());
+        Collection<OutgoingMessage> own = delivered.sentBy(party.id);
+        NDList first = own.stream().map(one -> one.parts).findFirst().orElseGet(NDList::new);
+        if (own.isEmpty() || own.stream().skip(1).anyMatch(one -> !one.parts.equals(first)))
+            throw refusal(
+                    "the client's own term for weightedMean()",
+                    own.isEmpty()
+                            ? "nothing that it sent under this name in an earlier phase"
+                            : "different messages to its neighbours",
+                    "check the name, or call weightedMean(own)");
+        return all.isEmpty() ? lent(first) : mean(all, Optional.of(first));
+    }
+
+    private static boolean weighsNothing(List<Message> all) {
+        return all.stream().allMatch(one -> one.weight() == 0);
+    }
+
+    /** The client's row of each mix, with its own local layers. */
+    private NDList rowsOf(NDList mixed) {
+        PhaseArrays arrays = party.arrays();
+        NDList own = delivered.sentBy(party.id).iterator().next().parts, means = new NDList();
+        for (NDArray all : mixed) {
+            NDArray sent = own.get(means.size()),
+                    row = Rows.window(all, party.round.router("inbox(name)").row(party.id), arrays.manager);
+            means.add(
+                    columns().any()
+                            ? arrays.lend(
+                                    columns().joined(row, columns().local(sent.reshape(1, -1))),
+                                    sent.getShape(),
+                                    RECEIVED)
+                            : arrays.lend(row, sent.getShape(), new PhaseArrays.Received(Optional.of(all))));
+        }
+        return means;
+    }
+
+    /** A client's own term has the weight that the messages leave. */
+    private NDList mean(List<Message> arrived, Optional<NDList> own) {
+        if (!atServer() && delivered.areShares())
+            throw refusal(
+                    "shares from all clients to all their neighbours for weightedMean()",
+                    "others",
+                    "divide the shares yourself, send them with sendTo, and add up the inbox");
+        List<Message> terms = new ArrayList<>(
+                atServer() ? arrived.stream().filter(one -> one.weight() > 0).toList() : arrived);
+        if (terms.get(0).sender() == Message.SERVER) return lent(terms.get(0).parts());
+        own.ifPresent(parts -> terms.add(
+                0,
+                new Message(
+                        party.id,
+                        parts,
+                        1 - arrived.stream().mapToDouble(Message::weight).sum())));
+        terms.forEach(term -> requireAlike(terms.get(0), term));
+        double[] weights = terms.stream().mapToDouble(Message::weight).toArray();
+        NDList means = new NDList();
+        for (NDArray first : terms.get(0).parts()) {
+            int part = means.size();
+            List<NDArray> rows = terms.stream()
+                    .map(term -> term.parts().get(part).toType(party.round.run().type, false))
+                    .toList();
+            NDArray mean = delivered
+                    .defence()
+                    .filter(any -> !delivered.isCounter(part))
+                    .map(defence -> defence.merge(
+                            part,
+                            RowCopies.joined(rows, party.manager()),
+                            weights,
+                            terms.get(0).sender()))
+                    .orElseGet(() -> weightedSum(rows, weights));
+            means.add(mean.reshape(first.getShape()));
+        }
+        return lent(means);
+    }
+
+    private NDArray weightedSum(List<NDArray> rows, double[] weights) {
+        return party.array(weights).reshape(1, -1).matMul(RowCopies.joined(rows, party.manager()));
+    }
+
+    private void requireAlike(Message one, Message other) {
+        boolean clash = delivered.sentBy(one.sender()).stream()
+                .limit(1)
+                .anyMatch(first ->
+                        delivered.sentBy(other.sender()).stream().limit(1).anyMatch(first::clashesWith));
+        if (clash || !Arrays.equals(one.parts().getShapes(), other.parts().getShapes()))
+            throw refusal(
+                    "messages of one " + (clash ? "architecture" : "shape") + " for a mean",
+                    Arrays.toString(one.parts().getShapes()) + " from client " + one.sender() + " and "
+                            + Arrays.toString(other.parts().getShapes()) + " from client " + other.sender(),
+                    "send predictions or a part that all have, or loop over the inbox");
+    }
+
+    private IllegalArgumentException refusal(String needs, String got, String remedy) {
+        return new IllegalArgumentException(this + " needs " + needs + ", got " + got + "; " + remedy);
+    }
+
+    @Override
+    public String toString() {
+        return "inbox(\"" + Quoted.of(name) + "\")";
+    }
+}

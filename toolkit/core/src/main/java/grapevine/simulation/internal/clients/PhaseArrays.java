@@ -1,0 +1,82 @@
+package grapevine.simulation.internal.clients;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.Shape;
+import grapevine.core.internal.networks.ModelPart;
+import grapevine.machine.internal.fusion.LazyCopy;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntConsumer;
+
+/** The arrays of one party in one phase. The algorithm gets only copies, and it is remembered what each is a copy of. */
+final class PhaseArrays implements AutoCloseable {
+    final NDManager manager;
+    private final IdentityHashMap<NDArray, Origin> origins = new IdentityHashMap<>(4);
+
+    sealed interface Origin {}
+
+    /**
+     * The weights of a part of a network.
+     *
+     * @param model whether that is the party's own model
+     * @param reference the network's weights, shape (1, d), as they were last received or began the round
+     */
+    record WeightsOf(ModelPart part, boolean model, NDArray reference) implements Origin {}
+
+    /**
+     * Something from an inbox.
+     *
+     * @param mix the array of which it is the client's row, if there is one
+     */
+    record Received(Optional<NDArray> mix) implements Origin {}
+
+    PhaseArrays(NDManager parent) {
+        manager = parent.newSubManager();
+    }
+
+    /** A copy, for the algorithm, of an array that never changes. */
+    NDArray lend(NDArray constant, Shape shape, Origin origin) {
+        NDArray copy = LazyCopy.of(constant, shape, manager);
+        origins.put(copy, origin);
+        return copy;
+    }
+
+    <T extends Origin> Optional<T> origin(NDArray array, Class<T> kind) {
+        return Optional.ofNullable(origins.get(array)).filter(kind::isInstance).map(kind::cast);
+    }
+
+    /** An array that never changes, in a form whose results are freed with the phase. */
+    NDArray view(NDArray constant) {
+        return LazyCopy.view(constant, constant.getShape(), manager);
+    }
+
+    /** Runs steps, and frees the arrays that each has made. */
+    void repeat(int times, IntConsumer step) {
+        Set<NDArray> older = Collections.newSetFromMap(new IdentityHashMap<>());
+        older.addAll(manager.getManagedArrays());
+        for (int k = 0; k < times; k++) {
+            step.accept(k);
+            for (NDArray array : manager.getManagedArrays())
+                if (!older.contains(array)) {
+                    origins.remove(array);
+                    array.close();
+                }
+        }
+    }
+
+    /** Rejects what the algorithm cannot pass to a call. */
+    static NDArray given(String call, NDArray array) {
+        if (array == null || array.isReleased())
+            throw new IllegalArgumentException(call + " needs an array of this phase, got "
+                    + (array == null ? "null" : "one that is freed; keep it in memory(), or send it"));
+        return array;
+    }
+
+    @Override
+    public void close() {
+        manager.close();
+    }
+}

@@ -1,0 +1,233 @@
+package grapevine.simulation.internal.clients;
+
+import static grapevine.core.Records.require;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.types.Shape;
+import grapevine.core.Client;
+import grapevine.core.Federation;
+import grapevine.core.Messages;
+import grapevine.core.Server;
+import grapevine.core.internal.MixedArchitectures;
+import grapevine.core.internal.networks.ModelPart;
+import grapevine.core.internal.networks.NetworkTask;
+import grapevine.machine.Parallel;
+import grapevine.machine.internal.rows.RowCopies;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.local.DivergenceSearch;
+import grapevine.simulation.internal.local.LocalStep;
+import grapevine.simulation.internal.network.Network;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+
+/** One round of a {@link ClientAlgorithm}: it runs each phase for all participants, and then delivers their messages. */
+public final class Phases implements Federation {
+    private final ClientRun run;
+    private final RunPlan plan;
+    private final LocalStep step;
+    private final Messages messages;
+    private final Network network;
+    private final MessageRouter router;
+    private final RoundScope round;
+    private final List<RoundClient> participants = new ArrayList<>();
+    private final RoundServer server;
+    private int phase;
+    private volatile boolean inPhase, scheduled;
+
+    /**
+     * Begins a round.
+     *
+     * @param simulated false for real peers and their rehearsal
+     * @param served whether there is a server that can run phases
+     */
+    public Phases(
+            ClientRun run, LocalStep step, Messages messages, Network network, boolean simulated, boolean served) {
+        this.run = run;
+        this.step = step;
+        this.messages = messages;
+        this.network = network;
+        plan = run.plan;
+        router = new MessageRouter(run, step, network, simulated, served);
+        round = new RoundScope(
+                run,
+                step.t,
+                step.local.memory(),
+                step.scope,
+                step.learning,
+                Optional.ofNullable(step.local.privacy()),
+                Optional.of(router),
+                Thread.currentThread());
+        server = new RoundServer(round, participants, messages);
+    }
+
+    /**
+     * Runs the round, and returns the new models of the step's clients.
+     *
+     * @param X their models before it
+     * @param all those of all clients
+     */
+    public NDArray run(NDArray X, NDArray all) {
+        for (int row = 0; row < step.clients.length; row++)
+            if (takesPart(step.clients[row])) participants.add(client(row, X));
+        if (participants.isEmpty()) return X;
+        if (router.hasServer && !MixedArchitectures.in(plan.task())) server.startAt(all);
+        try {
+            run.algorithm.round(this);
+        } catch (RoundServer.NoUploadsException nothingToAverage) {
+            server.deliver();
+        }
+        router.requireRead();
+        report();
+        if (router.averagedByServer()) shareMean();
+        server.shareWeights();
+        each(participants, RoundParty::endRound);
+        server.endRound();
+        requireFinite(X);
+        return round.memory().sharesAll() ? X : models(X);
+    }
+
+    private boolean takesPart(int client) {
+        OptionalInt peer = run.context.peerClient();
+        if (peer.isPresent()) return peer.getAsInt() == client;
+        return plan.pairwise() || plan.mixing().complete() || run.context.participating()[client];
+    }
+
+    private RoundClient client(int row, NDArray X) {
+        int client = step.clients[row];
+        return new RoundClient(
+                round,
+                client,
+                step.steps[row] / plan.steps(client),
+                messages.initiates(row),
+                () -> Rows.window(X, row, step.scope));
+    }
+
+    @Override
+    public void clients(Consumer<Client> work) {
+        runPhase("clients", participants, work);
+        router.deliverFrom(participants);
+    }
+
+    @Override
+    public void server(Consumer<Server> work) {
+        if (!router.hasServer) throw MessageRouter.needsServer("all.server", plan);
+        runPhase("server", List.of(server), work);
+        server.deliver();
+    }
+
+    private <P extends RoundParty> void runPhase(String call, List<P> parties, Consumer<? super P> work) {
+        require(work != null, "all." + call + "(phase) needs a phase, got null");
+        require(!inPhase, "all." + call + "(phase) needs to follow the phase before it, got a call inside that one");
+        String where = "round " + (step.t + 1) + ", phase " + ++phase;
+        inPhase = true;
+        try {
+            each(parties, party -> party.runPhase(where, () -> work.accept(party)));
+        } finally {
+            inPhase = false;
+        }
+    }
+
+    /** A user's own task need not be thread-safe. Of several failures, that of the first party is thrown. */
+    private <P> void each(List<P> parties, Consumer<P> work) {
+        if (!(plan.task() instanceof NetworkTask)) {
+            parties.forEach(work);
+            return;
+        }
+        NavigableMap<Integer, RuntimeException> failures = new ConcurrentSkipListMap<>();
+        Parallel.each(plan.engine(), parties.size(), k -> {
+            try {
+                if (failures.floorKey(k) == null) work.accept(parties.get(k));
+            } catch (RuntimeException failed) {
+                failures.put(k, failed);
+            }
+        });
+        if (!failures.isEmpty()) throw failures.firstEntry().getValue();
+    }
+
+    /** Tells the run what the clients have computed and used. */
+    private void report() {
+        for (RoundClient client : participants) {
+            client.work.batches.forEach(step::counted);
+            step.local.requests().computedInPhases(router.row(client.id()), client.work.gradients);
+            network.usage().worked(client.work.usedSteps, client.work.gradients > 0);
+            if (client.work.scheduled) scheduled = true;
+        }
+        if (scheduled || server.work.scheduled) network.usage().scheduled();
+    }
+
+    /** A server that only averages gives its mean also to those who sat out, as it does in the matrix form. */
+    private void shareMean() {
+        if (!network.reachesServer()
+                || (plan.mixing().complete() && plan.channel().drop() == 0)) return;
+        MixedArchitectures.refuse(
+                plan.task(),
+                "sendToNeighbors through a server that some clients miss",
+                "use sendToServer and all.server");
+        ModelPart shared = run.sharedPart();
+        NDArray first = participants.get(0).weights(), common = shared.pack(first);
+        for (RoundClient client : participants)
+            require(
+                    plan.consensus() != null
+                            || !DivergenceSearch.finite(common)
+                            || DivergenceSearch.nearlyEqual(shared.pack(client.weights()), common),
+                    "sendToNeighbors through a server needs a round that leaves all clients with the same model, got different ones in "
+                            + run.name()
+                            + "; use sendToServer and all.server, or a graph such as Experiment.complete(clients)");
+        round.memory().share(shared, first);
+    }
+
+    /** The run itself checks only the models that the step returns. */
+    private void requireFinite(NDArray X) {
+        boolean finite = !server.diverged
+                && participants.stream().noneMatch(client -> client.diverged)
+                && round.memory()
+                        .shared()
+                        .map(shared -> DivergenceSearch.finite(shared.model()))
+                        .orElse(true);
+        if (finite) return;
+        DivergenceSearch search = new DivergenceSearch(plan, step.t, DivergenceSearch.largest(X), step.clients);
+        participants.forEach(client -> client.check(search));
+        server.check(search);
+    }
+
+    /** If all clients have taken their rows of one mix, that array is the result. */
+    private NDArray models(NDArray X) {
+        Optional<NDArray> mix = participants.get(0).mix();
+        if (participants.size() == step.clients.length
+                && mix.isPresent()
+                && participants.stream().allMatch(client -> client.mix().orElse(X) == mix.get())) return mix.get();
+        NDList rows = new NDList();
+        for (int row = 0; row < step.clients.length; row++) rows.add(Rows.window(X, row, step.scope));
+        for (RoundClient client : participants) {
+            NDArray own = client.weights();
+            long rest = X.size(1) - own.size(1);
+            rows.set(
+                    router.row(client.id()),
+                    rest == 0 ? own : own.concat(step.scope.zeros(new Shape(1, rest), run.type), 1));
+        }
+        return RowCopies.joined(rows, step.scope);
+    }
+
+    @Override
+    public int size() {
+        return plan.clients();
+    }
+
+    @Override
+    public int t() {
+        return step.t();
+    }
+
+    @Override
+    public double scheduled(double learningRate) {
+        scheduled = true;
+        return round.scheduled(learningRate);
+    }
+}

@@ -1,0 +1,211 @@
+package grapevine.simulation.internal.clients;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.types.Shape;
+import grapevine.checkpoint.internal.SavedNetwork.Kept;
+import grapevine.core.MessageKind;
+import grapevine.core.MessageReference;
+import grapevine.core.Messages.Message;
+import grapevine.core.Quoted;
+import grapevine.machine.internal.rows.RowCopies;
+import grapevine.simulation.internal.cost.Transfer;
+import grapevine.simulation.internal.local.LocalStep;
+import grapevine.simulation.internal.network.DeclaredEnvelopes;
+import grapevine.simulation.internal.network.DeclaredEnvelopes.Draft;
+import grapevine.simulation.internal.network.Exchange;
+import grapevine.simulation.internal.network.MessageRules;
+import grapevine.simulation.internal.network.MessageSpec;
+import grapevine.simulation.internal.network.Network;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** Sends all messages that clients have left under one name in one phase, as one call of the pipeline. */
+final class PipelineCall {
+    private final ClientRun run;
+    private final RunPlan plan;
+    private final LocalStep step;
+    private final Network network;
+    private final Map<Integer, Map<Integer, OutgoingMessage>> sent; // by sender and receiver
+    private final List<OutgoingMessage> all;
+    private final Map<Integer, Supplier<NDList>> encoded = new HashMap<>(); // the uploads, by their senders
+    private List<List<Message>> inboxes = List.of(); // of a mix, once a client reads single messages
+
+    PipelineCall(ClientRun run, LocalStep step, Network network, Map<Integer, Map<Integer, OutgoingMessage>> sent) {
+        this.run = run;
+        this.step = step;
+        this.network = network;
+        this.sent = sent;
+        plan = run.plan;
+        all = sent.values().stream().flatMap(own -> own.values().stream()).toList();
+        for (OutgoingMessage one : all) {
+            if (!one.kinds().equals(kinds()) || (one.receiver == OutgoingMessage.TO_SERVER) != toServer())
+                throw new IllegalArgumentException("round " + (step.t + 1) + ": the messages \"" + Quoted.of(one.name)
+                        + "\" need the same kinds and direction, got different ones from " + all.get(0).sender + " and "
+                        + one.sender + "; use two names");
+            for (int part = 0; step.search != null && part < one.parts.size(); part++)
+                step.search.sent(row(one.sender.id), one.parts.get(part), one.isModel(part) ? "model" : "message");
+        }
+    }
+
+    List<MessageKind> kinds() {
+        return all.get(0).kinds();
+    }
+
+    boolean toServer() {
+        return all.get(0).receiver == OutgoingMessage.TO_SERVER;
+    }
+
+    private int row(int client) {
+        return Arrays.binarySearch(step.clients, client);
+    }
+
+    /** Whether each of so many clients sends all its neighbours arrays of the same shapes, which a mix can average. */
+    boolean isAlike(int clients) {
+        OutgoingMessage first = all.get(0);
+        return all.size() == clients
+                && (kinds().isEmpty() || !kinds().stream().allMatch(MessageKind.COUNTER::equals))
+                && all.stream()
+                        .allMatch(one -> one.receiver == OutgoingMessage.TO_ALL
+                                && Arrays.equals(one.parts.getShapes(), first.parts.getShapes())
+                                && one.parts.stream()
+                                        .allMatch(part -> part.getDataType() == run.type && !part.isEmpty())
+                                && !one.clashesWith(first));
+    }
+
+    /** Sends the messages as the rows of one array for each part. */
+    DeliveredMessages mix(MessageSpec named) {
+        OutgoingMessage first = all.get(0);
+        int count = first.parts.size();
+        NDList parts = new NDList(IntStream.range(0, count)
+                .mapToObj(part -> run.localColumns.shared(rows(one -> one.parts.get(part))))
+                .toList());
+        boolean weights = kinds().isEmpty() && first.weights.stream().allMatch(Optional::isPresent);
+        MessageSpec spec = named.of(
+                        (weights ? Collections.nCopies(count, MessageKind.MODEL) : kinds()).toArray(MessageKind[]::new))
+                .relativeTo(IntStream.range(0, count)
+                        .mapToObj(part -> reference(part, parts.get(part)))
+                        .toArray(MessageReference[]::new));
+        MessageRules rules = new MessageRules(
+                plan,
+                spec,
+                count == 1 ? MessageRules.Merge.AVERAGE : MessageRules.Merge.OPERATOR,
+                Optional.ofNullable(plan.consensus()));
+        rules.check(parts, step.clients.length);
+        network.usage().sentRows(parts, rules);
+        Network.Mixed mixed = network.mix(parts, rules);
+        return new DeliveredMessages(
+                kinds(), sent, client -> inbox(mixed, client), Optional.of(mixed.rows()), defenceOfClients());
+    }
+
+    /** An array with a row for each of the step's clients. Those who sit out have zeros, which reach nobody. */
+    private NDArray rows(Function<OutgoingMessage, NDArray> own) {
+        NDArray[] rows = new NDArray[step.clients.length];
+        if (all.size() < rows.length) Arrays.fill(rows, own.apply(all.get(0)).zerosLike());
+        for (OutgoingMessage one : all) rows[row(one.sender.id)] = own.apply(one);
+        return RowCopies.joined(Arrays.asList(rows), step.scope);
+    }
+
+    /** An array that nothing reads only has to say that there is a reference. */
+    private MessageReference reference(int part, NDArray rows) {
+        if (all.stream().allMatch(one -> one.isModel(part))) return MessageReference.LAST_EXCHANGE;
+        if (all.stream().noneMatch(one -> one.hasReference(part))) return MessageReference.ZERO;
+        boolean read = plan.measuresUpdates() || (plan.served() && plan.consensus() != null);
+        return MessageReference.of(
+                read
+                        ? rows(one -> one.reference(part)
+                                .orElseGet(() -> one.sharedParts().get(part).zerosLike()))
+                        : rows);
+    }
+
+    private synchronized List<Message> inbox(Network.Mixed mixed, int client) {
+        if (inboxes.isEmpty()) inboxes = mixed.inboxes();
+        Shape[] shapes = all.get(0).sharedParts().getShapes();
+        return inboxes.get(row(client)).stream()
+                .map(one -> new Message(
+                        step.clients[one.sender()],
+                        new NDList(IntStream.range(0, shapes.length)
+                                .mapToObj(part -> one.part(part).reshape(shapes[part]))
+                                .toList()),
+                        one.weight()))
+                .toList();
+    }
+
+    private Optional<DeliveredMessages.Defence> defenceOfClients() {
+        if (plan.consensus() == null || !(network instanceof Exchange exchange)) return Optional.empty();
+        return Optional.of((part, rows, weights, sender) -> exchange.defended(rows, weights, Optional.empty()));
+    }
+
+    /** Sends an envelope over each chosen link that exists in this round. */
+    DeliveredMessages send(MessageSpec spec, IntFunction<List<Integer>> neighbors) {
+        List<Draft> drafts = new ArrayList<>();
+        sent.forEach((sender, own) -> {
+            for (int receiver : neighbors.apply(sender))
+                Optional.ofNullable(own.get(own.containsKey(receiver) ? receiver : OutgoingMessage.TO_ALL))
+                        .ifPresent(one -> drafts.add(new Draft(row(sender), row(receiver), one.parts, one::reference)));
+        });
+        MessageRules rules = noted(spec);
+        Collection<Kept> arrived = network instanceof Exchange exchange
+                ? new DeclaredEnvelopes(exchange, rules, Transfer.Leg.BETWEEN_CLIENTS, drafts, step.scope)
+                        .send()
+                        .arrived()
+                : List.of();
+        return new DeliveredMessages(spec.kinds(), sent, byReceiver(arrived), Optional.empty(), defenceOfClients());
+    }
+
+    /** Sends the messages to the server. Those of a centralized run need no network. */
+    DeliveredMessages upload(MessageSpec named) {
+        MessageRules rules = noted(named.of(kinds().toArray(MessageKind[]::new)));
+        if (!plan.served()) {
+            encoded.put(0, all.get(0)::sharedParts);
+            return DeliveredMessages.plain(
+                    server -> List.of(new Message(0, all.get(0).sharedParts())));
+        }
+        List<Draft> drafts = all.stream()
+                .map(one -> new Draft(row(one.sender.id), row(one.sender.id), one.sharedParts(), one::reference))
+                .toList();
+        DeclaredEnvelopes envelopes =
+                new DeclaredEnvelopes((Exchange) network, rules, Transfer.Leg.TO_SERVER, drafts, step.scope);
+        DeclaredEnvelopes.Outcome outcome = envelopes.send();
+        outcome.encoded().forEach(one -> encoded.put(step.clients[one.sender()], one::parts));
+        return new DeliveredMessages(
+                kinds(),
+                sent,
+                byReceiver(outcome.arrived()),
+                Optional.empty(),
+                plan.consensus() == null ? Optional.empty() : Optional.of(envelopes::defendedAtServer));
+    }
+
+    /** A client's upload after compression. */
+    Optional<NDList> encoded(int client) {
+        return Optional.ofNullable(encoded.get(client)).map(Supplier::get);
+    }
+
+    /** The rules of envelopes, of which the run takes note for its warnings. */
+    private MessageRules noted(MessageSpec spec) {
+        MessageRules rules = MessageRules.ofInbox(plan, spec);
+        network.usage().sentEnvelopes(rules);
+        if (all.stream().anyMatch(one -> IntStream.range(0, one.parts.size()).anyMatch(one::hasReference)))
+            network.usage().declaredModels();
+        return rules;
+    }
+
+    private static IntFunction<List<Message>> byReceiver(Collection<Kept> arrived) {
+        Map<Integer, List<Message>> inboxes = new HashMap<>();
+        for (Kept one : arrived)
+            inboxes.computeIfAbsent(one.receiver(), first -> new ArrayList<>())
+                    .add(new Message(one.sender(), one.parts(), one.weight()));
+        return receiver -> inboxes.getOrDefault(receiver, List.of());
+    }
+}

@@ -1,0 +1,258 @@
+package grapevine.simulation.internal.clients;
+
+import static grapevine.core.Records.require;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDArrays;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.types.Shape;
+import grapevine.core.Batch;
+import grapevine.core.GradientTransform;
+import grapevine.core.LocalOptimizer;
+import grapevine.core.Task;
+import grapevine.core.TrainingPass;
+import grapevine.core.internal.gradients.PassTask;
+import grapevine.core.internal.networks.ModelPart;
+import grapevine.core.internal.networks.NetworkTask;
+import grapevine.machine.internal.Autograd;
+import grapevine.simulation.internal.local.Descent;
+import grapevine.simulation.internal.local.Directions;
+import grapevine.simulation.internal.local.PrivateGradients;
+import grapevine.simulation.internal.plan.TrainingSettings;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/** Computes the gradients and the steps of one call on a {@link LearnerView} and its partners. */
+final class Trainer {
+    private static final int[] ONE_ROW = {0};
+
+    private final LearnerView view;
+    private final List<LearnerView> views;
+    private final RoundParty party;
+    private final RoundScope round;
+    private final String call;
+
+    Trainer(LearnerView view, String call) {
+        this.view = view;
+        this.call = call;
+        views = view.all();
+        party = view.party();
+        round = party.round;
+        party.outsideLoss(call);
+    }
+
+    /** Takes steps on the client's data; by default those of a round, on the task's loss. */
+    void train(double learningRate, OptionalInt count, Optional<Function<TrainingPass, NDArray>> loss) {
+        RoundClient client = view.client(call);
+        Task task = view.state().type.task(call);
+        TrainingSettings options = view.options();
+        if (count.isEmpty())
+            party.work.usedSteps |=
+                    Objects.equals(options.work(), party.plan.training().work());
+        int steps = count.orElseGet(() -> options.steps(client.id, client.samples()));
+        double eta = scheduled(learningRate, steps);
+        require(
+                loss.isPresent() || views.stream().allMatch(one -> one.state() == view.state()),
+                "train needs a loss that uses all networks of and(other), got the task's; call train(learningRate, pass -> loss)");
+        if (!round.learning() || steps == 0) return;
+        Optional<PrivateGradients> privacy = party.guard.gradients(party.plan.with(task, options));
+        boolean plain = view.columns().isWhole()
+                && !ownLoss(loss)
+                && privacy.isEmpty()
+                && options.optimizer() == null
+                && options.options(GradientTransform.class).isEmpty();
+        party.guard.training(views, true, () -> {
+            if (plain) party.repeat(1, once -> descend(task, eta, steps));
+            else party.repeat(steps, k -> step(gradients(task, loss, privacy), eta));
+        });
+    }
+
+    private void descend(Task task, double eta, int steps) {
+        Descent descent = new Descent(task, k -> nextBatch(), eta, true);
+        view.state()
+                .replace(
+                        view.columns(),
+                        descent.from(
+                                view.model(),
+                                steps,
+                                (Y, batch) -> Y.sub(ofTask(task, Y, batch).mul(eta))),
+                        false);
+    }
+
+    void minimize(double learningRate, int steps, IntFunction<NDArray> loss) {
+        double eta = scheduled(learningRate, steps);
+        require(
+                Objects.equals(view.options().privacy(), party.options().privacy())
+                        || view.options().privacy() == null,
+                "minimize needs options without privacy, since it sees no examples, got "
+                        + view.options().privacy());
+        if (!round.learning()) return;
+        party.guard.training(
+                views,
+                false,
+                () -> party.repeat(steps, k -> {
+                    party.work.gradients++;
+                    step(differentiate(party.random().nextLong(), backward -> backward.accept(loss.apply(k))), eta);
+                }));
+    }
+
+    NDArray gradient(Optional<Function<TrainingPass, NDArray>> loss) {
+        view.requireAlone(call);
+        view.client(call);
+        Task task = view.state().type.task(call);
+        Optional<PrivateGradients> privacy = party.guard.gradients(party.plan.with(task, view.options()));
+        if (privacy.isEmpty()) party.guard.refuse("reads a gradient without noise");
+        party.guard.reads(view.state());
+        if (!round.learning()) return view.weights().zerosLike();
+        NDArray G = gradients(task, loss, privacy).head();
+        return withOptions(view, (directions, X) -> directions.of(G, X, ONE_ROW))
+                .reshape(-1);
+    }
+
+    private double scheduled(double learningRate, int steps) {
+        if (steps < 0 || !Double.isFinite(learningRate) || learningRate < 0)
+            throw new IllegalArgumentException(
+                    call + " needs a finite learning rate >= 0 and steps >= 0, got " + learningRate + " and " + steps);
+        party.work.scheduled = true;
+        return round.scheduled(learningRate);
+    }
+
+    private boolean ownLoss(Optional<?> loss) {
+        return loss.isPresent() || view.options().loss() != null || views.size() > 1;
+    }
+
+    private Batch nextBatch() {
+        BatchCursor cursor = view.state().cursor;
+        return counted(cursor.last()
+                .filter(last -> view.again())
+                .orElseGet(() -> cursor.next(view.client(call), view.options())));
+    }
+
+    private Batch counted(Batch batch) {
+        round.stopIfInterrupted();
+        party.work.gradients++;
+        party.work.batches.add(batch);
+        return batch;
+    }
+
+    /** The gradient of each view on the next mini-batch, shape (1, p). */
+    private NDList gradients(
+            Task task, Optional<Function<TrainingPass, NDArray>> loss, Optional<PrivateGradients> privacy) {
+        ModelPart part = view.columns();
+        if (privacy.isEmpty()) return exact(task, loss, view.model(), nextBatch());
+        Batch drawn = counted(privacy.get().draw(new int[] {party.id}));
+        return new NDList(part.pack(privacy.get()
+                .of(
+                        view.model(),
+                        drawn,
+                        ownLoss(loss) || !part.isWhole(),
+                        (Y, one) -> part.unpack(exact(task, loss, Y, one).head(), Y.zerosLike()))));
+    }
+
+    private NDList exact(Task task, Optional<Function<TrainingPass, NDArray>> loss, NDArray model, Batch batch) {
+        if (!ownLoss(loss)) return new NDList(ofTask(task, model, batch));
+        NetworkTask network = NetworkTask.of(call, task);
+        PassTask.Request request = view.request(loss.orElse(TrainingPass::loss));
+        return differentiate(
+                batch.seeds()[0],
+                backward -> network.passes(
+                        model,
+                        view.state().leaves.orElseThrow(),
+                        batch,
+                        request,
+                        true,
+                        (value, share) -> backward.accept(value.mul(share))));
+    }
+
+    private NDArray ofTask(Task task, NDArray model, Batch batch) {
+        ModelPart part = view.columns();
+        NDArray G = part.isWhole() ? task.gradients(model, batch) : task.gradients(model, batch, part.columns(1));
+        Shape needed = new Shape(1, part.layout().size());
+        if (!G.getShape().equals(needed))
+            throw new IllegalArgumentException(task.getClass().getSimpleName()
+                    + ".gradients(X, batch) needs to return a row for each of batch.clients(), shape " + needed
+                    + ", got " + G.getShape());
+        G.attach(model.getManager());
+        return G == model ? G.duplicate() : G;
+    }
+
+    /**
+     * The gradient of each view, shape (1, p). Meanwhile their networks compute with parameters that record it.
+     *
+     * @param seed of the random numbers inside the loss
+     * @param losses passes each term of the loss to its argument
+     */
+    private NDList differentiate(long seed, Consumer<Consumer<NDArray>> losses) {
+        party.inLoss = Optional.of(party.plan.streams().of("loss", seed));
+        try {
+            for (LearnerView one : views) {
+                NetworkState state = one.state();
+                if (state.leaves.isEmpty())
+                    state.leaves = Optional.of(state.type.layers(call).split(one.model()));
+                leaves(one).forEach(leaf -> leaf.setRequiresGradient(true));
+            }
+            Autograd.record(party.manager().getEngine(), backward -> {
+                losses.accept(loss -> backward.accept(checked(loss)));
+                return true;
+            });
+            return new NDList(views.stream()
+                    .map(one -> NDArrays.concat(
+                            new NDList(leaves(one)
+                                    .map(leaf -> leaf.getGradient().reshape(1, -1))
+                                    .toList()),
+                            1))
+                    .toList());
+        } finally {
+            party.inLoss = Optional.empty();
+            views.forEach(one -> one.state().leaves = Optional.empty());
+        }
+    }
+
+    private static Stream<NDArray> leaves(LearnerView one) {
+        return one.columns().slices().stream().map(one.state().leaves.orElseThrow()::get);
+    }
+
+    private static NDArray checked(NDArray loss) {
+        if (loss == null || loss.size() != 1)
+            throw new IllegalArgumentException("a loss needs to return one number, got "
+                    + (loss == null ? "null" : "the shape " + loss.getShape()) + "; take the mean() over the examples");
+
+        return loss.sum();
+    }
+
+    private void step(NDList gradients, double eta) {
+        for (int k = 0; k < views.size(); k++) {
+            LearnerView one = views.get(k);
+            NDArray G = gradients.get(k);
+            one.state()
+                    .replace(
+                            one.columns(),
+                            withOptions(one, (directions, X) -> directions.descend(G, X, ONE_ROW, eta)),
+                            false);
+        }
+    }
+
+    /** Computes something from a view's weights with its transforms and its optimizer, whose buffers move on. */
+    private NDArray withOptions(LearnerView one, BiFunction<Directions, NDArray, NDArray> compute) {
+        Optional<LocalOptimizer> optimizer = Optional.ofNullable(one.options().optimizer());
+        Directions directions = new Directions(
+                party.plan.with(party.plan.task(), one.options()),
+                round.t(),
+                party.id,
+                party.work.transforms,
+                optimizer.map(own -> one.state().takeBuffers(one.columns(), own)),
+                round.manager());
+        party.work.transforms += one.options().options(GradientTransform.class).size();
+        NDArray made = compute.apply(directions, one.columns().pack(one.model()));
+        optimizer.ifPresent(own ->
+                one.state().putBuffers(one.columns(), own, directions.buffers().orElseThrow()));
+        return made;
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs algorithms that are written client by client, on the batches, options and pipeline of all others. */
+package grapevine.simulation.internal.clients;

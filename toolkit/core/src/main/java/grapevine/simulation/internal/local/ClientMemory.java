@@ -1,0 +1,180 @@
+package grapevine.simulation.internal.local;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import grapevine.checkpoint.internal.SavedNetwork;
+import grapevine.checkpoint.internal.SavedNetwork.Kept;
+import grapevine.checkpoint.internal.SavedNetwork.StoreKey;
+import grapevine.checkpoint.internal.SavedNetwork.Use;
+import grapevine.core.internal.networks.ModelPart;
+import grapevine.machine.internal.fusion.LazyCopy;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
+
+/** What the clients and the server of an algorithm in phases keep by name. A round changes it only once it has succeeded. */
+public final class ClientMemory {
+    /** The owner that is no client, and the other end of what concerns no link. */
+    public static final int NOBODY = -1;
+
+    private static final Comparator<Key> ORDER = Comparator.comparing(Key::kind)
+            .thenComparing(Key::name)
+            .thenComparingInt(Key::owner)
+            .thenComparingInt(Key::other);
+
+    private final NDManager manager;
+    private final Map<Key, NDArray> kept = new TreeMap<>(ORDER);
+    private long bytes;
+
+    /** What an entry is. */
+    public enum Kind {
+        VALUE(Use.MEMORY),
+        WEIGHTS(Use.WEIGHTS),
+        OPTIMIZER(Use.OPTIMIZER),
+        MARK(Use.MARK);
+
+        private final Use saved;
+
+        Kind(Use saved) {
+            this.saved = saved;
+        }
+
+        /** Empty for what the network keeps. */
+        public static Optional<Kind> of(SavedNetwork.Entry entry) {
+            return Arrays.stream(values())
+                    .filter(kind -> kind.saved == entry.key().use())
+                    .findFirst();
+        }
+    }
+
+    /**
+     * The place of an entry.
+     *
+     * @param owner a client, or {@link #NOBODY} for the server
+     * @param other the client whom it concerns
+     */
+    public record Key(Kind kind, String name, int owner, int other) {
+        public Key(Kind kind, String name, int owner) {
+            this(kind, name, owner, NOBODY);
+        }
+    }
+
+    public ClientMemory(NDManager base) {
+        manager = base.newSubManager();
+    }
+
+    /** The changes of one round. Several threads may use it, each for the keys of another owner. */
+    public final class Changes {
+        private final NDManager pending;
+        private final Map<Key, Optional<NDArray>> changed = new ConcurrentHashMap<>();
+        private Optional<SharedWeights> shared = Optional.empty();
+
+        private Changes(NDManager pending) {
+            this.pending = pending;
+        }
+
+        /** The array must not be changed, and what is computed from it must move to another manager. */
+        public Optional<NDArray> get(Key key) {
+            Optional<NDArray> newer = changed.get(key);
+            return newer == null ? Optional.ofNullable(kept.get(key)) : newer;
+        }
+
+        /** Keeps a copy. */
+        public void put(Key key, NDArray value) {
+            replace(key, Optional.of(LazyCopy.copy(value, value.getShape(), pending)));
+        }
+
+        public void remove(Key key) {
+            replace(key, Optional.empty());
+        }
+
+        private void replace(Key key, Optional<NDArray> value) {
+            Optional<NDArray> before = changed.put(key, value);
+            if (before != null) before.ifPresent(NDArray::close);
+        }
+
+        /** All clients get this part of a model, shape (1, d), when the round ends. */
+        public void share(ModelPart part, NDArray model) {
+            shared = Optional.of(new SharedWeights(part, LazyCopy.view(model, model.getShape(), pending)));
+        }
+
+        public Optional<SharedWeights> shared() {
+            return shared;
+        }
+
+        /** Whether nothing is left of the clients' own models when the round ends. */
+        public boolean sharesAll() {
+            return shared.isPresent() && shared.get().part().isWhole();
+        }
+
+        /** Keeps what the server and some of the clients have written. */
+        public void commit(IntPredicate keeping) {
+            changed.forEach((key, value) -> {
+                if (key.owner != NOBODY && !keeping.test(key.owner)) return;
+                free(key);
+                value.ifPresent(array -> keep(key, array));
+            });
+        }
+    }
+
+    /** Begins a round, whose arrays this manager owns until they are committed. */
+    public Changes changes(NDManager pending) {
+        return new Changes(pending);
+    }
+
+    private void keep(Key key, NDArray array) {
+        array.attach(manager);
+        kept.put(key, array);
+        bytes += bytes(array);
+    }
+
+    private void free(Key key) {
+        NDArray old = kept.remove(key);
+        if (old == null) return;
+        bytes -= bytes(old);
+        old.close();
+    }
+
+    private static long bytes(NDArray array) {
+        return array.size() * array.getDataType().getNumOfBytes();
+    }
+
+    public long bytes() {
+        return bytes;
+    }
+
+    /** All entries by their kind, name and owner. */
+    public Map<Key, NDArray> entries() {
+        return Collections.unmodifiableMap(kept);
+    }
+
+    public List<SavedNetwork.Entry> save() {
+        List<SavedNetwork.Entry> entries = new ArrayList<>();
+        kept.forEach((key, array) -> entries.add(new SavedNetwork.Entry(
+                new StoreKey(key.kind.saved, key.name, 0, key.owner, key.other),
+                List.of(new Kept(0, 0, 0, false, 0, "", new NDList(array))))));
+        return entries;
+    }
+
+    /** Goes on from copies of those saved entries that are memory. */
+    public void restore(List<SavedNetwork.Entry> saved) {
+        List.copyOf(kept.keySet()).forEach(this::free);
+        for (SavedNetwork.Entry entry : saved)
+            Kind.of(entry)
+                    .ifPresent(kind -> keep(
+                            new Key(
+                                    kind,
+                                    entry.key().name(),
+                                    entry.key().one(),
+                                    entry.key().other()),
+                            entry.kept().get(0).parts().head().duplicate()));
+    }
+}

@@ -1,0 +1,120 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.Shape;
+import grapevine.checkpoint.internal.SavedNetwork.Kept;
+import grapevine.core.Promise;
+import grapevine.core.Quoted;
+import grapevine.machine.internal.fusion.LazyCopy;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.cost.Traffic;
+import grapevine.simulation.internal.cost.Transfer;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Messages for single receivers that each bring their own references, as those of an algorithm in phases do. */
+public final class DeclaredEnvelopes extends Envelopes {
+    private final Map<List<Integer>, Draft> drafts = new HashMap<>(); // by sender and receiver
+
+    /**
+     * A message before it is sent. Clients are given by their rows; with a server, both are that of the client.
+     *
+     * @param parts arrays that never change
+     * @param reference gives that of a part, shape (1, p), if it has one
+     */
+    public record Draft(int sender, int receiver, NDList parts, IntFunction<Optional<NDArray>> reference) {}
+
+    /**
+     * What became of the messages.
+     *
+     * @param encoded each after compression
+     */
+    public record Outcome(List<Envelope> encoded, Collection<Kept> arrived) {}
+
+    public DeclaredEnvelopes(
+            Exchange exchange, MessageRules rules, Transfer.Leg leg, List<Draft> all, NDManager scope) {
+        this(exchange, rules, exchange.id(rules), leg, all, scope);
+    }
+
+    private DeclaredEnvelopes(
+            Exchange exchange, MessageRules rules, MessageId id, Transfer.Leg leg, List<Draft> all, NDManager scope) {
+        super(
+                exchange,
+                rules,
+                id,
+                leg,
+                all.stream().map(one -> envelope(exchange, id, leg, one, scope)).toList(),
+                scope);
+        if (!exchange.run.transport().simulated())
+            throw PeerRules.refusal(
+                    "messages of one size to all neighbours, since each waits for those",
+                    "others under the name \"" + Quoted.of(id.name()) + '"',
+                    "let all clients call sendToNeighbors with arrays of the models' type, or simulate the experiment with run(rounds)");
+        exchange.traffic.chosen |= leg == Transfer.Leg.BETWEEN_CLIENTS;
+        all.forEach(one -> drafts.put(List.of(one.sender, one.receiver), one));
+    }
+
+    /** Only compressors and faults may change the arrays, so others are not copied. */
+    private static Envelope envelope(Exchange exchange, MessageId id, Transfer.Leg leg, Draft one, NDManager scope) {
+        boolean changed =
+                exchange.now.faults() != null || exchange.plan.channel().compress() != null;
+        if (changed && leg != Transfer.Leg.FROM_SERVER)
+            return Envelope.of(id, one.sender, one.receiver, one.parts, scope).orElseThrow();
+        NDList rows = new NDList(one.parts.stream()
+                .map(part -> LazyCopy.view(part, new Shape(1, part.size()), scope))
+                .toList());
+        return new Envelope(id, one.sender, one.receiver, rows, List.of(one.parts.getShapes()), Traffic.bytes(rows));
+    }
+
+    /** Sends them through the pipeline. */
+    public Outcome send() {
+        return Pipeline.pass(this, Outcome::new);
+    }
+
+    @Override
+    List<PartReference> referencesOfUpload(Envelope one) {
+        return IntStream.range(0, one.rows().size())
+                .mapToObj(part -> exchange.plan.measuresUpdates()
+                        ? PartReference.of(referenceOfSender(one, part))
+                        : PartReference.ZERO)
+                .toList();
+    }
+
+    @Override
+    Optional<NDArray> referenceOfSender(Envelope one, int part) {
+        return reference(one.sender(), one.receiver(), part);
+    }
+
+    private Optional<NDArray> reference(int sender, int receiver, int part) {
+        return Objects.requireNonNull(drafts.get(List.of(sender, receiver)))
+                .reference
+                .apply(part);
+    }
+
+    @Override
+    void answered(Envelope one) {} // uploads bring their references
+
+    /**
+     * What the server's defence makes of one part of the uploads.
+     *
+     * @param rows shape (k, p)
+     * @param sender the client of one of them, whose reference is the centre
+     */
+    public NDArray defendedAtServer(int part, NDArray rows, double[] weights, int sender) {
+        int row = Arrays.binarySearch(exchange.clients, sender);
+        Optional<NDArray> around = exchange.plan.consensus().promises().contains(Promise.OWN_LIKE_OTHERS)
+                ? Optional.empty()
+                : reference(row, row, part)
+                        .or(() -> Optional.of(rows.get(Rows.at(0)).zerosLike()));
+        return Mixer.centred(exchange, id, part, around, centre -> exchange.defended(rows, weights, centre));
+    }
+}

@@ -1,0 +1,218 @@
+package grapevine.combinations;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.index.NDIndex;
+import grapevine.algorithms.FedAvg;
+import grapevine.algorithms.GossipSgd;
+import grapevine.algorithms.GradientTracking;
+import grapevine.algorithms.Scaffold;
+import grapevine.attacks.ALittleIsEnough;
+import grapevine.attacks.InnerProductManipulation;
+import grapevine.core.Algorithm;
+import grapevine.core.Client;
+import grapevine.core.ClientAlgorithm;
+import grapevine.core.Compression;
+import grapevine.core.Federation;
+import grapevine.core.Layout;
+import grapevine.core.Learner;
+import grapevine.core.MessageKind;
+import grapevine.core.Records;
+import grapevine.core.Server;
+import grapevine.core.internal.messages.FixedMessages;
+import grapevine.core.internal.messages.MessageShape;
+import grapevine.training.LocalLayers;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Four shipped algorithms, written client by client. */
+final class ClientForms {
+    private static final double RATE = 0.1;
+    private static final List<Algorithm<?>> SHIPPED =
+            List.of(new GossipSgd(RATE), new GradientTracking(RATE), new FedAvg(RATE), new Scaffold(RATE));
+
+    private ClientForms() {}
+
+    /** Like the shipped one, it declares its messages, so that timed pairwise exchanges get the same random faults. */
+    record Gossip() implements ClientAlgorithm, FixedMessages {
+        @Override
+        public void round(Federation all) {
+            all.clients(me -> {
+                me.model().train(RATE);
+                me.sendToNeighbors("model", me.model().weights());
+            });
+            all.clients(me -> me.model().set(me.inbox("model").weightedMean()));
+        }
+    }
+
+    record Tracking() implements ClientAlgorithm, FixedMessages {
+        @Override
+        public List<MessageShape> messageShapes(Layout layout, int clients) {
+            return new GradientTracking().messageShapes(layout, clients);
+        }
+
+        @Override
+        public void round(Federation all) {
+            double eta = all.scheduled(RATE);
+            all.clients(me -> {
+                NDArray zeros = me.model().weights().zerosLike();
+                me.repeat(me.steps() - 1, k -> track(me, me.memory().get("y", zeros), eta));
+                me.sendToNeighbors("tracker", me.memory().get("y", zeros)).as(MessageKind.SHARES);
+            });
+            all.clients(me -> {
+                track(me, me.inbox("tracker").weightedMean(), eta);
+                me.sendToNeighbors("model", me.model().weights());
+            });
+            all.clients(me -> me.model().set(me.inbox("model").weightedMean()));
+        }
+
+        private static void track(Client me, NDArray mixed, double eta) {
+            NDArray g = me.model().gradient(), y = mixed.add(g).sub(me.memory().get("g", g.zerosLike()));
+            me.memory().put("y", y);
+            me.memory().put("g", g);
+            me.model().set(me.model().weights().sub(y.mul(eta)));
+        }
+    }
+
+    /** Clients with their {@code ownStarts} train from these until the server has answered, as the shipped ones do. */
+    record Averaging(boolean ownStarts) implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            if (!ownStarts) all.server(Server::shareModel);
+            all.clients(me -> {
+                me.model().train(RATE);
+                me.sendToServer("model", me.model().weights());
+            });
+            all.server(server -> {
+                if (ownStarts && server.inbox("model").isEmpty())
+                    server.sendToClients("unused", server.model().weights());
+                server.model().set(server.inbox("model").weightedMean());
+                if (ownStarts) server.shareModel();
+            });
+        }
+    }
+
+    /** With the shipped algorithm's rules for a defence and for a compressor without error feedback. */
+    record Scaffolding(
+            boolean ownStarts, boolean defended, boolean feedback, boolean localHead, Compression compression)
+            implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            all.server(server -> {
+                if (!ownStarts || server.memory().has("c")) download(server);
+            });
+            all.clients(me -> train(me, all.scheduled(RATE)));
+            all.clients(me -> {
+                NDArray sent = me.uploaded("update").get(1),
+                        change = me.memory().get("change");
+                if (!defended && !feedback) change = sent;
+                else if (localHead)
+                    change.set(
+                            new NDIndex("{}:", me.model().part("body").layout().size()), 0);
+                me.memory().put("c", me.memory().get("c", change.zerosLike()).add(change));
+                me.memory().remove("change");
+            });
+            all.server(server -> {
+                boolean first = ownStarts && !server.memory().has("c");
+                if (first && server.inbox("update").isEmpty())
+                    server.sendToClients("unused", common(server), common(server));
+                NDList mean = server.inbox("update").weightedMeans();
+                server.model().set(mean.get(0));
+                server.memory().put("c", common(server).add(mean.get(1).mul(server.participantsShare())));
+                if (first) download(server);
+            });
+            if (ownStarts) all.clients(me -> me.inbox("c")); // the next round brings it again
+        }
+
+        private static NDArray common(Server server) {
+            return server.memory().get("c", server.model().weights().zerosLike());
+        }
+
+        private static void download(Server server) {
+            server.shareModel();
+            server.sendToClients("c", common(server));
+        }
+
+        private void train(Client me, double eta) {
+            Learner model = me.model();
+            NDArray x = model.weights(), c = me.inbox("c").valueOr(x.zerosLike());
+            NDArray correction = c.sub(me.memory().get("c", x.zerosLike()));
+            me.repeat(
+                    me.steps(),
+                    k -> model.set(
+                            model.weights().sub(model.gradient().add(correction).mul(eta))));
+            NDArray change = eta == 0
+                    ? x.zerosLike()
+                    : x.sub(model.weights()).div(me.steps() * eta).sub(c);
+            if (!defended && !feedback && compression != null && compression.unbiased())
+                change = change.div(1 + Math.max(0, compression.squaredError(x.size())));
+            me.memory().put("change", change);
+            me.sendToServer("update", model.weights(), defended ? change.sub(correction) : change);
+        }
+    }
+
+    /** A case of one of the shipped algorithms that is not refused. */
+    static Case drawn(long seed) {
+        CaseGenerator generator = new CaseGenerator(seed);
+        return Stream.generate(() -> generator.next(SHIPPED.get(Math.floorMod(seed, SHIPPED.size()))))
+                .filter(ClientForms::runs)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Attackers and defences keep gossipUntil from ending. Where the shipped algorithm diverges, its twin has to. */
+    private static boolean runs(Case c) {
+        if (c.has("gossipUntil") && (c.has("attack") || c.has("consensus"))) return false;
+        try {
+            return !Trial.of(c).refused();
+        } catch (IllegalStateException diverged) {
+            assertThrows(diverged.getClass(), () -> Trial.of(twin(c)), c::code);
+            return false;
+        }
+    }
+
+    /** The case with its algorithm written client by client. */
+    static Case twin(Case c) {
+        boolean ownStarts = c.has("differentStarts") || c.problem() == Problem.BOWLS;
+        Compression compression = (Compression) c.value("compress");
+        List<ClientAlgorithm> twins = List.of(
+                new Gossip(),
+                new Tracking(),
+                new Averaging(ownStarts),
+                new Scaffolding(
+                        ownStarts,
+                        c.has("consensus"),
+                        compression != null && compression.remembers(),
+                        c.options().contains(new Option("trainWith", new LocalLayers(1))),
+                        compression));
+        return Records.with(c, "algorithm", twins.get(SHIPPED.indexOf(c.algorithm())));
+    }
+
+    static String check(Case c) {
+        Outcome expected = Trial.of(c).outcome(), found = Outcome.of(twin(c).experiment(), c.rounds());
+        assertEquals(expected.bytes(), found.bytes(), "bytes");
+        assertEquals(expected.time(), found.time(), 1e-9 * expected.time(), "time");
+        // In float32, a compressor turns a last bit into a whole level or another coordinate, and later rounds spread
+        // that.
+        if (c.problem().hasData() && c.has("compress")) {
+            expected = Outcome.of(c.experiment(), 1);
+            found = Outcome.of(twin(c).experiment(), 1);
+        }
+        if (!foreseesDrops(c))
+            assertEquals(0, expected.modelDistance(found), c.problem().hasData() ? 1e-4 : 1e-8, "models");
+        if (Trial.of(c).warnings().isEmpty())
+            assertEquals(List.of(), Trial.of(twin(c)).warnings());
+        return "same";
+    }
+
+    /** The shipped SCAFFOLD clears a control variate that will be dropped, which these attacks see. No client could. */
+    private static boolean foreseesDrops(Case c) {
+        return c.algorithm() instanceof Scaffold
+                && c.has("drop")
+                && (c.value("attack") instanceof ALittleIsEnough
+                        || c.value("attack") instanceof InnerProductManipulation);
+    }
+}
