@@ -37,6 +37,14 @@ public interface ClientAlgorithm extends Algorithm<ClientModels> {
         return me.model().apply(inputs);
     }
 
+    /**
+     * The outputs with which a client is tested, for a method whose result lies at the server, such as a model for each
+     * cluster. A test reads the server's memory and networks at no cost in bytes. By default, it uses the client alone.
+     */
+    default NDArray predict(Client me, Server server, NDArray inputs) {
+        return predict(me, inputs);
+    }
+
     @Override
     default boolean stepsItself() {
         return true;

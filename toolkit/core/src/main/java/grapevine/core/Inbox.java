@@ -2,6 +2,7 @@ package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -33,6 +34,12 @@ public interface Inbox extends Iterable<Messages.Message> {
      * @throws IllegalArgumentException unless there is one message of one array
      */
     NDArray value();
+
+    /** All arrays of the only message. */
+    NDList values();
+
+    /** The messages that pass a test, such as those of one cluster. At the server, their weights again sum to 1. */
+    Inbox where(Predicate<Messages.Message> test);
 
     /** The array of the only message, or this one if none arrived. */
     NDArray valueOr(NDArray otherwise);

@@ -161,10 +161,14 @@ public final class RowSums {
     /** W A, even if a matrix product would be faster. */
     Optional<NDArray> inOnePass(NDArray A) {
         Buffer[] from = fits(A) ? Windows.rows(A) : null;
-        if (from == null) return Optional.empty();
+        return Optional.ofNullable(from).map(rows -> ofRows(rows, A));
+    }
+
+    /** W A in A's manager, from a buffer for each row of A, which may lie anywhere. */
+    public NDArray ofRows(Buffer[] rows, NDArray A) {
         NDArray sums = A.getManager().create(A.getShape(), A.getDataType());
-        pass(from, Windows.rows(sums), null, A);
-        return Optional.of(sums);
+        pass(rows, Windows.rows(sums), null, A);
+        return sums;
     }
 
     /** The same in place: each row of a strip is read before it is written. */

@@ -185,7 +185,7 @@ abstract sealed class BlockTask
 
     @Override
     public final NDArray testOutputs(int client, ModelPart part, NDArray model, NDArray inputs) {
-        NDArray whole = estimator().complete(estimator().append(model, client));
+        NDArray whole = estimator().complete(client < 0 ? model : estimator().append(model, client));
         return part.isWhole()
                 ? network.answer(whole, inputs)
                 : architecture.apply(part, network.parameters(whole, inputs.getManager()), inputs, false);

@@ -11,14 +11,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ai.djl.ndarray.NDArray;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.LocalOnly;
 import grapevine.attacks.LabelFlip;
+import grapevine.channel.RandomK;
 import grapevine.clients.ClientFixtures.Averaging;
 import grapevine.clients.ClientFixtures.Gossip;
 import grapevine.core.Algorithm;
 import grapevine.core.Client;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
+import grapevine.core.Server;
 import grapevine.data.Shift;
 import grapevine.graph.Topology;
 import grapevine.metrics.ClassificationScores;
@@ -67,6 +70,34 @@ class ArchitecturesTest {
                     .part("head")
                     .apply(me.model("own").part("body").apply(inputs));
         }
+    }
+
+    /** FedAvg that never declares its model as shared. */
+    record TestedAtServer() implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            all.server(server -> server.sendToClients("x", server.model().weights()));
+            all.clients(me -> {
+                me.model().set(me.inbox("x").value());
+                me.model().train(0.1);
+                me.sendToServer("x", me.model().weights());
+            });
+            all.server(server -> server.model().set(server.inbox("x").weightedMean()));
+        }
+
+        @Override
+        public NDArray predict(Client me, Server server, NDArray inputs) {
+            return server.model().apply(inputs);
+        }
+    }
+
+    @Test
+    void aTestCanReadTheServerAndAnUploadIsRelativeToWhatWasReceived() {
+        Experiment sparse = ClientFixtures.SERVED.channel(c -> c.compress(new RandomK(0.5)));
+        assertEquals(
+                sparse.algorithm(new FedAvg(0.1)).run(5).value("loss"),
+                sparse.algorithm(new TestedAtServer()).run(5).value("loss"),
+                1e-5);
     }
 
     record Rotated() implements Shift {

@@ -40,6 +40,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,21 @@ class PhasesTest {
         assertArrayEquals(new double[] {6, 3, 8, 7}, column(run.models()), 1e-6); // (15 + 0 + 3) / 3, ...
         assertArrayEquals(new double[] {Double.NaN, 1, Double.NaN, 5}, run.state("link.term")[0], 1e-6);
         assertEquals(8, run.history().last().messages());
+    }
+
+    @Test
+    void aServerAveragesSomeOfItsMessages() {
+        Function<Double, Experiment> above = least -> SERVER.algorithm(new Phased(all -> {
+            all.clients(me -> me.sendToServer("x", me.model().weights()));
+            all.server(server -> server.sendTo(
+                    1,
+                    "mean",
+                    server.inbox("x").where(one -> one.number(0) > least).weightedMean()));
+            all.clients(me -> me.model().set(me.inbox("mean").valueOr(me.model().weights())));
+        }));
+        assertArrayEquals(
+                new double[] {0, 10.5, 6, 15}, column(above.apply(4.0).run(1).models()), 1e-12);
+        assertRefusal("got none, although others have reached the server", above.apply(99.0));
     }
 
     @Test

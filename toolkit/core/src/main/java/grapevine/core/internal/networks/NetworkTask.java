@@ -30,7 +30,7 @@ public interface NetworkTask extends Task {
             boolean training,
             ObjDoubleConsumer<NDArray> use);
 
-    /** The outputs of a part of a client's model in a test, where batch normalisation has estimated statistics. */
+    /** The outputs of a part of a client's model, or of the server's for -1, in a test, where batch normalisation has estimated statistics. */
     NDArray testOutputs(int client, ModelPart part, NDArray model, NDArray inputs);
 
     /** Refuses a task without a network, for the sake of this call. */

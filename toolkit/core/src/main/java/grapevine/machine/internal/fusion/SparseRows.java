@@ -18,6 +18,7 @@ import grapevine.machine.RawMemory;
 import grapevine.machine.internal.MemoryLimit;
 import grapevine.machine.internal.vector.Matrix;
 import grapevine.machine.internal.vector.RowMatrices;
+import java.nio.Buffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -87,6 +88,14 @@ public class SparseRows extends DeferredArray implements RowMatrices {
         return possible(row) ? new SparseRows(row.duplicate(), rows, row.getManager()) : row.repeat(0, rows);
     }
 
+    /** An array whose rows are these arrays of floats, without a copy. None of them may change, and it must not either. */
+    public static SparseRows viewing(List<NDArray> rows, NDManager owner) {
+        Shape shape = new Shape(1, rows.get(0).size());
+        SparseRows all = new SparseRows(rows.get(0).reshape(shape), rows.size(), owner);
+        for (NDArray row : rows) all.written.put(all.written.size(), Row.taking(row.reshape(shape)));
+        return all;
+    }
+
     /** The array, if it is one of these and not yet an ordinary one. */
     public static Optional<SparseRows> of(Object value) {
         return value instanceof SparseRows rows && rows.sparse ? Optional.of(rows) : Optional.empty();
@@ -117,6 +126,13 @@ public class SparseRows extends DeferredArray implements RowMatrices {
     /** The numbers of the rows that were written, in ascending order. */
     public int[] writtenRows() {
         return written.keySet().stream().mapToInt(row -> row).toArray();
+    }
+
+    /** The numbers of each row, where they are. */
+    public Buffer[] buffers() {
+        return Arrays.stream(everyRow())
+                .mapToObj(i -> row(i).array.toByteBuffer(true).asFloatBuffer())
+                .toArray(Buffer[]::new);
     }
 
     /** The memory that it takes. */

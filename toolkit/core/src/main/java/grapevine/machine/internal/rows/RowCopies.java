@@ -7,6 +7,7 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.pytorch.engine.PtNDArray;
+import ai.djl.pytorch.jni.JniUtils;
 import grapevine.machine.RawMemory;
 import grapevine.machine.Windows;
 import grapevine.machine.Workers;
@@ -71,5 +72,14 @@ public final class RowCopies {
         int width = to.limit() / rows.size();
         Workers.eachShort(rows.size(), r -> to.put(r * width, from.get(r), 0, width));
         return all;
+    }
+
+    /** A row, shape (1, ...), which must not be changed. On PyTorch it takes one call, where an index takes four. */
+    public static NDArray view(NDArray all, int row, NDManager owner) {
+        NDArray view = all.getClass() == PtNDArray.class
+                ? JniUtils.slice((PtNDArray) all, 0, row, row + 1L, 1)
+                : all.get(new NDIndex().addSliceDim(row, row + 1L));
+        view.attach(owner);
+        return view;
     }
 }

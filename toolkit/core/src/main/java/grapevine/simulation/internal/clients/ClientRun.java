@@ -10,7 +10,6 @@ import ai.djl.ndarray.types.Shape;
 import grapevine.core.Algorithm;
 import grapevine.core.Augmentation;
 import grapevine.core.ClassWeighting;
-import grapevine.core.Client;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.networks.ModelPart;
@@ -24,6 +23,7 @@ import grapevine.simulation.internal.local.StepContext;
 import grapevine.simulation.internal.plan.LocalColumns;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.TrainingSettings;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,18 +111,14 @@ public final class ClientRun {
                 .toList());
     }
 
-    /** Whether an algorithm says itself how its clients predict. */
+    /** Whether an algorithm overrides one of the two forms of {@code predict}. */
     public static boolean hasOwnPrediction(Algorithm<?> algorithm) {
-        try {
-            return algorithm instanceof ClientAlgorithm
-                    && algorithm
-                                    .getClass()
-                                    .getMethod("predict", Client.class, NDArray.class)
-                                    .getDeclaringClass()
-                            != ClientAlgorithm.class;
-        } catch (NoSuchMethodException missing) {
-            throw new IllegalStateException("Bug: an algorithm without predict(me, inputs)", missing);
-        }
+        return algorithm instanceof ClientAlgorithm
+                && Arrays.stream(algorithm.getClass().getMethods())
+                                .filter(method -> method.getName().equals("predict")
+                                        && method.getDeclaringClass() == ClientAlgorithm.class)
+                                .count()
+                        < 2;
     }
 
     /** The algorithm's rule for tests, if it has its own. */
@@ -140,11 +136,16 @@ public final class ClientRun {
                     this, t, memory.changes(scope), scope, true, Optional.empty(), Optional.empty(), caller);
             RoundClient me = new RoundClient(round, client, t, false, () -> Rows.view(row, scope));
             NDList outputs = new NDList();
-            me.runPhase("predict after round " + t, () -> {
-                NDArray made = algorithm.predict(me, LazyCopy.copy(inputs, inputs.getShape(), me.manager()));
-                require(made != null, "predict(me, inputs) needs to return outputs, got null");
-                outputs.add(LazyCopy.copy(made, made.getShape(), inputs.getManager()));
-            });
+            RoundServer server = new RoundServer(round, List.of(), () -> 0);
+            if (!MixedArchitectures.in(plan.task())) server.startAt(row);
+            me.runPhase(
+                    "predict after round " + t,
+                    () -> server.open(() -> {
+                        NDArray made =
+                                algorithm.predict(me, server, LazyCopy.copy(inputs, inputs.getShape(), me.manager()));
+                        require(made != null, "predict(me, inputs) needs to return outputs, got null");
+                        outputs.add(LazyCopy.copy(made, made.getShape(), inputs.getManager()));
+                    }));
             return outputs.head();
         }
     }

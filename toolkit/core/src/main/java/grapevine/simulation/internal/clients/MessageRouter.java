@@ -86,6 +86,14 @@ final class MessageRouter {
         return clientsHaveRun;
     }
 
+    /** Whether any upload that counts has arrived in this round. */
+    boolean reachedServer() {
+        return delivered.entrySet().stream()
+                .anyMatch(one -> one.getKey().server
+                        && one.getValue().inbox().apply(Message.SERVER).stream()
+                                .anyMatch(upload -> upload.weight() > 0));
+    }
+
     /** Whether clients have sent to their neighbours through a server. */
     boolean averagedByServer() {
         return averagedByServer;

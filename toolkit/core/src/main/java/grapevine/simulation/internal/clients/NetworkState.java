@@ -107,6 +107,10 @@ final class NetworkState {
         buffers.put(slot(part, optimizer), next);
     }
 
+    boolean hasBuffers() {
+        return !buffers.isEmpty();
+    }
+
     void keepBuffers() {
         buffers.forEach((slot, array) -> {
             if (lasts(slot)) round.memory().put(key(slot), array);

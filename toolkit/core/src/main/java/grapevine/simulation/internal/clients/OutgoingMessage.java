@@ -39,6 +39,7 @@ final class OutgoingMessage implements SentMessage {
         this.receiver = receiver;
         this.name = RoundParty.named(call, name);
         phase = sender.outsideLoss(call);
+        sender.round.router(call);
         require(given != null, call + " needs arrays, got null");
         for (NDArray part :
                 given.length == 0 ? new NDArray[] {phase.manager.ones(new Shape(1), DataType.INT8)} : given) {

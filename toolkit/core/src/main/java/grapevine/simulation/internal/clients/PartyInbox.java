@@ -1,5 +1,7 @@
 package grapevine.simulation.internal.clients;
 
+import static grapevine.core.Records.require;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import grapevine.core.Inbox;
@@ -7,7 +9,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Quoted;
 import grapevine.machine.internal.rows.RowCopies;
-import grapevine.simulation.internal.Rows;
+import grapevine.machine.internal.rows.WeightedRows;
 import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.plan.LocalColumns;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** One party's view of the messages with a name. */
 record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) implements Inbox {
@@ -47,9 +50,7 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
             throw new IllegalArgumentException(
                     "consensus(operator) needs an algorithm that merges by weightedMean(), got one that reads each message of "
                             + this + "; leave out the defence, or send numbers that need none as(MessageKind.COUNTER)");
-        return single().stream()
-                .map(one -> new Message(one.sender(), lent(one.parts()), one.weight()))
-                .iterator();
+        return single().stream().map(this::lent).iterator();
     }
 
     /** The messages, if they have a meaning one by one. */
@@ -71,6 +72,10 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
         return arrived();
     }
 
+    private Message lent(Message one) {
+        return new Message(one.sender(), lent(one.parts()), one.weight());
+    }
+
     private NDList lent(NDList parts) {
         return new NDList(party.round.run().withLocalZeros(parts).stream()
                 .map(part -> party.arrays().lend(part, part.getShape(), RECEIVED))
@@ -78,7 +83,38 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
     }
 
     @Override
+    public Inbox where(Predicate<Message> test) {
+        require(test != null, "where(test) needs a test, got null");
+        List<Message> some =
+                single().stream().filter(one -> test.test(lent(one))).toList();
+        double sum = atServer() && !weighsNothing(some)
+                ? some.stream().mapToDouble(Message::weight).sum()
+                : 1;
+        List<Message> weighted = some.stream()
+                .map(one -> new Message(one.sender(), one.parts(), one.weight() / sum))
+                .toList();
+        require(
+                !party.plan.centresOnLastAggregate(),
+                "where(test) needs a defence without a history, got " + party.plan.consensus()
+                        + "; send each group's messages under a name of its own");
+        return new PartyInbox(
+                party,
+                name,
+                new DeliveredMessages(
+                        delivered.kinds(),
+                        delivered.sent(),
+                        receiver -> weighted,
+                        Optional.empty(),
+                        delivered.defence()));
+    }
+
+    @Override
     public NDArray value() {
+        return only(values(), "call values()");
+    }
+
+    @Override
+    public NDList values() {
         List<Message> all = stream().toList();
         if (all.size() != 1)
             throw refusal(
@@ -87,7 +123,7 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
                     all.isEmpty()
                             ? "check the name, or call valueOr(otherwise)"
                             : "call weightedMean(), or loop over the inbox");
-        return only(all.get(0).parts(), "loop over the inbox, and read message.part(k)");
+        return all.get(0).parts();
     }
 
     @Override
@@ -125,6 +161,11 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
                         "an earlier phase in which clients can upload",
                         "none in this round",
                         "keep what the next round needs in server.model() or server.memory()");
+            if (weighsNothing(all) && party.round.router("inbox(name)").reachedServer())
+                throw refusal(
+                        "a message for a mean",
+                        "none, although others have reached the server",
+                        "check the name, call weightedMean(otherwise), or ask isEmpty() first");
             if (weighsNothing(all)) throw new RoundServer.NoUploadsException();
             return mean(all, Optional.empty());
         }
@@ -152,7 +193,7 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
         NDList own = delivered.sentBy(party.id).iterator().next().parts, means = new NDList();
         for (NDArray all : mixed) {
             NDArray sent = own.get(means.size()),
-                    row = Rows.window(all, party.round.router("inbox(name)").row(party.id), arrays.manager);
+                    row = RowCopies.view(all, party.round.router("inbox(name)").row(party.id), arrays.manager);
             means.add(
                     columns().any()
                             ? arrays.lend(
@@ -196,14 +237,10 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
                             RowCopies.joined(rows, party.manager()),
                             weights,
                             terms.get(0).sender()))
-                    .orElseGet(() -> weightedSum(rows, weights));
+                    .orElseGet(() -> WeightedRows.sum(rows, weights, party.manager()));
             means.add(mean.reshape(first.getShape()));
         }
         return lent(means);
-    }
-
-    private NDArray weightedSum(List<NDArray> rows, double[] weights) {
-        return party.array(weights).reshape(1, -1).matMul(RowCopies.joined(rows, party.manager()));
     }
 
     private void requireAlike(Message one, Message other) {

@@ -27,7 +27,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
-/** One round of a {@link ClientAlgorithm}: it runs each phase for all participants, and then delivers their messages. */
+/** One round of a {@code ClientAlgorithm}: it runs each phase for all participants, and then delivers their messages. */
 public final class Phases implements Federation {
     private final ClientRun run;
     private final RunPlan plan;
@@ -64,7 +64,7 @@ public final class Phases implements Federation {
                 Optional.ofNullable(step.local.privacy()),
                 Optional.of(router),
                 Thread.currentThread());
-        server = new RoundServer(round, participants, messages);
+        server = new RoundServer(round, participants, () -> Rows.doubles(messages.participantsShare())[0]);
     }
 
     /**
@@ -87,7 +87,7 @@ public final class Phases implements Federation {
         report();
         if (router.averagedByServer()) shareMean();
         server.shareWeights();
-        each(participants, RoundParty::endRound);
+        each(participants.stream().filter(RoundParty::keepsMore).toList(), RoundParty::endRound);
         server.endRound();
         requireFinite(X);
         return round.memory().sharesAll() ? X : models(X);
@@ -106,7 +106,7 @@ public final class Phases implements Federation {
                 client,
                 step.steps[row] / plan.steps(client),
                 messages.initiates(row),
-                () -> Rows.window(X, row, step.scope));
+                () -> RowCopies.view(X, row, step.scope));
     }
 
     @Override
@@ -136,8 +136,8 @@ public final class Phases implements Federation {
 
     /** A user's own task need not be thread-safe. Of several failures, that of the first party is thrown. */
     private <P> void each(List<P> parties, Consumer<P> work) {
-        if (!(plan.task() instanceof NetworkTask)) {
-            parties.forEach(work);
+        if (!(plan.task() instanceof NetworkTask) || parties.size() <= 1) {
+            Parallel.alone(plan.engine(), 0, () -> parties.forEach(work));
             return;
         }
         NavigableMap<Integer, RuntimeException> failures = new ConcurrentSkipListMap<>();

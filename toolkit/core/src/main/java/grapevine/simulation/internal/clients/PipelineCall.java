@@ -3,11 +3,13 @@ package grapevine.simulation.internal.clients;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.Shape;
+import grapevine.channel.Channel;
 import grapevine.checkpoint.internal.SavedNetwork.Kept;
 import grapevine.core.MessageKind;
 import grapevine.core.MessageReference;
 import grapevine.core.Messages.Message;
 import grapevine.core.Quoted;
+import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.local.LocalStep;
@@ -89,7 +91,7 @@ final class PipelineCall {
         OutgoingMessage first = all.get(0);
         int count = first.parts.size();
         NDList parts = new NDList(IntStream.range(0, count)
-                .mapToObj(part -> run.localColumns.shared(rows(one -> one.parts.get(part))))
+                .mapToObj(part -> matrix(rows(one -> one.parts.get(part))))
                 .toList());
         boolean weights = kinds().isEmpty() && first.weights.stream().allMatch(Optional::isPresent);
         MessageSpec spec = named.of(
@@ -105,16 +107,31 @@ final class PipelineCall {
         rules.check(parts, step.clients.length);
         network.usage().sentRows(parts, rules);
         Network.Mixed mixed = network.mix(parts, rules);
+
         return new DeliveredMessages(
                 kinds(), sent, client -> inbox(mixed, client), Optional.of(mixed.rows()), defenceOfClients());
     }
 
-    /** An array with a row for each of the step's clients. Those who sit out have zeros, which reach nobody. */
-    private NDArray rows(Function<OutgoingMessage, NDArray> own) {
+    /** The rows as one array without local layers. A plain mix of large models reads them where they are. */
+    private NDArray matrix(List<NDArray> rows) {
+        boolean plain = plan.channel().equals(new Channel())
+                && plan.attackers() == null
+                && plan.consensus() == null
+                && !plan.served();
+        return plain
+                        && step.fusion.records()
+                        && !run.localColumns.any()
+                        && rows.get(0).getShape().equals(new Shape(step.layout().size()))
+                ? SparseRows.viewing(rows, step.scope)
+                : run.localColumns.shared(RowCopies.joined(rows, step.scope));
+    }
+
+    /** A row for each of the step's clients. Those who sit out have zeros, which reach nobody. */
+    private List<NDArray> rows(Function<OutgoingMessage, NDArray> own) {
         NDArray[] rows = new NDArray[step.clients.length];
         if (all.size() < rows.length) Arrays.fill(rows, own.apply(all.get(0)).zerosLike());
         for (OutgoingMessage one : all) rows[row(one.sender.id)] = own.apply(one);
-        return RowCopies.joined(Arrays.asList(rows), step.scope);
+        return Arrays.asList(rows);
     }
 
     /** An array that nothing reads only has to say that there is a reference. */
@@ -124,8 +141,11 @@ final class PipelineCall {
         boolean read = plan.measuresUpdates() || (plan.served() && plan.consensus() != null);
         return MessageReference.of(
                 read
-                        ? rows(one -> one.reference(part)
-                                .orElseGet(() -> one.sharedParts().get(part).zerosLike()))
+                        ? RowCopies.joined(
+                                rows(one -> one.reference(part)
+                                        .orElseGet(() ->
+                                                one.sharedParts().get(part).zerosLike())),
+                                step.scope)
                         : rows);
     }
 

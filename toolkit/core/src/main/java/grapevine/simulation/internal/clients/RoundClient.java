@@ -106,7 +106,7 @@ final class RoundClient extends RoundParty implements Client {
 
     @Override
     public SentMessage sendToNeighbors(String name, NDArray... parts) {
-        round.router("sendToNeighbors");
+
         return new OutgoingMessage(this, "sendToNeighbors", OutgoingMessage.TO_ALL, name, parts).addTo(outbox);
     }
 

@@ -73,11 +73,8 @@ abstract class RoundParty {
 
     /** Runs the algorithm's code. An error then says where it happened, and keeps its stack trace. */
     final void runPhase(String where, Runnable code) {
-        thread = Optional.of(Thread.currentThread());
-        try (PhaseArrays own = new PhaseArrays(round.manager())) {
-            arrays = Optional.of(own);
-            round.stopIfInterrupted();
-            code.run();
+        try {
+            open(code);
         } catch (CancellationException
                 | NotFinite
                 | UnsupportedOperationException
@@ -91,6 +88,16 @@ abstract class RoundParty {
                             message + failed.getClass().getSimpleName() + ": " + failed.getMessage(), failed);
             located.setStackTrace(failed.getStackTrace());
             throw located;
+        }
+    }
+
+    /** Lets code on this thread use it, and frees the arrays afterwards. */
+    final void open(Runnable code) {
+        thread = Optional.of(Thread.currentThread());
+        try (PhaseArrays own = new PhaseArrays(round.manager())) {
+            arrays = Optional.of(own);
+            round.stopIfInterrupted();
+            code.run();
         } finally {
             thread = Optional.empty();
         }
@@ -255,6 +262,11 @@ abstract class RoundParty {
             round.stopIfInterrupted();
             step.accept(k);
         });
+    }
+
+    /** Whether it has more to keep than its own model. */
+    final boolean keepsMore() {
+        return networks.values().stream().anyMatch(state -> !state.name.equals(MODEL) || state.hasBuffers());
     }
 
     /** Puts its networks and their optimizers into the memory. A client's model is a row of X instead. */

@@ -1,7 +1,6 @@
 package grapevine.simulation.internal.clients;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.core.Messages;
 import grapevine.core.Server;
 import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.networks.ModelPart;
@@ -17,13 +16,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 
 /** The server during one round. */
 final class RoundServer extends RoundParty implements Server {
     private static final Key WEIGHTS = new Key(Kind.WEIGHTS, MODEL, ClientMemory.NOBODY);
 
     private final List<RoundClient> participants;
-    private final Messages messages;
+    private final DoubleSupplier share;
     private final Map<String, Map<Integer, OutgoingMessage>> outbox = new LinkedHashMap<>(); // by name and receiver
     private final List<SharedWeights> downloads = new ArrayList<>(); // of this phase
     private Optional<ModelPart> shared = Optional.empty(); // in this round
@@ -38,10 +38,10 @@ final class RoundServer extends RoundParty implements Server {
         }
     }
 
-    RoundServer(RoundScope round, List<RoundClient> participants, Messages messages) {
+    RoundServer(RoundScope round, List<RoundClient> participants, DoubleSupplier share) {
         super(round, ClientMemory.NOBODY, round.plan().streams().of("server choice", round.t(), 0));
         this.participants = participants;
-        this.messages = messages;
+        this.share = share;
     }
 
     /** In its first round, the server takes the first of the clients' models. */
@@ -73,6 +73,7 @@ final class RoundServer extends RoundParty implements Server {
     @Override
     public void shareModel(String... parts) {
         outsideLoss("shareModel(parts)");
+        round.router("shareModel(parts)");
         NDArray model = modelState().weights();
         boolean whole = parts != null && parts.length == 0;
         if (!whole && round.run().localColumns.any())
@@ -119,6 +120,7 @@ final class RoundServer extends RoundParty implements Server {
     @Override
     public double participantsShare() {
         arrays();
-        return Rows.doubles(messages.participantsShare())[0];
+        round.router("participantsShare()");
+        return share.getAsDouble();
     }
 }
