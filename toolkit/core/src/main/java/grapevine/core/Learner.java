@@ -42,13 +42,16 @@ public interface Learner {
     /** A view that draws mini-batches of this size. */
     Learner batch(int size);
 
-    /** A view that uses the network's last mini-batch of this round again. Private gradients always draw a new one. */
+    /** A view that uses the client's last mini-batch of this round again, whichever network drew it. */
     Learner sameBatch();
 
     /** A view whose loss also trains another network or part, with that one's own optimizer. */
     Learner and(Learner other);
 
-    /** A temporary copy with other weights, such as a teacher or a neighbour's model. */
+    /**
+     * A temporary copy with other weights, such as a teacher or a neighbour's model. Its {@code gradient} goes through this
+     * network's optimizer, while {@code train} starts a new one.
+     */
     Learner at(NDArray weights);
 
     /** Takes the local steps of a round on the client's data: those of {@code localSteps(H)}, or of {@code LocalEpochs}. */

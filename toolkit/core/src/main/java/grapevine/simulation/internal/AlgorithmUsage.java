@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  * @param doubts where the last exchange, which it has declared as a reference, may not be what the run takes for it
  * @param ignoresSteps whether it is written client by client, and no client has used the experiment's local steps
  * @param ignoresOptions whether it is written client by client, and no client has computed a gradient
+ * @param ignoresServer whether it is written client by client, and its server has changed a model that nothing reads
  */
 @Persistent("saved sweeps and claims, and the answers of jobs")
 public record AlgorithmUsage(
@@ -36,7 +37,7 @@ public record AlgorithmUsage(
         List<Guessed> guesses,
         List<Doubt> doubts,
         @Added("false") boolean ignoresSteps,
-        @Added("false") boolean ignoresOptions) {
+        @Added("false") boolean ignoresOptions, @Added("false") boolean ignoresServer) {
 
     /** A use of a model for which the beginning of the round need not be the last exchange. */
     public enum Doubt {
@@ -86,7 +87,7 @@ public record AlgorithmUsage(
     /** What is known of an algorithm before its first round. */
     public static AlgorithmUsage unknown(boolean silent) {
         return new AlgorithmUsage(
-                List.of(), false, silent, false, false, true, 0, true, List.of(), List.of(), false, false);
+                List.of(), false, silent, false, false, true, 0, true, List.of(), List.of(), false, false, false);
     }
 
     /** What is known in the middle of a call, whose later rounds may use more. */

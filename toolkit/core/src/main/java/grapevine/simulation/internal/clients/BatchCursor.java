@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 final class BatchCursor {
     private int pass = -1, place, steps, size;
-    private Optional<Batch> last = Optional.empty();
+    
 
     Batch next(RoundClient client, TrainingSettings options) {
         int H = options.steps(client.id, client.samples());
@@ -23,12 +23,7 @@ final class BatchCursor {
         }
         Batches batches = client.round.run().batches(options);
         synchronized (batches) { // several tests of one client may run at once
-            last = Optional.of(batches.at(new int[] {client.id}, new long[] {client.rounds * H + place++}, pass));
-        }
-        return last.get();
-    }
-
-    Optional<Batch> last() {
-        return last;
-    }
+            return batches.at(new int[] {client.id}, new long[] {client.rounds * H + place++}, pass);
+}
+}
 }

@@ -36,6 +36,7 @@ public final class ClientRun {
     final ClientAlgorithm algorithm;
     final LocalColumns localColumns;
     final DataType type;
+final boolean predicts; // by a rule of its own
     private final ClientMemory memory;
     private final NDManager base;
     private final NetworkType common;
@@ -51,6 +52,7 @@ public final class ClientRun {
         plan = context.plan();
         algorithm = (ClientAlgorithm) plan.algorithm();
         common = NetworkType.of(plan.task());
+predicts = hasOwnPrediction(algorithm);
         require(
                 algorithm.stepsItself(),
                 name()
@@ -124,7 +126,7 @@ public final class ClientRun {
     /** The algorithm's rule for tests, if it has its own. */
     public Optional<TaskNetworks.PredictionRule> predictionRule() {
         Thread caller = Thread.currentThread();
-        return hasOwnPrediction(algorithm)
+        return predicts
                 ? Optional.of((client, row, inputs) -> predict(client, row, inputs, caller))
                 : Optional.empty();
     }

@@ -20,12 +20,13 @@ final class NetworkState {
     final boolean temporary;
     final BatchCursor cursor;
     final NDManager manager;
-    boolean changed;
+    boolean changed, hasReceived; // in this round
     boolean closed; // see PrivacyGuard; only for a temporary one
     Optional<NDList> leaves = Optional.empty(); // its parameters while a loss is differentiated
     Optional<NDArray> mix = Optional.empty(); // the array of which the weights are the client's row
     private final RoundScope round;
     private final int owner;
+private final Optional<NetworkState> original;
     private final Map<Slot, NDArray> buffers = new HashMap<>();
     private NDArray weights, reference;
 
@@ -41,13 +42,14 @@ final class NetworkState {
             String name,
             NetworkType type,
             NDArray start,
-            Optional<BatchCursor> ofOriginal) {
+            Optional<NetworkState> original) {
         this.round = round;
         this.owner = owner;
         this.name = name;
         this.type = type;
-        temporary = ofOriginal.isPresent();
-        cursor = ofOriginal.orElseGet(BatchCursor::new);
+        this.original = original;
+temporary = original.isPresent();
+cursor = original.map(of -> of.cursor).orElseGet(BatchCursor::new);
         manager = round.manager();
         weights = temporary ? start : LazyCopy.view(start, start.getShape(), manager);
         reference = weights;
@@ -55,8 +57,13 @@ final class NetworkState {
 
     /** A network at other weights, which stay in their manager. It goes on with the same mini-batches. */
     NetworkState temporary(NDArray start) {
-        return new NetworkState(round, owner, name, type, start, Optional.of(cursor));
-    }
+        return new NetworkState(round, owner, name, type, start, Optional.of(lasting()));
+}
+
+/** This network, or the one of which it is a temporary copy. */
+NetworkState lasting() {
+    return original.orElse(this);
+}
 
     /** Its weights, shape (1, d). */
     NDArray weights() {
@@ -80,10 +87,17 @@ final class NetworkState {
         if (received) reference = needed || part.isWhole() ? weights : with(reference, part, packed);
         if (!needed) before.close();
         changed = true;
+hasReceived |= received;
         mix = Optional.empty();
     }
 
-    private NDArray with(NDArray model, ModelPart part, NDArray packed) {
+    /** Makes a part relative to what another network has received, shape (1, p), since it has copied that one. */
+void referTo(ModelPart part, NDArray packed) {
+    reference = with(reference, part, packed);
+    hasReceived = true;
+}
+
+private NDArray with(NDArray model, ModelPart part, NDArray packed) {
         NDArray made = part.isWhole()
                 ? packed
                 : part.unpack(packed, LazyCopy.view(model, model.getShape(), packed.getManager()));

@@ -14,17 +14,20 @@ import java.util.function.IntConsumer;
 /** The arrays of one party in one phase. The algorithm gets only copies, and it is remembered what each is a copy of. */
 final class PhaseArrays implements AutoCloseable {
     final NDManager manager;
-    private final IdentityHashMap<NDArray, Origin> origins = new IdentityHashMap<>(4);
+    private final IdentityHashMap<NDArray, Lent> origins = new IdentityHashMap<>(4);
 
     sealed interface Origin {}
+
+private record Lent(Origin origin, NDArray original) {}
 
     /**
      * The weights of a part of a network.
      *
      * @param model whether that is the party's own model
      * @param reference the network's weights, shape (1, d), as they were last received or began the round
+     * @param received whether the reference comes from a message
      */
-    record WeightsOf(ModelPart part, boolean model, NDArray reference) implements Origin {}
+ record WeightsOf(ModelPart part, boolean model, NDArray reference, boolean received) implements Origin {}
 
     /**
      * Something from an inbox.
@@ -40,12 +43,13 @@ final class PhaseArrays implements AutoCloseable {
     /** A copy, for the algorithm, of an array that never changes. */
     NDArray lend(NDArray constant, Shape shape, Origin origin) {
         NDArray copy = LazyCopy.of(constant, shape, manager);
-        origins.put(copy, origin);
+        origins.put(copy, new Lent(origin, LazyCopy.view(constant, shape, manager)));
         return copy;
     }
 
-    <T extends Origin> Optional<T> origin(NDArray array, Class<T> kind) {
-        return Optional.ofNullable(origins.get(array)).filter(kind::isInstance).map(kind::cast);
+    /** What an array is a copy of. One that was changed in place has no origin, like any other that was computed. */
+<T extends Origin> Optional<T> origin(NDArray array, Class<T> kind) {
+        return Optional.ofNullable(origins.get(array)).filter(lent -> kind.isInstance(lent.origin)).filter(lent -> LazyCopy.isUnused(array) || array.contentEquals(lent.original)).map(lent -> kind.cast(lent.origin));
     }
 
     /** An array that never changes, in a form whose results are freed with the phase. */

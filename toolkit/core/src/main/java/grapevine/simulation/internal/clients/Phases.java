@@ -159,7 +159,8 @@ public final class Phases implements Federation {
             network.usage().worked(client.work.usedSteps, client.work.gradients > 0);
             if (client.work.scheduled) scheduled = true;
         }
-        if (scheduled || server.work.scheduled) network.usage().scheduled();
+        network.usage().served(server.changedModel(), server.answered || run.predicts);
+if (scheduled || server.work.scheduled) network.usage().scheduled();
     }
 
     /** A server that only averages gives its mean also to those who sat out, as it does in the matrix form. */

@@ -1,5 +1,7 @@
 package grapevine.simulation.internal.clients;
 
+import java.util.HashSet;
+import java.util.Set;
 import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
@@ -53,7 +55,9 @@ abstract class RoundParty {
     /** What it has computed and used in this round. */
     static final class Work {
         final List<Batch> batches = new ArrayList<>();
-        int gradients, transforms;
+        final Set<List<?>> optimized = new HashSet<>(); // the networks' parts whose gradient() has used the last batch
+Optional<Batch> lastBatch = Optional.empty(); // not that of a private gradient
+int gradients, transforms;
         boolean scheduled, usedSteps;
     }
 

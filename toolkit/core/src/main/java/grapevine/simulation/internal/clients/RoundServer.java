@@ -27,7 +27,7 @@ final class RoundServer extends RoundParty implements Server {
     private final Map<String, Map<Integer, OutgoingMessage>> outbox = new LinkedHashMap<>(); // by name and receiver
     private final List<SharedWeights> downloads = new ArrayList<>(); // of this phase
     private Optional<ModelPart> shared = Optional.empty(); // in this round
-    private boolean answered;
+    boolean answered;
 
     /** Ends a round in which the server has nothing to average. */
     static final class NoUploadsException extends RuntimeException {
@@ -95,7 +95,11 @@ final class RoundServer extends RoundParty implements Server {
         new OutgoingMessage(this, call, client(call, client), name, parts).addTo(outbox);
     }
 
-    /** Sends what the phase has left. */
+    boolean changedModel() {
+    return networks.containsKey(MODEL) && modelState().changed;
+}
+
+/** Sends what the phase has left. */
     void deliver() {
         if (outbox.isEmpty() && downloads.isEmpty()) return;
         round.router("the server").deliverFromServer(downloads, outbox, participants());

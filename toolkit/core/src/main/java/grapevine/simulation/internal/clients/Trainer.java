@@ -109,10 +109,17 @@ final class Trainer {
         Task task = view.state().type.task(call);
         Optional<PrivateGradients> privacy = party.guard.gradients(party.plan.with(task, view.options()));
         if (privacy.isEmpty()) party.guard.refuse("reads a gradient without noise");
-        party.guard.reads(view.state());
+        NetworkState lasting = view.state().lasting();
+party.guard.reads(view.state());
+party.guard.reads(lasting);
         if (!round.learning()) return view.weights().zerosLike();
         NDArray G = gradients(task, loss, privacy).head();
-        return withOptions(view, (directions, X) -> directions.of(G, X, ONE_ROW))
+        LocalOptimizer optimizer = view.options().optimizer();
+if (optimizer != null && privacy.isEmpty() && !party.work.optimized.add(List.of(lasting, view.columns()))) {
+    String name = optimizer.getClass().getSimpleName();
+    throw new IllegalArgumentException(name + " needs one gradient() for each mini-batch, got a second one; take those that make no step without(" + name + ".class)");
+}
+return withOptions(view, lasting, (directions, X) -> directions.of(G, X, ONE_ROW))
                 .reshape(-1);
     }
 
@@ -129,10 +136,12 @@ final class Trainer {
     }
 
     private Batch nextBatch() {
-        BatchCursor cursor = view.state().cursor;
-        return counted(cursor.last()
-                .filter(last -> view.again())
-                .orElseGet(() -> cursor.next(view.client(call), view.options())));
+        RoundParty.Work work = party.work;
+if (!view.again() || work.lastBatch.isEmpty()) {
+    work.lastBatch = Optional.of(view.state().cursor.next(view.client(call), view.options()));
+    work.optimized.clear();
+}
+return counted(work.lastBatch.orElseThrow());
     }
 
     private Batch counted(Batch batch) {
@@ -147,7 +156,8 @@ final class Trainer {
             Task task, Optional<Function<TrainingPass, NDArray>> loss, Optional<PrivateGradients> privacy) {
         ModelPart part = view.columns();
         if (privacy.isEmpty()) return exact(task, loss, view.model(), nextBatch());
-        Batch drawn = counted(privacy.get().draw(new int[] {party.id}));
+        if (view.again()) party.guard.refuse("calls sameBatch(), although epsilon counts on a new batch each time");
+Batch drawn = counted(privacy.get().draw(new int[] {party.id}));
         return new NDList(part.pack(privacy.get()
                 .of(
                         view.model(),
@@ -234,25 +244,25 @@ final class Trainer {
             one.state()
                     .replace(
                             one.columns(),
-                            withOptions(one, (directions, X) -> directions.descend(G, X, ONE_ROW, eta)),
+                            withOptions(one, one.state(), (directions, X) -> directions.descend(G, X, ONE_ROW, eta)),
                             false);
         }
     }
 
     /** Computes something from a view's weights with its transforms and its optimizer, whose buffers move on. */
-    private NDArray withOptions(LearnerView one, BiFunction<Directions, NDArray, NDArray> compute) {
+    private NDArray withOptions(LearnerView one, NetworkState ofBuffers, BiFunction<Directions, NDArray, NDArray> compute) {
         Optional<LocalOptimizer> optimizer = Optional.ofNullable(one.options().optimizer());
         Directions directions = new Directions(
                 party.plan.with(party.plan.task(), one.options()),
                 round.t(),
                 party.id,
                 party.work.transforms,
-                optimizer.map(own -> one.state().takeBuffers(one.columns(), own)),
+                optimizer.map(own -> ofBuffers.takeBuffers(one.columns(), own)),
                 round.manager());
         party.work.transforms += one.options().options(GradientTransform.class).size();
         NDArray made = compute.apply(directions, one.columns().pack(one.model()));
         optimizer.ifPresent(own ->
-                one.state().putBuffers(one.columns(), own, directions.buffers().orElseThrow()));
+                ofBuffers.putBuffers(one.columns(), own, directions.buffers().orElseThrow()));
         return made;
     }
 }

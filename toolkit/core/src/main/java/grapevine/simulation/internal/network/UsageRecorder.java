@@ -40,7 +40,7 @@ public final class UsageRecorder {
     private final Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
     private int declaredInStep; // whole models with that reference
     private boolean stepsAfter;
-    private boolean usedSteps, trained; // by an algorithm in phases
+    private boolean usedSteps, trained, serverChanged, serverRead; // by an algorithm in phases
     private int changes;
 
     /** All on which the description of a message depends. */
@@ -98,6 +98,13 @@ public final class UsageRecorder {
         usedSteps |= steps;
         trained |= gradients;
     }
+
+/** The server of an algorithm in phases has changed its model, or has let clients or tests see something. */
+public void served(boolean changed, boolean read) {
+    if ((changed && !serverChanged) || (read && !serverRead)) changes++;
+    serverChanged |= changed;
+    serverRead |= read;
+}
 
     /** The participants' share is 1 under all weights if nobody is ever missing. */
     public void readShare() {
@@ -226,7 +233,7 @@ public final class UsageRecorder {
                 guessed,
                 List.copyOf(doubts),
                 plan.phased() && !usedSteps,
-                plan.phased() && !trained);
+                plan.phased() && !trained, serverChanged && !serverRead);
     }
 
     private static String words(Part key) {

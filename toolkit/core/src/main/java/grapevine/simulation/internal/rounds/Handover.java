@@ -110,7 +110,8 @@ public final class Handover<S extends Record & Algorithm.State> {
                 .filter(name -> !name.equals("models"))
                 .toList();
         String algorithm = to.plan.algorithm().getClass().getSimpleName();
-        return "The models are kept; " + algorithm
+        if (to.plan.phased()) return "The models are kept; " + algorithm + " starts anew, with an empty memory.";
+return "The models are kept; " + algorithm
                 + (others.isEmpty()
                         ? " starts anew, and has no other state."
                         : " starts anew with the rest of its state: " + String.join(", ", others) + ".");
