@@ -358,6 +358,8 @@ class HouseTest {
                 .that()
                 .resideOutsideOfPackages(
                         "grapevine", "grapevine.internal.settings", "grapevine.tasks..", "grapevine.inference..")
+                .and() // these only hand an algorithm's supplier of blocks to the task
+                .haveNameNotMatching(".*\\.(Party|RoundParty|TaskNetworks)")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("ai.djl.nn..")

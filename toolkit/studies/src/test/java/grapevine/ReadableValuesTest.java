@@ -48,7 +48,7 @@ class ReadableValuesTest {
             "Absence$Crash",
             "Absence$Cut",
             "Architectures",
-"Availability",
+            "Availability",
             "Availability$Crash",
             "Availability$Split",
             "HeatMap$Parameter",

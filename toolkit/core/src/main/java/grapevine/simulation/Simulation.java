@@ -29,6 +29,7 @@ import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.legacy.EarlierRunRules;
 import grapevine.simulation.internal.legacy.LocalLayersTrial;
 import grapevine.simulation.internal.links.FaultDraws;
+import grapevine.simulation.internal.local.ArchitectureMark;
 import grapevine.simulation.internal.local.PrivacyLedger;
 import grapevine.simulation.internal.local.PrivacyRules;
 import grapevine.simulation.internal.plan.RunPlan;
@@ -629,6 +630,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
             execution.check(there);
             execution.traffic.check(there.network().clients());
             execution.buffers.check(there.buffers());
+            ArchitectureMark.check(plan.task(), there.network().entries());
             PrivacyLedger.check(execution.ledger, there.privacy());
             States.attach(there.state(), fresh);
             execution.replace(there.state(), fresh, saved.round());

@@ -2,6 +2,7 @@ package grapevine.clients;
 
 import static grapevine.clients.ClientFixtures.DIGITS;
 import static grapevine.clients.ClientFixtures.assertRefusal;
+import static grapevine.clients.ClientFixtures.assertRows;
 import static grapevine.fixtures.Phased.each;
 import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -9,8 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.nn.Block;
 import grapevine.Experiment;
 import grapevine.Run;
+import grapevine.Sweep;
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.LocalOnly;
 import grapevine.attacks.LabelFlip;
@@ -23,6 +26,7 @@ import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
 import grapevine.core.Server;
 import grapevine.data.Shift;
+import grapevine.fixtures.Refusals;
 import grapevine.graph.Topology;
 import grapevine.metrics.ClassificationScores;
 import grapevine.metrics.PersonalAccuracy;
@@ -39,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +59,33 @@ class ArchitecturesTest {
         public void round(Federation all) {
             all.clients(me -> me.model().train(learningRate));
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void storesTellArchitecturesApart(@TempDir Path folder) {
+        Experiment alone = DIGITS.algorithm(new LocalOnly(0.1));
+        Supplier<Block> narrow = () -> Models.mlp(10, 4), wide = () -> Models.mlp(10, 8);
+        Map.of(
+                        new Architectures("mlp(4)", "mlp(8)"), new Architectures("mlp(8)", "mlp(4)"),
+                        new Architectures(List.of(narrow, wide)), new Architectures(List.of(wide, narrow)))
+                .forEach((one, swapped) -> {
+                    Path run = folder.resolve(one.names().size() + ".run");
+                    Sweep both = Sweep.of(alone)
+                            .setting("one", e -> e.model(one))
+                            .setting("swapped", e -> e.model(swapped))
+                            .algorithm("alone", e -> e)
+                            .seeds(0)
+                            .saveTo(folder.resolve(one.names().size() + ".json"));
+                    assertEquals(2, both.run(2).computed());
+                    alone.model(one).run(2).save(run);
+                    assertRows(
+                            alone.model(one).run(3).models(),
+                            alone.model(one).resume(run).run(1).models(),
+                            0);
+                    String refusal = Refusals.refusal(() -> alone.model(swapped).resume(run));
+                    assertTrue(refusal.contains("resume(path) needs"), refusal);
+                });
     }
 
     /** Leaves its model as it is, and predicts with another. */

@@ -1,15 +1,13 @@
 package grapevine.clients;
 
-import java.util.stream.Stream;
-import grapevine.channel.TopK;
 import static grapevine.clients.ClientFixtures.DIGITS;
 import static grapevine.clients.ClientFixtures.SERVED;
 import static grapevine.clients.ClientFixtures.assertRefusal;
 import static grapevine.clients.ClientFixtures.assertRows;
 import static grapevine.clients.ClientFixtures.column;
 import static grapevine.fixtures.Phased.each;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,6 +22,7 @@ import grapevine.Run;
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.LocalOnly;
+import grapevine.channel.TopK;
 import grapevine.clients.ClientFixtures.Averaging;
 import grapevine.clients.ClientFixtures.Gossip;
 import grapevine.core.Algorithm;
@@ -51,6 +50,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -187,68 +187,82 @@ class LearnerTest {
     }
 
     @Test
-void theSameBatchIsTheClientsLastWhateverTheNetwork() {
-    Run run = DIGITS.algorithm(each(me -> {
-        me.model("twin");
-        me.repeat(3, k -> {
-            me.model().train(0.1, 1);
-            me.model("twin").sameBatch().train(0.1, 1);
+    void theSameBatchIsTheClientsLastWhateverTheNetwork() {
+        Run run = DIGITS.algorithm(each(me -> {
+                    me.model("twin");
+                    me.repeat(3, k -> {
+                        me.model().train(0.1, 1);
+                        me.model("twin").sameBatch().train(0.1, 1);
+                    });
+                }))
+                .run(2);
+        assertRows(run.models(), run.state("network.twin"), 0);
+    }
+
+    @Test
+    void aGradientAtOtherWeightsGoesThroughTheNetworksOptimizerOnce() {
+        Experiment base = DIGITS.localSteps(3).trainWith(new Momentum(0.9));
+        Experiment flat = base.algorithm(each(me -> me.repeat(me.steps(), k -> {
+            NDArray w = me.model().weights();
+            me.model().without(Momentum.class).gradient();
+            me.model().set(w.sub(me.model().at(w).sameBatch().gradient().mul(0.1)));
+        })));
+        assertRows(
+                base.algorithm(new LocalOnly(0.1)).run(2).models(), flat.run(2).models(), 1e-5);
+        assertRefusal(
+                "without(Momentum.class)",
+                base.algorithm(each(
+                        me -> me.model().at(me.model().gradient()).sameBatch().gradient())));
+        assertRefusal(
+                "after training it without noise",
+                PRIVATE.trainWith(new Momentum(0.9)).algorithm(each(me -> {
+                    var early = me.model("personal").at(me.model().weights());
+                    me.model("personal").without(DpSgd.class).train(0.1);
+                    early.gradient();
+                })));
+    }
+
+    @Test
+    void privateGradientsCannotRepeatABatch() {
+        assertRefusal(
+                "sameBatch()",
+                PRIVATE.algorithm(each(me -> me.model().sameBatch().gradient())));
+    }
+
+    @ParameterizedTest
+    @EngineSource({"PyTorch", "MXNet"})
+    void anUploadIsCompressedAlikeHoweverItWasComputed(String engine) {
+        Experiment base = SERVED.engine(engine).channel(c -> c.compress(new TopK(0.1)));
+        double[][] expected = base.algorithm(new FedAvg(0.1)).run(3).models();
+        Phased inPlace = new Phased(all -> {
+            all.server(server -> server.shareModel());
+            all.clients(me -> {
+                NDArray before = me.model().weights();
+                me.model().train(0.1);
+                me.sendToServer("update", me.model().weights().subi(before));
+            });
+            all.server(server -> server.model()
+                    .set(server.inbox("update")
+                            .weightedMean()
+                            .addi(server.model().weights())));
         });
-    })).run(2);
-    assertRows(run.models(), run.state("network.twin"), 0);
-}
-
-@Test
-void aGradientAtOtherWeightsGoesThroughTheNetworksOptimizerOnce() {
-    Experiment base = DIGITS.localSteps(3).trainWith(new Momentum(0.9));
-    Experiment flat = base.algorithm(each(me -> me.repeat(me.steps(), k -> {
-        NDArray w = me.model().weights();
-        me.model().without(Momentum.class).gradient();
-        me.model().set(w.sub(me.model().at(w).sameBatch().gradient().mul(0.1)));
-    })));
-    assertRows(base.algorithm(new LocalOnly(0.1)).run(2).models(), flat.run(2).models(), 1e-5);
-    assertRefusal("without(Momentum.class)", base.algorithm(each(me -> me.model().at(me.model().gradient()).sameBatch().gradient())));
-    assertRefusal("after training it without noise", PRIVATE.trainWith(new Momentum(0.9)).algorithm(each(me -> {
-        var early = me.model("personal").at(me.model().weights());
-        me.model("personal").without(DpSgd.class).train(0.1);
-        early.gradient();
-    })));
-}
-
-@Test
-void privateGradientsCannotRepeatABatch() {
-    assertRefusal("sameBatch()", PRIVATE.algorithm(each(me -> me.model().sameBatch().gradient())));
-}
-
-@ParameterizedTest
-@EngineSource({"PyTorch", "MXNet"})
-void anUploadIsCompressedAlikeHoweverItWasComputed(String engine) {
-    Experiment base = SERVED.engine(engine).channel(c -> c.compress(new TopK(0.1)));
-    double[][] expected = base.algorithm(new FedAvg(0.1)).run(3).models();
-    Phased inPlace = new Phased(all -> {
-        all.server(server -> server.shareModel());
-        all.clients(me -> {
-            NDArray before = me.model().weights();
-            me.model().train(0.1);
-            me.sendToServer("update", me.model().weights().subi(before));
+        Phased inACopy = new Phased(all -> {
+            all.server(server -> server.shareModel());
+            all.clients(me -> {
+                me.model("copy").set(me.model().weights());
+                me.model("copy").train(0.1);
+                NDArray read = me.model("copy").weights();
+                me.memory().put("norm", read.norm());
+                me.sendToServer("model", read);
+            });
+            all.server(server -> server.model().set(server.inbox("model").weightedMean()));
         });
-        all.server(server -> server.model().set(server.inbox("update").weightedMean().addi(server.model().weights())));
-    });
-    Phased inACopy = new Phased(all -> {
-        all.server(server -> server.shareModel());
-        all.clients(me -> {
-            me.model("copy").set(me.model().weights());
-            me.model("copy").train(0.1);
-            NDArray read = me.model("copy").weights();
-            me.memory().put("norm", read.norm());
-            me.sendToServer("model", read);
-        });
-        all.server(server -> server.model().set(server.inbox("model").weightedMean()));
-    });
-    assertAll(Stream.of(inPlace, inACopy).map(way -> () -> assertRows(expected, base.algorithm(way).run(3).models(), 1e-5)));
-}
+        assertAll(Stream.of(inPlace, inACopy)
+                .map(way ->
+                        () -> assertRows(expected, base.algorithm(way).run(3).models(), 1e-5)));
+    }
 
-@Test
+    @Test
     void lossesAndSumsCoverAllOfAClientsExamples() {
         Experiment large = DIGITS.data(new Digits(1100, 60, 0));
         Run run = large.algorithm(each(me -> {

@@ -277,17 +277,19 @@ class PhasesTest {
     }
 
     @Test
-void aServersModelThatReachesNobodyIsReported() {
-    Phased forgetful = new Phased(all -> {
-        all.clients(me -> me.sendToServer("model", me.model().weights()));
-        all.server(server -> server.model().set(server.inbox("model").weightedMean()));
-    });
-    assertEquals(
-        List.of("warning: The server's model has had no effect, since the server of Phased has sent nothing; begin the round with server.shareModel()."),
-        StandardError.warningsOf(() -> ClientFixtures.SERVED.algorithm(forgetful).run(2)));
-}
+    void aServersModelThatReachesNobodyIsReported() {
+        Phased forgetful = new Phased(all -> {
+            all.clients(me -> me.sendToServer("model", me.model().weights()));
+            all.server(server -> server.model().set(server.inbox("model").weightedMean()));
+        });
+        assertEquals(
+                List.of(
+                        "warning: The server's model has had no effect, since the server of Phased has sent nothing; begin the round with server.shareModel()."),
+                StandardError.warningsOf(
+                        () -> ClientFixtures.SERVED.algorithm(forgetful).run(2)));
+    }
 
-@Test
+    @Test
     void mistakesWithMessagesAreRefused() {
         Consumer<Client> send = me -> me.sendToNeighbors("model", me.model().weights());
         assertRefusal("got \"modle\", while nobody read \"model\"", RING.algorithm(each(send, me -> me.inbox("modle")

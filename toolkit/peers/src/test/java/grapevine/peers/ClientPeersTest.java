@@ -30,15 +30,12 @@ class ClientPeersTest {
                 double rate = me.memory().get("rate", 0.1);
                 me.memory().put("rate", 0.9 * rate);
                 proxy.train(rate);
-                me.model()
-                        .train(
-                                rate,
-                                pass -> pass.loss()
-                                        .add(me.model()
-                                                .apply(pass.inputs())
-                                                .sub(proxy.apply(pass.inputs()))
-                                                .square()
-                                                .mean()));
+                me.model().train(rate, pass -> pass.loss()
+                        .add(me.model()
+                                .apply(pass.inputs())
+                                .sub(proxy.apply(pass.inputs()))
+                                .square()
+                                .mean()));
                 me.sendToNeighbors("proxy", proxy.weights());
             });
             all.clients(
@@ -83,9 +80,8 @@ class ClientPeersTest {
                 DIGITS.algorithm(new ToTheNext()),
                 DIGITS.algorithm(new OwnRule()),
                 DIGITS.model(new Architectures("mlp(4)", "mlp(8)")).algorithm(new Proxy()))) {
-            String message = assertThrows(
-                            IllegalArgumentException.class,
-                            () -> Peers.onThisMachine(experiment).run(2))
+            String message = assertThrows(IllegalArgumentException.class, () -> Peers.onThisMachine(experiment)
+                            .run(2))
                     .getMessage();
             assertTrue(message.contains("real peers need "), message);
         }

@@ -171,7 +171,9 @@ public final class Saved {
         JsonObject all = new JsonObject(),
                 chosen = json.getAsJsonObject("chosen").deepCopy();
         for (String axis : List.of("mixing", "engine")) chosen.remove(axis);
-        if (!withSupplier) chosen.getAsJsonObject("learning").remove("model");
+        boolean leftOut =
+                supplier(json).isEmpty() ? model(json) == null || model(json).has("name") : !withSupplier;
+        if (leftOut) chosen.getAsJsonObject("learning").remove("model");
         for (String part : List.of("data", "model", "startFrom"))
             chosen.getAsJsonObject("learning")
                     .asMap()

@@ -194,8 +194,9 @@ final class IgnoredOptions {
     }
 
     private void checkPhases(Training training) {
-if (usage().ignoresServer())
-    warnings.add("The server's model has had no effect, since the server of " + algorithm + " has sent nothing; begin the round with server.shareModel().");
+        if (usage().ignoresServer())
+            warnings.add("The server's model has had no effect, since the server of " + algorithm
+                    + " has sent nothing; begin the round with server.shareModel().");
         String noSteps = " has had no effect, since " + algorithm
                 + " has called neither me.steps() nor train without a number of steps.";
         if (usage().ignoresSteps() && training.localSteps() > 1)

@@ -37,7 +37,8 @@ public record AlgorithmUsage(
         List<Guessed> guesses,
         List<Doubt> doubts,
         @Added("false") boolean ignoresSteps,
-        @Added("false") boolean ignoresOptions, @Added("false") boolean ignoresServer) {
+        @Added("false") boolean ignoresOptions,
+        @Added("false") boolean ignoresServer) {
 
     /** A use of a model for which the beginning of the round need not be the last exchange. */
     public enum Doubt {

@@ -3,7 +3,6 @@ package grapevine.simulation.internal.clients;
 import grapevine.core.Batch;
 import grapevine.simulation.internal.local.Batches;
 import grapevine.simulation.internal.plan.TrainingSettings;
-import java.util.Optional;
 
 /**
  * The next mini-batch of one network in a round. The first H are those of the matrix form. Each further H, and those after
@@ -11,7 +10,6 @@ import java.util.Optional;
  */
 final class BatchCursor {
     private int pass = -1, place, steps, size;
-    
 
     Batch next(RoundClient client, TrainingSettings options) {
         int H = options.steps(client.id, client.samples());
@@ -24,6 +22,6 @@ final class BatchCursor {
         Batches batches = client.round.run().batches(options);
         synchronized (batches) { // several tests of one client may run at once
             return batches.at(new int[] {client.id}, new long[] {client.rounds * H + place++}, pass);
-}
-}
+        }
+    }
 }

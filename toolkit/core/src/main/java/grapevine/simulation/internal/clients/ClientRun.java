@@ -36,7 +36,7 @@ public final class ClientRun {
     final ClientAlgorithm algorithm;
     final LocalColumns localColumns;
     final DataType type;
-final boolean predicts; // by a rule of its own
+    final boolean predicts; // by a rule of its own
     private final ClientMemory memory;
     private final NDManager base;
     private final NetworkType common;
@@ -52,7 +52,7 @@ final boolean predicts; // by a rule of its own
         plan = context.plan();
         algorithm = (ClientAlgorithm) plan.algorithm();
         common = NetworkType.of(plan.task());
-predicts = hasOwnPrediction(algorithm);
+        predicts = hasOwnPrediction(algorithm);
         require(
                 algorithm.stepsItself(),
                 name()
@@ -126,9 +126,7 @@ predicts = hasOwnPrediction(algorithm);
     /** The algorithm's rule for tests, if it has its own. */
     public Optional<TaskNetworks.PredictionRule> predictionRule() {
         Thread caller = Thread.currentThread();
-        return predicts
-                ? Optional.of((client, row, inputs) -> predict(client, row, inputs, caller))
-                : Optional.empty();
+        return predicts ? Optional.of((client, row, inputs) -> predict(client, row, inputs, caller)) : Optional.empty();
     }
 
     private NDArray predict(int client, NDArray row, NDArray inputs, Thread caller) {

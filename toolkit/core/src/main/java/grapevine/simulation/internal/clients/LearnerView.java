@@ -70,18 +70,21 @@ record LearnerView(
         NDArray reference = state.temporary
                 ? LazyCopy.view(state.reference(), state.reference().getShape(), state.manager)
                 : state.reference();
-        return arrays.lend(packed, new Shape(packed.size()), new PhaseArrays.WeightsOf(columns, model, reference, state.hasReceived));
+        return arrays.lend(
+                packed,
+                new Shape(packed.size()),
+                new PhaseArrays.WeightsOf(columns, model, reference, state.hasReceived));
     }
 
     @Override
     public void set(NDArray weights) {
         PhaseArrays arrays = party.outsideLoss("set(weights)");
         NDArray packed = packed("set(weights)", weights);
-Optional<PhaseArrays.Received> received = arrays.origin(weights, PhaseArrays.Received.class);
+        Optional<PhaseArrays.Received> received = arrays.origin(weights, PhaseArrays.Received.class);
         state.replace(columns, packed, received.isPresent());
-arrays.origin(weights, PhaseArrays.WeightsOf.class)
-    .filter(of -> of.received() && of.reference() != state.reference())
-    .ifPresent(of -> state.referTo(columns, of.part().pack(arrays.view(of.reference()))));
+        arrays.origin(weights, PhaseArrays.WeightsOf.class)
+                .filter(of -> of.received() && of.reference() != state.reference())
+                .ifPresent(of -> state.referTo(columns, of.part().pack(arrays.view(of.reference()))));
         if (columns.isWhole() && LazyCopy.isUnused(weights)) state.mix = received.flatMap(PhaseArrays.Received::mix);
     }
 

@@ -26,7 +26,7 @@ final class NetworkState {
     Optional<NDArray> mix = Optional.empty(); // the array of which the weights are the client's row
     private final RoundScope round;
     private final int owner;
-private final Optional<NetworkState> original;
+    private final Optional<NetworkState> original;
     private final Map<Slot, NDArray> buffers = new HashMap<>();
     private NDArray weights, reference;
 
@@ -48,8 +48,8 @@ private final Optional<NetworkState> original;
         this.name = name;
         this.type = type;
         this.original = original;
-temporary = original.isPresent();
-cursor = original.map(of -> of.cursor).orElseGet(BatchCursor::new);
+        temporary = original.isPresent();
+        cursor = original.map(of -> of.cursor).orElseGet(BatchCursor::new);
         manager = round.manager();
         weights = temporary ? start : LazyCopy.view(start, start.getShape(), manager);
         reference = weights;
@@ -58,12 +58,12 @@ cursor = original.map(of -> of.cursor).orElseGet(BatchCursor::new);
     /** A network at other weights, which stay in their manager. It goes on with the same mini-batches. */
     NetworkState temporary(NDArray start) {
         return new NetworkState(round, owner, name, type, start, Optional.of(lasting()));
-}
+    }
 
-/** This network, or the one of which it is a temporary copy. */
-NetworkState lasting() {
-    return original.orElse(this);
-}
+    /** This network, or the one of which it is a temporary copy. */
+    NetworkState lasting() {
+        return original.orElse(this);
+    }
 
     /** Its weights, shape (1, d). */
     NDArray weights() {
@@ -87,17 +87,17 @@ NetworkState lasting() {
         if (received) reference = needed || part.isWhole() ? weights : with(reference, part, packed);
         if (!needed) before.close();
         changed = true;
-hasReceived |= received;
+        hasReceived |= received;
         mix = Optional.empty();
     }
 
     /** Makes a part relative to what another network has received, shape (1, p), since it has copied that one. */
-void referTo(ModelPart part, NDArray packed) {
-    reference = with(reference, part, packed);
-    hasReceived = true;
-}
+    void referTo(ModelPart part, NDArray packed) {
+        reference = with(reference, part, packed);
+        hasReceived = true;
+    }
 
-private NDArray with(NDArray model, ModelPart part, NDArray packed) {
+    private NDArray with(NDArray model, ModelPart part, NDArray packed) {
         NDArray made = part.isWhole()
                 ? packed
                 : part.unpack(packed, LazyCopy.view(model, model.getShape(), packed.getManager()));

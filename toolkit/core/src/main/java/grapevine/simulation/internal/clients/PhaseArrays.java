@@ -18,7 +18,7 @@ final class PhaseArrays implements AutoCloseable {
 
     sealed interface Origin {}
 
-private record Lent(Origin origin, NDArray original) {}
+    private record Lent(Origin origin, NDArray original) {}
 
     /**
      * The weights of a part of a network.
@@ -27,7 +27,7 @@ private record Lent(Origin origin, NDArray original) {}
      * @param reference the network's weights, shape (1, d), as they were last received or began the round
      * @param received whether the reference comes from a message
      */
- record WeightsOf(ModelPart part, boolean model, NDArray reference, boolean received) implements Origin {}
+    record WeightsOf(ModelPart part, boolean model, NDArray reference, boolean received) implements Origin {}
 
     /**
      * Something from an inbox.
@@ -48,8 +48,11 @@ private record Lent(Origin origin, NDArray original) {}
     }
 
     /** What an array is a copy of. One that was changed in place has no origin, like any other that was computed. */
-<T extends Origin> Optional<T> origin(NDArray array, Class<T> kind) {
-        return Optional.ofNullable(origins.get(array)).filter(lent -> kind.isInstance(lent.origin)).filter(lent -> LazyCopy.isUnused(array) || array.contentEquals(lent.original)).map(lent -> kind.cast(lent.origin));
+    <T extends Origin> Optional<T> origin(NDArray array, Class<T> kind) {
+        return Optional.ofNullable(origins.get(array))
+                .filter(lent -> kind.isInstance(lent.origin))
+                .filter(lent -> LazyCopy.isUnused(array) || array.contentEquals(lent.original))
+                .map(lent -> kind.cast(lent.origin));
     }
 
     /** An array that never changes, in a form whose results are freed with the phase. */

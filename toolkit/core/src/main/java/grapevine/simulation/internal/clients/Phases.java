@@ -160,7 +160,7 @@ public final class Phases implements Federation {
             if (client.work.scheduled) scheduled = true;
         }
         network.usage().served(server.changedModel(), server.answered || run.predicts);
-if (scheduled || server.work.scheduled) network.usage().scheduled();
+        if (scheduled || server.work.scheduled) network.usage().scheduled();
     }
 
     /** A server that only averages gives its mean also to those who sat out, as it does in the matrix form. */

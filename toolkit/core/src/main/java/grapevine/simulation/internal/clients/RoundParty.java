@@ -1,7 +1,5 @@
 package grapevine.simulation.internal.clients;
 
-import java.util.HashSet;
-import java.util.Set;
 import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
@@ -26,10 +24,12 @@ import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.TrainingSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
 import java.util.function.IntConsumer;
@@ -56,8 +56,8 @@ abstract class RoundParty {
     static final class Work {
         final List<Batch> batches = new ArrayList<>();
         final Set<List<?>> optimized = new HashSet<>(); // the networks' parts whose gradient() has used the last batch
-Optional<Batch> lastBatch = Optional.empty(); // not that of a private gradient
-int gradients, transforms;
+        Optional<Batch> lastBatch = Optional.empty(); // not that of a private gradient
+        int gradients, transforms;
         boolean scheduled, usedSteps;
     }
 
@@ -144,7 +144,11 @@ int gradients, transforms;
     public final Learner model(String name) {
         NetworkState own = modelState();
         LearnerView copy = further(named("model(name)", name), own.type, own::weights);
-        if (round.memory().get(new Key(Kind.WEIGHTS, name, id)).isEmpty()) copy.state().changed = true;
+        if (!copy.state().changed
+                && round.memory().get(new Key(Kind.WEIGHTS, name, id)).isEmpty()) {
+            copy.state().changed = true;
+            if (own.hasReceived) copy.state().referTo(own.type.parameters(), arrays().view(own.reference()));
+        }
         return copy;
     }
 

@@ -96,10 +96,10 @@ final class RoundServer extends RoundParty implements Server {
     }
 
     boolean changedModel() {
-    return networks.containsKey(MODEL) && modelState().changed;
-}
+        return networks.containsKey(MODEL) && modelState().changed;
+    }
 
-/** Sends what the phase has left. */
+    /** Sends what the phase has left. */
     void deliver() {
         if (outbox.isEmpty() && downloads.isEmpty()) return;
         round.router("the server").deliverFromServer(downloads, outbox, participants());

@@ -110,16 +110,18 @@ final class Trainer {
         Optional<PrivateGradients> privacy = party.guard.gradients(party.plan.with(task, view.options()));
         if (privacy.isEmpty()) party.guard.refuse("reads a gradient without noise");
         NetworkState lasting = view.state().lasting();
-party.guard.reads(view.state());
-party.guard.reads(lasting);
+        party.guard.reads(view.state());
+        party.guard.reads(lasting);
         if (!round.learning()) return view.weights().zerosLike();
         NDArray G = gradients(task, loss, privacy).head();
         LocalOptimizer optimizer = view.options().optimizer();
-if (optimizer != null && privacy.isEmpty() && !party.work.optimized.add(List.of(lasting, view.columns()))) {
-    String name = optimizer.getClass().getSimpleName();
-    throw new IllegalArgumentException(name + " needs one gradient() for each mini-batch, got a second one; take those that make no step without(" + name + ".class)");
-}
-return withOptions(view, lasting, (directions, X) -> directions.of(G, X, ONE_ROW))
+        if (optimizer != null && privacy.isEmpty() && !party.work.optimized.add(List.of(lasting, view.columns()))) {
+            String name = optimizer.getClass().getSimpleName();
+            throw new IllegalArgumentException(name
+                    + " needs one gradient() for each mini-batch, got a second one; take those that make no step without("
+                    + name + ".class)");
+        }
+        return withOptions(view, lasting, (directions, X) -> directions.of(G, X, ONE_ROW))
                 .reshape(-1);
     }
 
@@ -137,11 +139,11 @@ return withOptions(view, lasting, (directions, X) -> directions.of(G, X, ONE_ROW
 
     private Batch nextBatch() {
         RoundParty.Work work = party.work;
-if (!view.again() || work.lastBatch.isEmpty()) {
-    work.lastBatch = Optional.of(view.state().cursor.next(view.client(call), view.options()));
-    work.optimized.clear();
-}
-return counted(work.lastBatch.orElseThrow());
+        if (!view.again() || work.lastBatch.isEmpty()) {
+            work.lastBatch = Optional.of(view.state().cursor.next(view.client(call), view.options()));
+            work.optimized.clear();
+        }
+        return counted(work.lastBatch.orElseThrow());
     }
 
     private Batch counted(Batch batch) {
@@ -157,7 +159,7 @@ return counted(work.lastBatch.orElseThrow());
         ModelPart part = view.columns();
         if (privacy.isEmpty()) return exact(task, loss, view.model(), nextBatch());
         if (view.again()) party.guard.refuse("calls sameBatch(), although epsilon counts on a new batch each time");
-Batch drawn = counted(privacy.get().draw(new int[] {party.id}));
+        Batch drawn = counted(privacy.get().draw(new int[] {party.id}));
         return new NDList(part.pack(privacy.get()
                 .of(
                         view.model(),
@@ -250,7 +252,8 @@ Batch drawn = counted(privacy.get().draw(new int[] {party.id}));
     }
 
     /** Computes something from a view's weights with its transforms and its optimizer, whose buffers move on. */
-    private NDArray withOptions(LearnerView one, NetworkState ofBuffers, BiFunction<Directions, NDArray, NDArray> compute) {
+    private NDArray withOptions(
+            LearnerView one, NetworkState ofBuffers, BiFunction<Directions, NDArray, NDArray> compute) {
         Optional<LocalOptimizer> optimizer = Optional.ofNullable(one.options().optimizer());
         Directions directions = new Directions(
                 party.plan.with(party.plan.task(), one.options()),

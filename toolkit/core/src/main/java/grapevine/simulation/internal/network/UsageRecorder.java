@@ -99,12 +99,12 @@ public final class UsageRecorder {
         trained |= gradients;
     }
 
-/** The server of an algorithm in phases has changed its model, or has let clients or tests see something. */
-public void served(boolean changed, boolean read) {
-    if ((changed && !serverChanged) || (read && !serverRead)) changes++;
-    serverChanged |= changed;
-    serverRead |= read;
-}
+    /** The server of an algorithm in phases has changed its model, or has let clients or tests see something. */
+    public void served(boolean changed, boolean read) {
+        if ((changed && !serverChanged) || (read && !serverRead)) changes++;
+        serverChanged |= changed;
+        serverRead |= read;
+    }
 
     /** The participants' share is 1 under all weights if nobody is ever missing. */
     public void readShare() {
@@ -233,7 +233,8 @@ public void served(boolean changed, boolean read) {
                 guessed,
                 List.copyOf(doubts),
                 plan.phased() && !usedSteps,
-                plan.phased() && !trained, serverChanged && !serverRead);
+                plan.phased() && !trained,
+                serverChanged && !serverRead);
     }
 
     private static String words(Part key) {

@@ -27,6 +27,7 @@ import grapevine.simulation.internal.clients.MemoryTables;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.TrafficTotals;
 import grapevine.simulation.internal.links.FaultDraws;
+import grapevine.simulation.internal.local.ArchitectureMark;
 import grapevine.simulation.internal.local.Batches;
 import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.local.Directions;
@@ -167,6 +168,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
             batches = new Batches(plan.task(), plan.training(), plan.streams(), scratch);
         }
         clientMemory = new ClientMemory(base);
+        ArchitectureMark.put(plan.task(), clientMemory, base);
         clientRun = plan.phased()
                 ? Optional.of(new ClientRun(this, clientMemory, localColumns, type, base))
                 : Optional.empty();

@@ -7,6 +7,7 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.Records;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.States;
+import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.plan.ByzantineClients;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class Handover<S extends Record & Algorithm.State> {
         if (!kept) notes.add(restart());
         carryBuffers(kept);
         if (kept) to.clientMemory.restore(from.clientMemory.save());
-        else if (from.clientMemory.bytes() > 0)
+        else if (from.clientMemory.entries().keySet().stream().anyMatch(key -> key.kind() != ClientMemory.Kind.MARK))
             notes.add("The earlier algorithm's memory and further networks are left behind.");
         if (to.ledger != null) to.ledger.restore(from.ledger.save());
         boolean messages = kept && sameMessages();
@@ -111,7 +112,7 @@ public final class Handover<S extends Record & Algorithm.State> {
                 .toList();
         String algorithm = to.plan.algorithm().getClass().getSimpleName();
         if (to.plan.phased()) return "The models are kept; " + algorithm + " starts anew, with an empty memory.";
-return "The models are kept; " + algorithm
+        return "The models are kept; " + algorithm
                 + (others.isEmpty()
                         ? " starts anew, and has no other state."
                         : " starts anew with the rest of its state: " + String.join(", ", others) + ".");

@@ -1,0 +1,52 @@
+package grapevine.simulation.internal.local;
+
+import static grapevine.core.Records.require;
+
+import ai.djl.ndarray.NDManager;
+import grapevine.checkpoint.internal.SavedNetwork;
+import grapevine.checkpoint.internal.SavedNetwork.StoreKey;
+import grapevine.core.Layout;
+import grapevine.core.Task;
+import grapevine.core.internal.MixedArchitectures;
+import grapevine.core.internal.networks.NetworkTask;
+import grapevine.core.internal.networks.TaskNetworks;
+import grapevine.simulation.internal.local.ClientMemory.Key;
+import grapevine.simulation.internal.local.ClientMemory.Kind;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.commons.codec.digest.DigestUtils;
+
+/** Saves which client has which layers, since neither rows that are filled up nor the settings' lambdas tell it. */
+public final class ArchitectureMark {
+    private ArchitectureMark() {}
+
+    private static String name(Task task) {
+        TaskNetworks networks = NetworkTask.of("model(architectures)", task).networks();
+        return "architectures "
+                + DigestUtils.sha256Hex(IntStream.range(0, task.clients())
+                        .mapToObj(i -> networks.ofClient(i).layout().slices().stream()
+                                .map(Layout.Slice::shape)
+                                .toList())
+                        .toList()
+                        .toString());
+    }
+
+    /** Marks the memory of a new run, if its architectures differ. */
+    public static void put(Task task, ClientMemory memory, NDManager base) {
+        if (!MixedArchitectures.in(task)) return;
+        try (NDManager scope = base.newSubManager()) {
+            ClientMemory.Changes changes = memory.changes(scope);
+            changes.put(new Key(Kind.MARK, name(task), ClientMemory.NOBODY), scope.create(new double[] {1}));
+            changes.commit(client -> true);
+        }
+    }
+
+    /** Rejects a saved run whose clients had other layers. */
+    public static void check(Task task, List<SavedNetwork.Entry> saved) {
+        if (!MixedArchitectures.in(task)) return;
+        StoreKey needed = new StoreKey(SavedNetwork.Use.MARK, name(task), 0, ClientMemory.NOBODY, ClientMemory.NOBODY);
+        require(
+                saved.stream().map(SavedNetwork.Entry::key).anyMatch(needed::equals),
+                "resume(path) needs the architectures that were saved, got other layers for some clients");
+    }
+}
