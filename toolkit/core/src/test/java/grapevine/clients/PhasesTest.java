@@ -19,6 +19,7 @@ import grapevine.Sweep;
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.GossipSgd;
 import grapevine.channel.ConstantTime;
+import grapevine.channel.TopK;
 import grapevine.clients.ClientFixtures.Averaging;
 import grapevine.clients.ClientFixtures.Gossip;
 import grapevine.consensus.CoordinateMedian;
@@ -287,6 +288,15 @@ class PhasesTest {
                         "warning: The server's model has had no effect, since the server of Phased has sent nothing; begin the round with server.shareModel()."),
                 StandardError.warningsOf(
                         () -> ClientFixtures.SERVED.algorithm(forgetful).run(2)));
+    }
+
+    @Test
+    void clientsThatMissTheFirstCompressedMessageStayAtTheCommonStart() {
+        Experiment still = ClientFixtures.DIGITS
+                .algorithm(new ClientFixtures.Gossip(0))
+                .availability(a -> a.churn(0.5))
+                .channel(c -> c.compress(new TopK(0.1)));
+        assertRows(still.run(0).models(), still.run(8).models(), 1e-6);
     }
 
     @Test

@@ -25,7 +25,9 @@ import grapevine.core.Server;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
 import grapevine.training.LocalLayers;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Four shipped algorithms, written client by client. */
@@ -201,11 +203,20 @@ final class ClientForms {
             expected = Outcome.of(c.experiment(), 1);
             found = Outcome.of(twin(c).experiment(), 1);
         }
-        if (!foreseesDrops(c))
+        if (!foreseesDrops(c) && !copiesAnAbsentClientsStep(c))
             assertEquals(0, expected.modelDistance(found), c.problem().hasData() ? 1e-4 : 1e-8, "models");
         if (Trial.of(c).warnings().isEmpty())
             assertEquals(List.of(), Trial.of(twin(c)).warnings());
         return "same";
+    }
+
+    /** In the matrix form, a client that misses the first round is known by a step that it has never taken or sent. */
+    private static boolean copiesAnAbsentClientsStep(Case c) {
+        if (c.served() || c.has("asynchronous") || !(c.value("compress") instanceof Compression how && how.remembers()))
+            return false;
+        double[][] before = c.experiment().run(0).models(),
+                after = c.experiment().run(1).models();
+        return IntStream.range(0, before.length).anyMatch(i -> Arrays.equals(before[i], after[i]));
     }
 
     /** The shipped SCAFFOLD clears a control variate that will be dropped, which these attacks see. No client could. */

@@ -12,8 +12,8 @@ import ai.djl.ndarray.types.Shape;
 import grapevine.core.Quoted;
 import grapevine.machine.internal.fusion.LazyCopy;
 import grapevine.simulation.internal.local.ClientMemory;
-import grapevine.simulation.internal.local.ClientMemory.Key;
 import grapevine.simulation.internal.local.ClientMemory.Kind;
+import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -56,8 +56,8 @@ public record MemoryTables(ClientMemory memory, int[] clients, int n, NDManager 
         return arrays;
     }
 
-    private Map<String, Map<Key, NDArray>> byName() {
-        Map<String, Map<Key, NDArray>> byName = new LinkedHashMap<>();
+    private Map<String, Map<MemoryKey, NDArray>> byName() {
+        Map<String, Map<MemoryKey, NDArray>> byName = new LinkedHashMap<>();
         memory.entries().forEach((key, array) -> {
             if (key.kind() != Kind.MARK)
                 byName.computeIfAbsent(name(key), first -> new LinkedHashMap<>())
@@ -66,7 +66,7 @@ public record MemoryTables(ClientMemory memory, int[] clients, int n, NDManager 
         return byName;
     }
 
-    private static String name(Key key) {
+    private static String name(MemoryKey key) {
         String name =
                 switch (key.kind()) {
                     case WEIGHTS -> key.name().equals(RoundParty.MODEL) ? "network" : "network." + key.name();
@@ -77,8 +77,8 @@ public record MemoryTables(ClientMemory memory, int[] clients, int n, NDManager 
     }
 
     /** What a party keeps about other clients stands side by side, in their order. */
-    private NDArray rows(String name, Map<Key, NDArray> entries) {
-        Key any = entries.keySet().iterator().next();
+    private NDArray rows(String name, Map<MemoryKey, NDArray> entries) {
+        MemoryKey any = entries.keySet().iterator().next();
         long size = entries.values().stream().mapToLong(NDArray::size).max().orElseThrow();
         Shape shape = new Shape(
                 any.owner() == ClientMemory.NOBODY ? 1 : clients.length,
@@ -98,7 +98,7 @@ public record MemoryTables(ClientMemory memory, int[] clients, int n, NDManager 
         return all;
     }
 
-    private static DataType type(Map<Key, NDArray> entries) {
+    private static DataType type(Map<MemoryKey, NDArray> entries) {
         return entries.values().stream().allMatch(array -> array.getDataType() == DataType.FLOAT32)
                 ? DataType.FLOAT32
                 : DataType.FLOAT64;

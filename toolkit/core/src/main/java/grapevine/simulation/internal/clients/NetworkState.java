@@ -7,8 +7,8 @@ import ai.djl.ndarray.types.Shape;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.machine.internal.fusion.LazyCopy;
-import grapevine.simulation.internal.local.ClientMemory.Key;
 import grapevine.simulation.internal.local.ClientMemory.Kind;
+import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -143,7 +143,7 @@ final class NetworkState {
                 optimizer.reset());
     }
 
-    private Key key(Slot slot) {
-        return new Key(Kind.OPTIMIZER, slot.name, owner);
+    private MemoryKey key(Slot slot) {
+        return new MemoryKey(Kind.OPTIMIZER, slot.name, owner);
     }
 }

@@ -133,6 +133,13 @@ final class OutgoingMessage implements SentMessage {
                 .map(columns()::shared);
     }
 
+    /** What stands for a part of a client that sits out. In the first round, a compressor's copy of it starts there. */
+    NDArray ofAbsent(int part) {
+        return weights.get(part)
+                .map(of -> of.part().pack(of.reference()).reshape(-1))
+                .orElseGet(parts.get(part)::zerosLike);
+    }
+
     /** The parts without local layers. */
     NDList sharedParts() {
         return columns().any()

@@ -7,15 +7,15 @@ import grapevine.core.Memory;
 import grapevine.core.Quoted;
 import grapevine.machine.internal.fusion.LazyCopy;
 import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.local.ClientMemory.Key;
 import grapevine.simulation.internal.local.ClientMemory.Kind;
+import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
 
 /** The memory of a party, or what it keeps about one other client. */
 record PartyMemory(RoundParty party, int other) implements Memory {
 
-    private Key key(String name) {
+    private MemoryKey key(String name) {
         party.arrays();
-        return new Key(Kind.VALUE, RoundParty.named("memory()", name), party.id, other);
+        return new MemoryKey(Kind.VALUE, RoundParty.named("memory()", name), party.id, other);
     }
 
     @Override
@@ -64,7 +64,7 @@ record PartyMemory(RoundParty party, int other) implements Memory {
         party.round.memory().remove(changed(name));
     }
 
-    private Key changed(String name) {
+    private MemoryKey changed(String name) {
         if (party.inLoss.isPresent()) party.guard.refuse("writes to its memory inside a loss");
         return key(name);
     }

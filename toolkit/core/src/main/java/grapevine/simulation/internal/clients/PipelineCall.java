@@ -9,6 +9,7 @@ import grapevine.core.MessageKind;
 import grapevine.core.MessageReference;
 import grapevine.core.Messages.Message;
 import grapevine.core.Quoted;
+import grapevine.core.internal.MixedArchitectures;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.cost.Transfer;
@@ -91,7 +92,7 @@ final class PipelineCall {
         OutgoingMessage first = all.get(0);
         int count = first.parts.size();
         NDList parts = new NDList(IntStream.range(0, count)
-                .mapToObj(part -> matrix(rows(one -> one.parts.get(part))))
+                .mapToObj(part -> matrix(rows(one -> one.parts.get(part), () -> first.ofAbsent(part))))
                 .toList());
         boolean weights = kinds().isEmpty() && first.weights.stream().allMatch(Optional::isPresent);
         MessageSpec spec = named.of(
@@ -126,10 +127,10 @@ final class PipelineCall {
                 : run.localColumns.shared(RowCopies.joined(rows, step.scope));
     }
 
-    /** A row for each of the step's clients. Those who sit out have zeros, which reach nobody. */
-    private List<NDArray> rows(Function<OutgoingMessage, NDArray> own) {
+    /** A row for each of the step's clients. The rows of those who sit out reach nobody. */
+    private List<NDArray> rows(Function<OutgoingMessage, NDArray> own, Supplier<NDArray> ofAbsent) {
         NDArray[] rows = new NDArray[step.clients.length];
-        if (all.size() < rows.length) Arrays.fill(rows, own.apply(all.get(0)).zerosLike());
+        if (all.size() < rows.length) Arrays.fill(rows, ofAbsent.get());
         for (OutgoingMessage one : all) rows[row(one.sender.id)] = own.apply(one);
         return Arrays.asList(rows);
     }
@@ -142,9 +143,11 @@ final class PipelineCall {
         return MessageReference.of(
                 read
                         ? RowCopies.joined(
-                                rows(one -> one.reference(part)
-                                        .orElseGet(() ->
-                                                one.sharedParts().get(part).zerosLike())),
+                                rows(
+                                        one -> one.reference(part).orElseGet(() -> one.sharedParts()
+                                                .get(part)
+                                                .zerosLike()),
+                                        () -> all.get(0).sharedParts().get(part).zerosLike()),
                                 step.scope)
                         : rows);
     }
@@ -204,7 +207,18 @@ final class PipelineCall {
                 sent,
                 byReceiver(outcome.arrived()),
                 Optional.empty(),
-                plan.consensus() == null ? Optional.empty() : Optional.of(envelopes::defendedAtServer));
+                plan.consensus() == null
+                        ? Optional.empty()
+                        : Optional.of((part, rows, weights, sender) ->
+                                envelopes.defendedAtServer(part, rows, weights, sender, areOwnModels(part))));
+    }
+
+    private boolean areOwnModels(int part) {
+        return !MixedArchitectures.in(plan.task())
+                && all.stream()
+                        .allMatch(one -> part < one.parts.size()
+                                && one.isModel(part)
+                                && !one.weights.get(part).orElseThrow().received());
     }
 
     /** A client's upload after compression. */

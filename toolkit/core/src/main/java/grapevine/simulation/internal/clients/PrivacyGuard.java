@@ -2,8 +2,8 @@ package grapevine.simulation.internal.clients;
 
 import grapevine.core.Quoted;
 import grapevine.simulation.internal.local.ClientMemory;
-import grapevine.simulation.internal.local.ClientMemory.Key;
 import grapevine.simulation.internal.local.ClientMemory.Kind;
+import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
 import grapevine.simulation.internal.local.PrivacyRules;
 import grapevine.simulation.internal.local.PrivateGradients;
 import grapevine.simulation.internal.plan.RunPlan;
@@ -46,8 +46,8 @@ final class PrivacyGuard {
                         : round.memory().get(mark(network)).isPresent());
     }
 
-    private Key mark(NetworkState network) {
-        return new Key(Kind.MARK, "without noise: " + network.name, owner);
+    private MemoryKey mark(NetworkState network) {
+        return new MemoryKey(Kind.MARK, "without noise: " + network.name, owner);
     }
 
     /** A temporary copy may hold a part of its original. */

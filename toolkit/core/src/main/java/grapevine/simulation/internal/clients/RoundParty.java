@@ -16,8 +16,8 @@ import grapevine.core.Quoted;
 import grapevine.core.internal.RowBuffers;
 import grapevine.core.internal.networks.TaskNetworks;
 import grapevine.simulation.internal.local.ClientMemory;
-import grapevine.simulation.internal.local.ClientMemory.Key;
 import grapevine.simulation.internal.local.ClientMemory.Kind;
+import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.network.PeerRules;
 import grapevine.simulation.internal.plan.RunPlan;
@@ -145,7 +145,7 @@ abstract class RoundParty {
         NetworkState own = modelState();
         LearnerView copy = further(named("model(name)", name), own.type, own::weights);
         if (!copy.state().changed
-                && round.memory().get(new Key(Kind.WEIGHTS, name, id)).isEmpty()) {
+                && round.memory().get(new MemoryKey(Kind.WEIGHTS, name, id)).isEmpty()) {
             copy.state().changed = true;
             if (own.hasReceived) copy.state().referTo(own.type.parameters(), arrays().view(own.reference()));
         }
@@ -191,7 +191,9 @@ abstract class RoundParty {
                         id,
                         name,
                         type,
-                        round.memory().get(new Key(Kind.WEIGHTS, name, id)).orElseGet(start)));
+                        round.memory()
+                                .get(new MemoryKey(Kind.WEIGHTS, name, id))
+                                .orElseGet(start)));
         if (state.weights().size() != type.size() || !state.type.parameters().equals(type.parameters()))
             throw new IllegalArgumentException("the network \"" + Quoted.of(name)
                     + "\" needs to keep its architecture of " + state.weights().size() + " weights, got another of "
@@ -283,7 +285,7 @@ abstract class RoundParty {
             state.keepBuffers();
             if (!state.changed || (name.equals(MODEL) && id != ClientMemory.NOBODY)) return;
             diverged |= !DivergenceSearch.finite(state.weights());
-            round.keep(new Key(Kind.WEIGHTS, name, id), state.weights());
+            round.keep(new MemoryKey(Kind.WEIGHTS, name, id), state.weights());
         });
     }
 

@@ -49,7 +49,7 @@ record RoundScope(
     }
 
     /** Keeps something that the algorithm has computed. A round without gradients would disturb it. */
-    void keep(ClientMemory.Key key, NDArray value) {
+    void keep(ClientMemory.MemoryKey key, NDArray value) {
         boolean apart = plan().pairwise() && plan().timing().clocks().computing() > 0 && !run.algorithm.computesApart();
         if (!testing() && (apart || plan().training().gossipsOn()))
             throw new IllegalArgumentException((apart ? "Clocks.computing(rate)" : "gossipUntil(V)")

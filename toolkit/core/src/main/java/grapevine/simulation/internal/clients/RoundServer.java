@@ -7,8 +7,8 @@ import grapevine.core.internal.networks.ModelPart;
 import grapevine.machine.internal.fusion.LazyCopy;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.local.ClientMemory;
-import grapevine.simulation.internal.local.ClientMemory.Key;
 import grapevine.simulation.internal.local.ClientMemory.Kind;
+import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
 import grapevine.simulation.internal.local.SharedWeights;
 import grapevine.simulation.internal.plan.TrainingSettings;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.function.DoubleSupplier;
 
 /** The server during one round. */
 final class RoundServer extends RoundParty implements Server {
-    private static final Key WEIGHTS = new Key(Kind.WEIGHTS, MODEL, ClientMemory.NOBODY);
+    private static final MemoryKey WEIGHTS = new MemoryKey(Kind.WEIGHTS, MODEL, ClientMemory.NOBODY);
 
     private final List<RoundClient> participants;
     private final DoubleSupplier share;

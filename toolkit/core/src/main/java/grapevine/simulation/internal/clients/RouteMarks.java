@@ -3,8 +3,8 @@ package grapevine.simulation.internal.clients;
 import grapevine.core.MessageKind;
 import grapevine.core.Quoted;
 import grapevine.simulation.internal.local.ClientMemory;
-import grapevine.simulation.internal.local.ClientMemory.Key;
 import grapevine.simulation.internal.local.ClientMemory.Kind;
+import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
 import grapevine.simulation.internal.local.LocalStep;
 import java.util.Arrays;
 import java.util.List;
@@ -56,7 +56,7 @@ record RouteMarks(LocalStep step) {
         return step.local.memory().get(key(property, name)).isPresent();
     }
 
-    private static Key key(Enum<?> property, String name) {
-        return new Key(Kind.MARK, property + ": " + name, ClientMemory.NOBODY);
+    private static MemoryKey key(Enum<?> property, String name) {
+        return new MemoryKey(Kind.MARK, property + ": " + name, ClientMemory.NOBODY);
     }
 }

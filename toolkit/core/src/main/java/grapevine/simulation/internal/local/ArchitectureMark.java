@@ -10,8 +10,8 @@ import grapevine.core.Task;
 import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.networks.NetworkTask;
 import grapevine.core.internal.networks.TaskNetworks;
-import grapevine.simulation.internal.local.ClientMemory.Key;
 import grapevine.simulation.internal.local.ClientMemory.Kind;
+import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -36,7 +36,7 @@ public final class ArchitectureMark {
         if (!MixedArchitectures.in(task)) return;
         try (NDManager scope = base.newSubManager()) {
             ClientMemory.Changes changes = memory.changes(scope);
-            changes.put(new Key(Kind.MARK, name(task), ClientMemory.NOBODY), scope.create(new double[] {1}));
+            changes.put(new MemoryKey(Kind.MARK, name(task), ClientMemory.NOBODY), scope.create(new double[] {1}));
             changes.commit(client -> true);
         }
     }

@@ -25,13 +25,13 @@ public final class ClientMemory {
     /** The owner that is no client, and the other end of what concerns no link. */
     public static final int NOBODY = -1;
 
-    private static final Comparator<Key> ORDER = Comparator.comparing(Key::kind)
-            .thenComparing(Key::name)
-            .thenComparingInt(Key::owner)
-            .thenComparingInt(Key::other);
+    private static final Comparator<MemoryKey> ORDER = Comparator.comparing(MemoryKey::kind)
+            .thenComparing(MemoryKey::name)
+            .thenComparingInt(MemoryKey::owner)
+            .thenComparingInt(MemoryKey::other);
 
     private final NDManager manager;
-    private final Map<Key, NDArray> kept = new TreeMap<>(ORDER);
+    private final Map<MemoryKey, NDArray> kept = new TreeMap<>(ORDER);
     private long bytes;
 
     /** What an entry is. */
@@ -61,8 +61,8 @@ public final class ClientMemory {
      * @param owner a client, or {@link #NOBODY} for the server
      * @param other the client whom it concerns
      */
-    public record Key(Kind kind, String name, int owner, int other) {
-        public Key(Kind kind, String name, int owner) {
+    public record MemoryKey(Kind kind, String name, int owner, int other) {
+        public MemoryKey(Kind kind, String name, int owner) {
             this(kind, name, owner, NOBODY);
         }
     }
@@ -74,7 +74,7 @@ public final class ClientMemory {
     /** The changes of one round. Several threads may use it, each for the keys of another owner. */
     public final class Changes {
         private final NDManager pending;
-        private final Map<Key, Optional<NDArray>> changed = new ConcurrentHashMap<>();
+        private final Map<MemoryKey, Optional<NDArray>> changed = new ConcurrentHashMap<>();
         private Optional<SharedWeights> shared = Optional.empty();
 
         private Changes(NDManager pending) {
@@ -82,21 +82,21 @@ public final class ClientMemory {
         }
 
         /** The array must not be changed, and what is computed from it must move to another manager. */
-        public Optional<NDArray> get(Key key) {
+        public Optional<NDArray> get(MemoryKey key) {
             Optional<NDArray> newer = changed.get(key);
             return newer == null ? Optional.ofNullable(kept.get(key)) : newer;
         }
 
         /** Keeps a copy. */
-        public void put(Key key, NDArray value) {
+        public void put(MemoryKey key, NDArray value) {
             replace(key, Optional.of(LazyCopy.copy(value, value.getShape(), pending)));
         }
 
-        public void remove(Key key) {
+        public void remove(MemoryKey key) {
             replace(key, Optional.empty());
         }
 
-        private void replace(Key key, Optional<NDArray> value) {
+        private void replace(MemoryKey key, Optional<NDArray> value) {
             Optional<NDArray> before = changed.put(key, value);
             if (before != null) before.ifPresent(NDArray::close);
         }
@@ -130,13 +130,13 @@ public final class ClientMemory {
         return new Changes(pending);
     }
 
-    private void keep(Key key, NDArray array) {
+    private void keep(MemoryKey key, NDArray array) {
         array.attach(manager);
         kept.put(key, array);
         bytes += bytes(array);
     }
 
-    private void free(Key key) {
+    private void free(MemoryKey key) {
         NDArray old = kept.remove(key);
         if (old == null) return;
         bytes -= bytes(old);
@@ -152,7 +152,7 @@ public final class ClientMemory {
     }
 
     /** All entries by their kind, name and owner. */
-    public Map<Key, NDArray> entries() {
+    public Map<MemoryKey, NDArray> entries() {
         return Collections.unmodifiableMap(kept);
     }
 
@@ -170,7 +170,7 @@ public final class ClientMemory {
         for (SavedNetwork.Entry entry : saved)
             Kind.of(entry)
                     .ifPresent(kind -> keep(
-                            new Key(
+                            new MemoryKey(
                                     kind,
                                     entry.key().name(),
                                     entry.key().one(),

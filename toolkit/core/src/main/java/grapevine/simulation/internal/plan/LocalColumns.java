@@ -21,7 +21,7 @@ public record LocalColumns(List<Span> spans) {
     /** The columns {@code from} (inclusive) to {@code to} (exclusive). */
     record Span(int from, int to, boolean local) {}
 
-    /** @param local whether the slice at a position is local */
+    /** Keeps those slices local whose positions pass a test. */
     public static LocalColumns of(Layout layout, IntPredicate local) {
         List<Span> spans = new ArrayList<>();
         for (int p = 0; p < layout.slices().size(); p++) {
