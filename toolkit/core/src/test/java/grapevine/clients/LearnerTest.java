@@ -249,7 +249,8 @@ class LearnerTest {
         Phased inACopy = new Phased(all -> {
             all.server(server -> server.shareModel());
             all.clients(me -> {
-                me.model("copy").set(me.model().weights());
+                NDArray shared = me.model().weights();
+                me.model("copy").set(me.id() % 2 == 0 ? shared : shared.duplicate());
                 me.model("copy").train(0.1);
                 NDArray read = me.model("copy").weights();
                 me.memory().put("norm", read.norm());

@@ -211,8 +211,9 @@ public record FromData(
             FromData own = ofClient(i);
             own.checkOne(clients, engine);
             require(
-                    own.encoder().isEmpty() && !(own.block() instanceof Vae),
-                    "model(architectures) needs models that take the examples as they are, got " + own.modelCall());
+                    own.source().equals(data) && !(own.block() instanceof Vae),
+                    "model(architectures) needs models that take the examples as they are, got " + own.modelCall()
+                            + ", which encodes or resizes them, or is an autoencoder");
         }
     }
 

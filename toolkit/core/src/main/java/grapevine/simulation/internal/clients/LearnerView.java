@@ -80,9 +80,13 @@ record LearnerView(
     public void set(NDArray weights) {
         PhaseArrays arrays = party.outsideLoss("set(weights)");
         NDArray packed = packed("set(weights)", weights);
-        Optional<PhaseArrays.Received> received = arrays.origin(weights, PhaseArrays.Received.class);
+        Optional<PhaseArrays.Origin> origin =
+                state.hasReceived ? arrays.origin(weights, PhaseArrays.Origin.class) : arrays.originOfNumbers(weights);
+        Optional<PhaseArrays.Received> received =
+                origin.filter(PhaseArrays.Received.class::isInstance).map(PhaseArrays.Received.class::cast);
         state.replace(columns, packed, received.isPresent());
-        arrays.origin(weights, PhaseArrays.WeightsOf.class)
+        origin.filter(PhaseArrays.WeightsOf.class::isInstance)
+                .map(PhaseArrays.WeightsOf.class::cast)
                 .filter(of -> of.received() && of.reference() != state.reference())
                 .ifPresent(of -> state.referTo(columns, of.part().pack(arrays.view(of.reference()))));
         if (columns.isWhole() && LazyCopy.isUnused(weights)) state.mix = received.flatMap(PhaseArrays.Received::mix);

@@ -6,6 +6,7 @@ import ai.djl.ndarray.types.Shape;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.machine.internal.fusion.LazyCopy;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.Set;
@@ -15,10 +16,11 @@ import java.util.function.IntConsumer;
 final class PhaseArrays implements AutoCloseable {
     final NDManager manager;
     private final IdentityHashMap<NDArray, Lent> origins = new IdentityHashMap<>(4);
+    private int count; // of the arrays that were lent
 
     sealed interface Origin {}
 
-    private record Lent(Origin origin, NDArray original) {}
+    private record Lent(int number, Origin origin, NDArray original) {}
 
     /**
      * The weights of a part of a network.
@@ -43,7 +45,7 @@ final class PhaseArrays implements AutoCloseable {
     /** A copy, for the algorithm, of an array that never changes. */
     NDArray lend(NDArray constant, Shape shape, Origin origin) {
         NDArray copy = LazyCopy.of(constant, shape, manager);
-        origins.put(copy, new Lent(origin, LazyCopy.view(constant, shape, manager)));
+        origins.put(copy, new Lent(count++, origin, LazyCopy.view(constant, shape, manager)));
         return copy;
     }
 
@@ -53,6 +55,16 @@ final class PhaseArrays implements AutoCloseable {
                 .filter(lent -> kind.isInstance(lent.origin))
                 .filter(lent -> LazyCopy.isUnused(array) || array.contentEquals(lent.original))
                 .map(lent -> kind.cast(lent.origin));
+    }
+
+    /** The origin of an array, or else that of the first from a message with the same numbers, as its duplicates have. */
+    Optional<Origin> originOfNumbers(NDArray array) {
+        return origin(array, Origin.class).or(() -> origins.values().stream()
+                .filter(lent -> !(lent.origin instanceof WeightsOf of) || of.received)
+                .sorted(Comparator.comparingInt(Lent::number))
+                .filter(lent -> array.contentEquals(lent.original))
+                .map(Lent::origin)
+                .findFirst());
     }
 
     /** An array that never changes, in a form whose results are freed with the phase. */
