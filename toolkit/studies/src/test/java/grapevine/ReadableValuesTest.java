@@ -47,7 +47,6 @@ class ReadableValuesTest {
             "Absence",
             "Absence$Crash",
             "Absence$Cut",
-            "Architectures",
             "Availability",
             "Availability$Crash",
             "Availability$Split",

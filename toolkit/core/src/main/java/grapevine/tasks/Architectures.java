@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,5 +43,15 @@ public record Architectures(List<String> names, List<Supplier<? extends Block>> 
     /** Your own models, such as {@code List.of(() -> block, new Exported(file))}. */
     public Architectures(List<Supplier<? extends Block>> blocks) {
         this(List.of(), blocks);
+    }
+
+    @Override
+    public String toString() {
+        String named = names.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", "));
+        if (blocks.isEmpty()) return "new Architectures(" + named + ")";
+        String own = blocks.stream()
+                .map(block -> block instanceof Record made ? made.toString() : "() -> ...")
+                .collect(Collectors.joining(", "));
+        return "new Architectures(" + (names.isEmpty() ? "" : "List.of(" + named + "), ") + "List.of(" + own + "))";
     }
 }

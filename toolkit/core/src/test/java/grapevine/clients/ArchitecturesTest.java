@@ -62,6 +62,14 @@ class ArchitecturesTest {
     }
 
     @Test
+    void theyPrintAsTheyWereTyped() {
+        assertEquals("new Architectures(\"softmax\", \"mlp(4)\")", new Architectures("softmax", "mlp(4)").toString());
+        assertEquals(
+                "new Architectures(List.of(() -> ...))",
+                new Architectures(List.of(() -> Models.softmax(10))).toString());
+    }
+
+    @Test
     @Tag("slow")
     void storesTellArchitecturesApart(@TempDir Path folder) {
         Experiment alone = DIGITS.algorithm(new LocalOnly(0.1));

@@ -12,9 +12,10 @@ import grapevine.core.internal.networks.NetworkTask;
 import grapevine.core.internal.networks.TaskNetworks;
 import grapevine.simulation.internal.local.ClientMemory.Kind;
 import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
-import org.apache.commons.codec.digest.DigestUtils;
 
 /** Saves which client has which layers, since neither rows that are filled up nor the settings' lambdas tell it. */
 public final class ArchitectureMark {
@@ -23,12 +24,13 @@ public final class ArchitectureMark {
     private static String name(Task task) {
         TaskNetworks networks = NetworkTask.of("model(architectures)", task).networks();
         return "architectures "
-                + DigestUtils.sha256Hex(IntStream.range(0, task.clients())
+                + UUID.nameUUIDFromBytes(IntStream.range(0, task.clients())
                         .mapToObj(i -> networks.ofClient(i).layout().slices().stream()
                                 .map(Layout.Slice::shape)
                                 .toList())
                         .toList()
-                        .toString());
+                        .toString()
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
     /** Marks the memory of a new run, if its architectures differ. */
