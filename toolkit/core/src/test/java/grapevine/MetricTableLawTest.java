@@ -9,10 +9,12 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import grapevine.algorithms.GossipLangevin;
+import grapevine.algorithms.LocalOnly;
 import grapevine.attacks.Backdoor;
 import grapevine.core.Metric;
 import grapevine.core.Task;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.networks.NetworkTask;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Polyps;
@@ -39,6 +41,7 @@ import grapevine.privacy.MembershipInference;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import grapevine.tasks.Agreement;
+import grapevine.tasks.Architectures;
 import grapevine.tasks.Canyon;
 import grapevine.tasks.GaussianMean;
 import grapevine.tasks.Quadratic;
@@ -87,6 +90,7 @@ class MetricTableLawTest {
                 digits.attack(1, new Backdoor()),
                 digits.batch(4).trainWith(new DpSgd(1, 1)),
                 digits.model("vae(4, 2)"),
+                digits.model(new Architectures("softmax", "mlp(4)")).algorithm(new LocalOnly(0.1)),
                 Experiment.federated(6, 2).data(new Showers(40, 20, 1)).graphs(new ModestProtocol().aggregators(1)),
                 ring.data(sites).model("softmax").metric(new OwnTestScores()),
                 ring.data(new Sine(30, 10, 0, 0)),
@@ -116,6 +120,8 @@ class MetricTableLawTest {
         for (Experiment example : examples()) {
             Plan plan = example.setup().plan();
             seen.add(plan.task().getClass().getSimpleName());
+            if (plan.task() instanceof NetworkTask task)
+                seen.add(task.networks().ofClient(1).getClass().getSimpleName());
             plan.observation()
                     .metric()
                     .forEach(metric -> seen.add(metric.getClass().getSimpleName()));
