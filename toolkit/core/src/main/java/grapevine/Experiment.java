@@ -279,7 +279,7 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     }
 
     /**
-     * A model by name: {@code softmax, mlp(64), mlp(128, 64), convNet, leNet, fedAvgCnn, dropoutCnn, patchResNet, resNet8, resNet20, resNet20BatchNorm, resNet18, resNet50}; for data
+     * A model by name: {@code softmax, mlp(64), mlp(128, 64), convNet, leNet, fedAvgCnn, dropoutCnn, groupNormCnn, patchResNet, resNet8, resNet20, resNet20BatchNorm, resNet18, resNet50}; for data
      * with masks {@code uNet, uNet(8, 16)}; for numeric targets {@code linear} or any of the first group but
      * {@code softmax}; and the variational autoencoders {@code vae, vae(512, 256, 2), convVae, convVae(32, 64, 32)}.
      */

@@ -89,7 +89,7 @@ public final class Models {
 
     /**
      * The model with this name: {@code softmax}, {@code linear}, {@code mlp(h, ...)}, {@code convNet}, {@code leNet},
-     * {@code fedAvgCnn}, {@code dropoutCnn}, {@code patchResNet}, {@code resNet8}, {@code resNet20}, {@code resNet20BatchNorm}, {@code resNet18}, {@code resNet50}, {@code uNet(w, ...)}, {@code vae(h, ..., latent)} or {@code
+     * {@code fedAvgCnn}, {@code dropoutCnn}, {@code groupNormCnn}, {@code patchResNet}, {@code resNet8}, {@code resNet20}, {@code resNet20BatchNorm}, {@code resNet18}, {@code resNet50}, {@code uNet(w, ...)}, {@code vae(h, ..., latent)} or {@code
      * convVae(w, ..., latent)}. Without sizes, {@code uNet} is {@code uNet(8, 16, 32)}, {@code vae} is {@code vae(512,
      * 256, 2)} and {@code convVae} is {@code convVae(32, 64, 32)}.
      *
@@ -118,6 +118,8 @@ public final class Models {
                     return fedAvgCnn(shape, classes);
                 case "dropoutcnn":
                     return dropoutCnn(shape, classes);
+                case "groupnormcnn":
+                    return groupNormCnn(shape, classes);
                 case "patchresnet":
                     return patchResNet(shape, classes);
                 case "resnet8":
@@ -305,6 +307,27 @@ public final class Models {
         requireImages("patchResNet", shape);
         requireOutputs("patchResNet(shape, classes)", classes);
         return PatchResNet.of(shape.get(1), shape.get(2), classes);
+    }
+
+    /**
+     * A small convolutional network with overlapping filters, 229,924 parameters for CIFAR-100. It learns photographs in
+     * far fewer epochs than {@link #patchResNet}:
+     *
+     * <pre>
+     *   4x4 convolution of stride 2 to 32 channels, maximum of 2x2 pixels
+     *   3x3 convolution to 64 channels, maximum of 2x2 pixels
+     *   3x3 convolution to 128 channels
+     *   1x1 convolution to 256 channels, mean of 2x2 pixels
+     *   linear to the classes
+     * </pre>
+     *
+     * <p>Each convolution is followed by group normalisation with 8 groups, and by ReLU.
+     */
+    public static Block groupNormCnn(List<Integer> shape, int classes) {
+        requireImages("groupNormCnn", shape);
+        requireOutputs("groupNormCnn(shape, classes)", classes);
+        requireSide("groupNormCnn", shape, 16);
+        return GroupNormCnn.of(classes);
     }
 
     /**

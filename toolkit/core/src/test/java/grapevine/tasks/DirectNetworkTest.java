@@ -498,6 +498,16 @@ class DirectNetworkTest {
     }
 
     @Test
+    void groupNormCnnHasItsStatedSizeAndIsComputedDirectly() {
+        Block cifar = Models.named("groupNormCnn", List.of(3, 32, 32), 100);
+        try (Network network =
+                Networks.of(manager, cifar, new Shape(1, 3, 32, 32), new Shape(1, 100), "", Classification.LOSS, 0)) {
+            assertEquals(229_924, network.layout().size());
+            assertTrue(network.program() != null);
+        }
+    }
+
+    @Test
     void patchResNetHasItsStatedSizeAndSeesEveryPixel() {
         Block cifar = Models.named("patchResNet", List.of(3, 32, 32), 100);
         try (Network network =

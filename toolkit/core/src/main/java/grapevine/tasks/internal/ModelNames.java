@@ -13,6 +13,7 @@ public final class ModelNames {
             "leNet",
             "fedAvgCnn",
             "dropoutCnn",
+            "groupNormCnn",
             "patchResNet",
             "resNet8",
             "resNet20",
