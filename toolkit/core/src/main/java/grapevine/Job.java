@@ -96,6 +96,7 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
             if (run.rounds() < rounds
                     && (budget == UNLIMITED || Thread.currentThread().isInterrupted())) return null;
             Execution.of(run.simulation()).absentTime.note().ifPresent(NOTES::note);
+            Execution.of(run.simulation()).turnout.note(false).ifPresent(NOTES::note);
             usage[0] = run.simulation().usage();
             history = TestSample.withFinal(run.history(), run.simulation()::latestFull);
         } catch (CancellationException interrupted) {

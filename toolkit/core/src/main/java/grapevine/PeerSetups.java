@@ -240,7 +240,8 @@ public final class PeerSetups {
             List<int[]> shares = from.shares(n, false, setup.streams());
             Dataset own = OwnShare.data(
                     all, all.train(), shares.get(client), all.train().at(shares.get(client)[0]));
-            return Parcel.packFor(PEERS, withOwn(unmeasured, from, own, new OwnShare(client, sizes(shares))), start);
+            return Parcel.packFor(
+                    PEERS, withOwn(unmeasured.matched(), from, own, new OwnShare(client, sizes(shares))), start);
         }
 
         private static List<Integer> sizes(List<int[]> shares) {

@@ -99,7 +99,7 @@ public final class Run implements AutoCloseable, Drawable {
     static Run of(Experiment experiment, boolean rounds) {
         try {
             Setup setup = experiment.setup();
-            setup.compareClientNames();
+
             return new Run(experiment, new Runner(setup, Lineage.NONE, setup.initialModel(), rounds));
         } catch (IllegalArgumentException refused) {
             throw refused;

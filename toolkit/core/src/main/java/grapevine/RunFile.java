@@ -8,6 +8,7 @@ import grapevine.core.Records;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.running.Runner;
+import grapevine.internal.saving.EarlierClients;
 import grapevine.internal.saving.EarlierFedProx;
 import grapevine.internal.saving.EarlierReaders;
 import grapevine.internal.saving.Format3Defaults;
@@ -153,12 +154,16 @@ final class RunFile {
         else {
             setup = EarlierReaders.ofRun(
                     Format3Defaults.applyTo(saved) ? Format3Defaults.apply(typed, saved) : typed, saved);
-            setup = EarlierFedProx.withRuleOf(saved, setup);
+            setup = EarlierClients.withRuleOf(saved, EarlierFedProx.withRuleOf(saved, setup));
             Saved.requireSame(saved, setup, ExperimentText.of(setup.unsaved()));
         }
         if (EarlierFedProx.isLegacy(setup))
             UserNotes.print(
                     file + " goes on as it was saved, with FedProx's legacy(true): the pull bypasses momentum.");
+        if (setup.availability().legacy())
+            UserNotes.print(
+                    file
+                            + " goes on as it was saved, with availability(a -> a.legacy(true)): a server draws offline clients too, and sites are joined by position.");
         if (Format3.isMigrated(saved))
             UserNotes.print(file + " has format 3. With the same meaning, it goes on as " + ExperimentText.of(setup)
                     + Format3Defaults.exceptions(setup));

@@ -178,7 +178,7 @@ class MeasuredNetworksTest {
                         + " needs a value > 0 for the link from client d to client a, got none; fill it in, or use a graph without this link",
                 () -> linked(path("a", "d", "c"), SITES));
         refused(
-                MATRIX + " needs the 3 clients of sites, got 3 named a, b, c; it lacks e",
+                MATRIX + " needs the clients of the graph sites, 3 named a, b, e, got 3 named a, b, c; it lacks e",
                 () -> linked(path("a", "b", "e"), "a,1 b,1 c,1"));
         refused(
                 TRACE + " needs the 3 clients of complete(3), got 2 named 0, 2; it lacks 1",
@@ -424,7 +424,7 @@ class MeasuredNetworksTest {
                                 Files.writeString(own.resolve("t.csv"), "client,from,to\nb,0,\nc,0,\n"))));
         assertTrue(assertThrows(IllegalArgumentException.class, () -> e.run(1))
                 .getMessage()
-                .endsWith("need the same clients, got a, b against b, c"));
+                .endsWith("2 named b, c, got 2 named a, b; it lacks c"));
         Path offline = Files.writeString(own.resolve("o.csv"), "client,offline_from,offline_to\n0,1,2\n");
         assertThrows(IllegalArgumentException.class, () -> AvailabilityTrace.read(offline));
     }

@@ -5,6 +5,7 @@ import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.Csv;
 import grapevine.graph.Topology;
@@ -101,19 +102,18 @@ class NamedGraphsTest {
     }
 
     @Test
-    void aRunWarnsIfTheGraphAndTheDataNameOtherSites() throws IOException {
+    void aRunIsRefusedIfTheGraphAndTheDataNameOtherSites() throws IOException {
         StringBuilder rows = new StringBuilder("site,x,label\n");
         for (int k = 0; k < 30; k++)
             rows.append(List.of("Ash", "Birch", "Elm").get(k % 3) + "," + k * 7 % 31 / 3.0 + "," + k % 2 + "\n");
         Csv data = new Csv(Files.writeString(folder.resolve("rows.csv"), rows), "label").clients("site");
         data.load();
-        assertEquals(
-                List.of("warning: the graph and the data name their clients differently. Only in the data: Ash. Only in"
-                        + " the graph: Fir. Sites are placed in the order of their names: Ash at Birch, Birch at Elm,"
-                        + " Elm at Fir. Use the same names in both."),
-                warnings(graph("Birch,Elm\nElm,Fir"), data));
+        refused(
+                "the graph read(Path.of(\"g\")) needs the clients of the data, 3 named Ash, Birch, Elm, got 3 named Birch, Elm, Fir; it lacks Ash",
+                () -> warnings(graph("Birch,Elm\nElm,Fir"), data));
         assertEquals(List.of(), warnings(graph("Birch,Elm\nElm,Ash"), data));
-        assertEquals(List.of(), warnings(graph("1,2\n2,3"), data));
+        assertTrue(warnings(graph("1,2\n2,3"), data).get(0).contains("by position: 1 is Ash, 2 is Birch, 3 is Elm."));
+        assertTrue(warnings(graph("0,1\n1,2"), data).get(0).contains("by position: 0 is Ash, 1 is Birch, 2 is Elm."));
     }
 
     private static List<String> warnings(Topology graph, Csv data) {

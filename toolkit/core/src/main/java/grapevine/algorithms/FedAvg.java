@@ -6,6 +6,7 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
+import grapevine.core.internal.messages.FixedMessages;
 
 /**
  * FedAvg: participants take local SGD steps, and the server moves to their mean; with an outer optimizer it is FedAvgM
@@ -19,7 +20,8 @@ import grapevine.core.Round;
  * <p>The mean is weighted by the size of the clients' data. By default outer(Delta) = Delta, which gives the models of
  * {@link GossipSgd} around a server. If the clients' data differ, local steps lead away from the optimum; {@link
  * Scaffold} corrects that. If their numbers of steps differ, use {@link FedNova}. The server starts at the model of
- * client 0, and does nothing in a round in which no message reaches it.
+ * client 0, and does nothing in a round in which no message reaches it. With {@code timing(t -> t.buffer(uploads))}, Delta
+ * is the mean of updates from older models, which is FedBuff.
  *
  * <pre>{@code Experiment.federated(100, 10).localSteps(20).algorithm(new FedAvg(0.1).outer(new OuterAdam(0.01)))}</pre>
  *
@@ -32,7 +34,7 @@ import grapevine.core.Round;
  * @param learningRate eta in (1), > 0
  * @param outer the server's optimizer in (2), such as {@link OuterSgd} or {@link OuterAdam}
  */
-public record FedAvg(double learningRate, OuterOptimizer outer) implements Served<FedAvg.State> {
+public record FedAvg(double learningRate, OuterOptimizer outer) implements Served<FedAvg.State>, FixedMessages {
 
     /**
      * What the clients and the server keep.
@@ -70,11 +72,9 @@ public record FedAvg(double learningRate, OuterOptimizer outer) implements Serve
     @Override
     public State step(State state, Round round) {
         Local local = round.local();
-        return served(
-                state,
-                local.descend(state.models(), round.scheduled(learningRate), local.steps()),
-                outer,
-                round); // (1)
+        NDArray X = state.models(), S = round.messages().staleModels(X);
+        NDArray Y = local.descend(S, round.scheduled(learningRate), local.steps()); // (1)
+        return served(state, S == X ? Y : Y.sub(S).add(X), outer, round);
     }
 
     /** Sends the participants' models Y to the server, which takes an outer step. */

@@ -71,8 +71,9 @@ public record FedFix(double learningRate, boolean fair, @Added("1.0") double ser
     @Override
     public State step(State state, Round round) {
         Local local = round.local();
-        NDArray Y = local.descend(state.sent(), round.scheduled(learningRate), local.steps()); // (1)
-        NDArray moved = Y.sub(state.sent()), d = state.waited().add(1);
+        NDArray S = round.messages().staleModels(state.sent());
+        NDArray Y = local.descend(S, round.scheduled(learningRate), local.steps()); // (1)
+        NDArray moved = Y.sub(S), d = state.waited().add(1);
         NDArray sum = round.messages()
                 .mix(fair ? moved.mul(Served.ofActive(d, round)) : moved, MessageKind.SHARES)
                 .mul(round.messages().participantsShare());

@@ -27,9 +27,15 @@ import java.util.stream.Stream;
  * @param crash clients that never come back
  * @param split network partitions
  * @param trace when each client is online; null: always
+ * @param legacy whether participants are drawn, and files joined, as in release 0.6.0
  */
 public record Availability(
-        double churn, int away, List<Crash> crash, List<Split> split, @Added AvailabilityTrace trace) {
+        double churn,
+        int away,
+        List<Crash> crash,
+        List<Split> split,
+        @Added AvailabilityTrace trace,
+        @Added("false") boolean legacy) {
 
     /**
      * These clients are gone from this round on.
@@ -76,6 +82,11 @@ public record Availability(
         this(churn, away, crash, split, null);
     }
 
+    /** An availability under today's rules. */
+    public Availability(double churn, int away, List<Crash> crash, List<Split> split, AvailabilityTrace trace) {
+        this(churn, away, crash, split, trace, false);
+    }
+
     public Availability {
         require(churn >= 0 && churn < 1, "churn(q) needs 0 <= q < 1, got " + churn);
         require(away >= 1, "away(rounds) needs rounds >= 1, got " + away);
@@ -87,7 +98,7 @@ public record Availability(
         split = List.copyOf(split);
     }
 
-    /** In each round, each client leaves with probability q. */
+    /** In each round, each client leaves with probability q. A server does not foresee that, and draws no replacement. */
     public Availability churn(double q) {
         return Records.with(this, "churn", q);
     }
@@ -110,6 +121,14 @@ public record Availability(
     /** Clients are online only when this trace says so; {@code null}: always. Churn and crashes apply as well. */
     public Availability trace(AvailabilityTrace online) {
         return Records.with(this, "trace", online);
+    }
+
+    /**
+     * Whether the rules of release 0.6.0 hold, as they do in the runs that it saved: a server also draws clients that are
+     * offline, and the data's sites are joined with graphs, matrices and traces by position.
+     */
+    public Availability legacy(boolean used) {
+        return Records.with(this, "legacy", used);
     }
 
     private static List<Integer> list(int... clients) {

@@ -5,14 +5,17 @@ import static grapevine.core.Records.require;
 import grapevine.channel.internal.ClientOrder;
 import grapevine.channel.internal.ClientRows;
 import grapevine.channel.internal.Intervals;
+import grapevine.channel.internal.RowSample;
 import grapevine.channel.internal.TraceReader;
 import grapevine.graph.internal.GraphFile;
 import grapevine.internal.names.FileLabels;
 import grapevine.internal.names.FileNames;
+import grapevine.internal.stored.Added;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 
 /**
@@ -27,15 +30,21 @@ import java.util.function.DoubleUnaryOperator;
  *   2,30,50
  * </pre>
  *
- * <p>Client 0 is always online, 1 misses the rounds 10 to 19, and 2 takes part in the rounds 30 to 49. In an asynchronous
- * run, the numbers are virtual times. Scores leave a client out before its first interval and after its last.
+ * <p>Client 0 is always online, 1 misses the rounds 10 to 19, and 2 takes part in the rounds 30 to 49. With {@link
+ * #timed(boolean)} and in an asynchronous run, the numbers are virtual times. Scores leave a client out before its first interval and after its last.
  *
  * @param label what charts and printed experiments show instead of the times
- * @param names the client of each row, which a run matches to its graph; empty if they have no names
+ * @param names the client of each row, by which a run joins it with the data, the graph and other files; empty if they have no names
  * @param changes for each client, the ascending times >= 0 at which it comes online, goes offline, comes online, ...
+ * @param timed whether the numbers are virtual times or rounds; null: not said
  */
-public record AvailabilityTrace(String label, List<String> names, List<List<Double>> changes) {
+public record AvailabilityTrace(String label, List<String> names, List<List<Double>> changes, @Added Boolean timed) {
     private static final MathContext DIGITS = new MathContext(14); // 100 * 0.07 has to be round 7, not just after it
+
+    /** A trace that counts rounds or, in an asynchronous run, virtual time. */
+    public AvailabilityTrace(String label, List<String> names, List<List<Double>> changes) {
+        this(label, names, changes, null);
+    }
 
     public AvailabilityTrace {
         String call = "AvailabilityTrace(label, names, changes)";
@@ -83,13 +92,37 @@ public record AvailabilityTrace(String label, List<String> names, List<List<Doub
                 t -> Math.max(0, BigDecimal.valueOf(t).subtract(start).doubleValue()));
     }
 
+    /**
+     * Says whether the trace's numbers are virtual times or rounds. By virtual time, a round waits until somebody is
+     * online, and a server loses the upload of a client that leaves before it has finished.
+     */
+    public AvailabilityTrace timed(boolean on) {
+        return new AvailabilityTrace(FileLabels.then(label, ".timed(" + on + ")"), names, changes, on);
+    }
+
+    /**
+     * The trace of so many clients, drawn at random. They keep their names, and so select their rows from other files.
+     *
+     * @throws IllegalArgumentException if the trace has fewer
+     */
+    public AvailabilityTrace sample(int clients, long seed) {
+        RowSample sample = RowSample.of(label, names, changes.size(), clients, seed, Optional.empty());
+        return new AvailabilityTrace(sample.label(), sample.names(), sample.from(changes), timed);
+    }
+
+    /** The trace with these names for its rows, in the order of {@link #names()}, such as {@code data.load().clients()}. */
+    public AvailabilityTrace rename(List<String> clients) {
+        return new AvailabilityTrace(ClientOrder.renamed(label, clients, changes.size()), clients, changes, timed);
+    }
+
     private AvailabilityTrace mapped(String call, DoubleUnaryOperator time) {
         return new AvailabilityTrace(
                 FileLabels.then(label, call),
                 names,
                 changes.stream()
                         .map(own -> new Intervals(own).map(time).bounds())
-                        .toList());
+                        .toList(),
+                timed);
     }
 
     @Override

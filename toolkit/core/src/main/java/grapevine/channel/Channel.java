@@ -29,6 +29,8 @@ import java.util.Locale;
  * @param legacy whether compression and shares follow the rules of release 0.4.0
  * @param bandwidths the bandwidth of each link, instead of one for all; null: none
  * @param legacyUploads whether uploads and parallel gradients are compressed as in release 0.5.0
+ * @param download the bandwidth with which clients receive; 0: that with which they send
+ * @param downloads the same for each client; null: none
  */
 public record Channel(
         double drop,
@@ -43,7 +45,9 @@ public record Channel(
         @Added("0") int staleness,
         @Added("false") boolean legacy,
         @Added LinkMatrix bandwidths,
-        @Added("false") boolean legacyUploads) {
+        @Added("false") boolean legacyUploads,
+        @Added("0") double download,
+        @Added LinkMatrix downloads) {
 
     /** Every message arrives at once, as it was sent. */
     public Channel() {
@@ -82,6 +86,39 @@ public record Channel(
                 null, false);
     }
 
+    /** A channel whose clients receive as fast as they send. */
+    public Channel(
+            double drop,
+            double duplicate,
+            double reorder,
+            double flipBits,
+            double corrupt,
+            boolean checksums,
+            int delay,
+            Compression compress,
+            double bandwidth,
+            int staleness,
+            boolean legacy,
+            LinkMatrix bandwidths,
+            boolean legacyUploads) {
+        this(
+                drop,
+                duplicate,
+                reorder,
+                flipBits,
+                corrupt,
+                checksums,
+                delay,
+                compress,
+                bandwidth,
+                staleness,
+                legacy,
+                bandwidths,
+                legacyUploads,
+                0,
+                null);
+    }
+
     public Channel {
         probability("drop", drop);
         probability("duplicate", duplicate);
@@ -102,6 +139,15 @@ public record Channel(
         require(
                 bandwidths == null || Double.isInfinite(bandwidth),
                 "a channel needs one bandwidth or a matrix of them, got " + bandwidth + " and " + bandwidths);
+        require(download >= 0, "download(bytes) needs bytes > 0, or 0 for the bandwidth of uploads, got " + download);
+        require(
+                downloads == null || download == 0,
+                "a channel needs one bandwidth for downloads or one for each client, got " + download + " and "
+                        + downloads);
+        require(
+                downloads == null || downloads.values().get(0).size() == 1,
+                "download(matrix) needs one value per client, got the square " + downloads
+                        + "; bandwidth(matrix) takes both directions from that");
     }
 
     private static void probability(String call, double q) {
@@ -182,6 +228,20 @@ public record Channel(
     public Channel bandwidth(LinkMatrix bandwidths) {
         require(bandwidths != null, "bandwidth(matrix) needs a matrix, got null");
         return Records.with(bandwidth(Double.POSITIVE_INFINITY), "bandwidths", bandwidths);
+    }
+
+    /**
+     * Clients receive this many bytes per unit of virtual time, and {@code bandwidth} limits only what they send. A
+     * server's client then downloads, computes and uploads one after the other. 0 takes this back.
+     */
+    public Channel download(double bytes) {
+        return Records.with(Records.with(this, "downloads", null), "download", bytes);
+    }
+
+    /** Each client receives its own number of bytes per unit of virtual time, and {@code bandwidth} limits only what it sends. */
+    public Channel download(LinkMatrix downloads) {
+        require(downloads != null, "download(matrix) needs a matrix, got null");
+        return Records.with(download(0), "downloads", downloads);
     }
 
     /** Whether every message arrives as it was sent, once and in order. */

@@ -7,11 +7,16 @@ import grapevine.channel.internal.ClientRows;
 import grapevine.channel.internal.LinkMatrixReader;
 import grapevine.channel.internal.LinkValues;
 import grapevine.channel.internal.NumberList;
+import grapevine.channel.internal.RowSample;
+import grapevine.core.Quoted;
 import grapevine.graph.internal.GraphFile;
+import grapevine.internal.code.Text;
 import grapevine.internal.names.FileLabels;
 import grapevine.internal.names.FileNames;
+import grapevine.internal.stored.Added;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -22,17 +27,23 @@ import java.util.random.RandomGenerator;
  *       .channel(c -> c.bandwidth(LinkMatrix.read("mbit.csv").scale(125_000)))
  * }</pre>
  *
- * <p>The diagonal holds the link between each client and a server. With one value per client, that value does, and a
- * link between two clients is as slow as its slower end. A run refuses a gap on a link that it can use.
+ * <p>{@link #serverAt} says at which row a server stands. One value per client is that of its link to a server, and makes
+ * a link between two clients as slow as its slower end. A run refuses a gap on a link that it can use.
  *
- * <p>A run matches the clients to its graph by name, also within {@link Stragglers}. A record of your own that calls
+ * <p>A run joins the rows with its clients by name, also within {@link Stragglers}. A record of your own that calls
  * {@link #draw} gets them in the order of {@code names}.
  *
  * @param label what charts and printed experiments show instead of the values
  * @param names the client of each row and column; empty if they have no names
  * @param values n rows of n numbers, or of one; finite and >= 0, where 0 is a gap
+ * @param server the name of the row at which a server stands; null: its links are on the diagonal, of which a run warns
  */
-public record LinkMatrix(String label, List<String> names, List<List<Double>> values) implements Times {
+public record LinkMatrix(String label, List<String> names, List<List<Double>> values, @Added String server)
+        implements Times {
+    /** A matrix that does not say where a server stands. */
+    public LinkMatrix(String label, List<String> names, List<List<Double>> values) {
+        this(label, names, values, null);
+    }
 
     public LinkMatrix {
         String call = "LinkMatrix(label, names, values)";
@@ -42,6 +53,15 @@ public record LinkMatrix(String label, List<String> names, List<List<Double>> va
         int width = values.get(0).size() == 1 ? 1 : values.size();
         for (List<Double> row : values)
             require(row.size() == width, call + " needs rows of length " + width + ", got " + row.size());
+        if (server != null) {
+            require(
+                    width > 1,
+                    "serverAt(name) needs a square matrix, got one value per client in " + label
+                            + "; these are the links to a server already");
+            require(
+                    names.contains(server),
+                    "serverAt(name) needs one of " + ClientOrder.listed(names) + ", got " + Quoted.of(server));
+        }
     }
 
     /**
@@ -68,12 +88,54 @@ public record LinkMatrix(String label, List<String> names, List<List<Double>> va
                 names,
                 values.stream()
                         .<List<Double>>map(row -> NumberList.of(row.stream().mapToDouble(value -> value * factor)))
-                        .toList());
+                        .toList(),
+                server);
+    }
+
+    /**
+     * Places a server at the row with this name, or with this number from 0 if rows have no names. Bandwidths then apply
+     * to each direction, and a round trip takes the mean of the two latencies. A client of that name is linked by the
+     * diagonal, or without any delay if that is empty.
+     *
+     * @throws IllegalArgumentException if there is no such row
+     */
+    public LinkMatrix serverAt(String name) {
+        require(name != null, "serverAt(name) needs the name of a row, got null");
+        return new LinkMatrix(
+                FileLabels.then(label, ".serverAt(" + Text.of(name) + ")"),
+                ClientOrder.orNumbers(names, values.size()),
+                values,
+                name);
+    }
+
+    /**
+     * The values of so many clients, drawn at random, and of the server. They keep their names, and so select their rows
+     * from other files.
+     *
+     * @throws IllegalArgumentException if the matrix has fewer
+     */
+    public LinkMatrix sample(int clients, long seed) {
+        RowSample sample = RowSample.of(label, names, values.size(), clients, seed, Optional.ofNullable(server));
+        return new LinkMatrix(
+                sample.label(), sample.names(), new LinkValues(label, names, values).among(sample.rows()), server);
+    }
+
+    /** The matrix with these names for its rows, in the order of {@link #names()}, such as {@code data.load().clients()}. */
+    public LinkMatrix rename(List<String> clients) {
+        return new LinkMatrix(
+                ClientOrder.renamed(label, clients, values.size()),
+                clients,
+                values,
+                server == null ? null : clients.get(names.indexOf(server)));
     }
 
     @Override
     public double draw(RandomGenerator random, int... who) {
-        return new LinkValues(label, names, values).time(who[0], who[who.length - 1]);
+        LinkValues links = new LinkValues(label, names, values);
+        int sender = who[0], receiver = who[who.length - 1];
+        return server != null && sender == receiver
+                ? links.roundTrip(sender, names.indexOf(server))
+                : links.time(sender, receiver);
     }
 
     @Override

@@ -2,6 +2,7 @@ package grapevine.channel;
 
 import grapevine.core.RandomStreams;
 import grapevine.core.Records;
+import grapevine.internal.stored.Added;
 import java.util.random.RandomGenerator;
 
 /**
@@ -14,20 +15,43 @@ import java.util.random.RandomGenerator;
  * @param link how long one exchange over a link takes; null: no time
  * @param trigger >= 0: two clients exchange only if one of them has moved further than this, in Euclidean distance,
  *     since its last exchange; 0: always
+ * @param deadline the longest time that a server waits in a round; 0: it has none
+ * @param waitFor after how many uploads a server ends a round and discards the others; 0: it waits for all
+ * @param buffer after how many uploads a server ends a round while the others work on; 0: nobody works on
  */
-public record Timing(Clocks clocks, Times compute, Times link, double trigger) {
+public record Timing(
+        Clocks clocks,
+        Times compute,
+        Times link,
+        double trigger,
+        @Added("0") double deadline,
+        @Added("0") int waitFor,
+        @Added("0") int buffer) {
+    /** A timing in which a server waits for all participants. */
+    public Timing(Clocks clocks, Times compute, Times link, double trigger) {
+        this(clocks, compute, link, trigger, 0, 0, 0);
+    }
 
     /** Synchronous rounds that take a unit of time each. */
     public Timing() {
         this(null, null, null, 0);
     }
 
-    /** Rejects a trigger out of range, and durations that cannot be saved. */
+    /** Rejects numbers out of range, and durations that cannot be saved. */
     public Timing {
         Records.require("compute(times)", compute, "Times");
         Records.require("link(times)", link, "Times");
         if (!(trigger >= 0 && trigger < Double.POSITIVE_INFINITY))
             throw new IllegalArgumentException("trigger(distance) needs a finite distance >= 0, got " + trigger);
+        Records.require(
+                deadline >= 0 && Double.isFinite(deadline),
+                "deadline(time) needs a finite time > 0, or 0 for none, got " + deadline);
+        Records.require(waitFor >= 0, "waitFor(uploads) needs uploads >= 1, or 0 for all, got " + waitFor);
+        Records.require(buffer >= 0, "buffer(uploads) needs uploads >= 1, or 0 for none, got " + buffer);
+        Records.require(
+                waitFor == 0 || buffer == 0,
+                "a server needs one rule for stragglers, got waitFor(" + waitFor + ") and buffer(" + buffer
+                        + "); set one of them to 0 first");
     }
 
     /** Clients exchange in pairs whenever a clock rings; {@code null}: synchronous rounds. */
@@ -48,6 +72,27 @@ public record Timing(Clocks clocks, Times compute, Times link, double trigger) {
     /** Two clients exchange only if one of them has moved further than this since its last exchange. */
     public Timing trigger(double distance) {
         return Records.with(this, "trigger", distance);
+    }
+
+    /** A server ends each round after this virtual time at the latest, without the clients that have not finished. */
+    public Timing deadline(double time) {
+        return Records.with(this, "deadline", time);
+    }
+
+    /** A server takes the first so many uploads of a round: {@code federated(100, 13).timing(t -> t.waitFor(10))}. */
+    public Timing waitFor(int uploads) {
+        return Records.with(this, "waitFor", uploads);
+    }
+
+    /**
+     * A server takes a step after every so many uploads, while the other participants work on from the models that they
+     * were sent. It replaces each that finishes or leaves at once, by a client that has no update in the buffer.
+     *
+     * <p>With {@code FedAvg}, this is Algorithm 1 of FedBuff: Nguyen et al., <a
+     * href="https://arxiv.org/abs/2106.06639">Federated Learning with Buffered Asynchronous Aggregation</a>, AISTATS 2022.
+     */
+    public Timing buffer(int uploads) {
+        return Records.with(this, "buffer", uploads);
     }
 
     /** Rejects durations for clients that the graph does not have. */

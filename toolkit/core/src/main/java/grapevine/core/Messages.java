@@ -230,4 +230,19 @@ public interface Messages extends DeprecatedMix {
     default NDArray participantsShare() {
         throw new UnsupportedOperationException("participantsShare() needs the round of an experiment, got " + this);
     }
+
+    /**
+     * The server's models from which the participants started, which under {@code timing(t -> t.buffer(uploads))} may be
+     * older than X. Without a buffer, it returns X itself.
+     *
+     * <pre>{@code NDArray S = round.messages().staleModels(X), update = round.local().descend(S, eta, steps).sub(S);}</pre>
+     */
+    default NDArray staleModels(NDArray X) {
+        return X;
+    }
+
+    /** How many steps the server has taken since it sent each row of {@link #staleModels}, as a column. */
+    default NDArray modelAges() {
+        return participating().zerosLike();
+    }
 }

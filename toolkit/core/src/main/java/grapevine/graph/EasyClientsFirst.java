@@ -1,10 +1,12 @@
 package grapevine.graph;
 
+import grapevine.graph.internal.DrawsOnline;
 import grapevine.internal.numbers.Shares;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -15,6 +17,8 @@ import java.util.stream.IntStream;
  *   g(t) = min(1, start + (1 - start) t / rounds)                                                    (1)
  *   participants of round t: drawn among the g(t) n clients with the highest scores, all equally likely    (2)
  * </pre>
+ *
+ * <p>If too few of these are online, the easiest of the others fill the round.
  *
  * <p>A score measures how easy a client's data are, such as the {@code personalAccuracy} of one model on all clients:
  *
@@ -30,7 +34,7 @@ import java.util.stream.IntStream;
  * @param start the share of the clients that can take part in round 0, in (0, 1]
  * @param rounds the number of rounds until all clients can, >= 1
  */
-public record EasyClientsFirst(List<Double> scores, double start, int rounds) implements GraphSchedule {
+public record EasyClientsFirst(List<Double> scores, double start, int rounds) implements GraphSchedule, DrawsOnline {
     private static final String CALL = "EasyClientsFirst(scores, start, rounds)";
 
     public EasyClientsFirst {
@@ -63,19 +67,28 @@ public record EasyClientsFirst(List<Double> scores, double start, int rounds) im
 
     @Override
     public Topology at(int t, Topology whole, RandomGenerator random) {
+        return at(t, whole, i -> true, random);
+    }
+
+    @Override
+    public Topology at(int t, Topology whole, IntPredicate there, RandomGenerator random) {
         int n = whole.clients();
         double share = Math.min(1, start + (1 - start) * t / rounds); // (1)
-        int known = Math.max(whole.participants(), Shares.ceil(share, n));
-        int[] easiest = IntStream.range(0, n)
+        int[] ranked = IntStream.range(0, n)
                 .boxed()
                 .sorted(Comparator.comparingDouble(i -> -scores.get(i)))
-                .limit(known)
                 .mapToInt(i -> i)
                 .toArray();
+        int[] easiest = Arrays.stream(ranked).filter(there).toArray();
+        int taken = Math.min(whole.participants(), easiest.length);
+        if (taken == 0) return Topology.served(n);
+        int known = (int) Math.max(
+                taken,
+                Arrays.stream(ranked).limit(Shares.ceil(share, n)).filter(there).count());
         int[] drawn = new SplittableRandom(random.nextLong())
                 .ints(0, known)
                 .distinct()
-                .limit(whole.participants())
+                .limit(taken)
                 .map(k -> easiest[k])
                 .sorted()
                 .toArray(); // (2)

@@ -1,5 +1,6 @@
 package grapevine.graph;
 
+import grapevine.graph.internal.DrawsOnline;
 import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * A server draws the k participants of each round at random: all equally often, or in proportion to their data or to
@@ -21,14 +23,15 @@ import java.util.random.RandomGenerator;
  *   Experiment.federated(20, 5).graphs(new Participants().bySamples(true)).mixing(new ServerWeights(false))
  * }</pre>
  *
- * <p>No client is drawn twice in a round: (1) is systematic sampling in a random order. The server weights participants
+ * <p>It draws among the clients that a trace and crashes leave online, and takes them all if they are fewer than k.
+ * No client is drawn twice in a round: (1) is systematic sampling in a random order. The server weights participants
  * by their data unless {@link ServerWeights} says otherwise, so drawing by data calls for equal weights.
  *
  * @param bySamples whether p_i is the number of training samples of client i
  * @param proportions p_i >= 0, one for each client; empty: none are given
  */
 public record Participants(@Added("false") boolean bySamples, @Added("[]") List<Double> proportions)
-        implements GraphSchedule {
+        implements GraphSchedule, DrawsOnline {
     private static final String CALL = "proportions(numbers)";
 
     /** Rejects negative proportions, and proportions together with {@code bySamples}. */
@@ -80,31 +83,43 @@ public record Participants(@Added("false") boolean bySamples, @Added("[]") List<
 
     @Override
     public Topology at(int t, Topology whole, IntPredicate there, Supplier<double[]> samples, RandomGenerator random) {
-        return bySamples ? proportional(whole, samples.get(), random) : at(t, whole, random);
+        return bySamples ? proportional(whole, samples.get(), there, random) : at(t, whole, there, random);
     }
 
     @Override
     public Topology at(int t, Topology whole, RandomGenerator random) {
+        return at(t, whole, i -> true, random);
+    }
+
+    @Override
+    public Topology at(int t, Topology whole, IntPredicate there, RandomGenerator random) {
         if (bySamples)
             throw new IllegalArgumentException("bySamples(true) needs the clients' numbers of samples, got none;"
                     + " call at(t, whole, there, samples, random)");
-        if (proportions.isEmpty()) return uniform(whole, random);
+        if (proportions.isEmpty()) return uniform(whole, there, random);
         check(whole);
-        return proportional(whole, proportions.stream().mapToDouble(p -> p).toArray(), random);
+        return proportional(whole, proportions.stream().mapToDouble(p -> p).toArray(), there, random);
     }
 
-    private static Topology proportional(Topology whole, double[] p, RandomGenerator random) {
-        return Topology.served(whole.clients(), SystematicSampling.draw(p, whole.participants(), random)); // (1)
+    private static Topology proportional(Topology whole, double[] all, IntPredicate there, RandomGenerator random) {
+        double[] p = IntStream.range(0, all.length)
+                .mapToDouble(i -> there.test(i) ? all[i] : 0)
+                .toArray();
+        int k = (int) Math.min(
+                whole.participants(),
+                Arrays.stream(p).filter(share -> share > 0).count());
+        return Topology.served(whole.clients(), SystematicSampling.draw(p, k, random)); // (1)
     }
 
     /** The first clients after {@link java.util.Collections#shuffle}, whose last steps would only reorder them. */
-    private static Topology uniform(Topology whole, RandomGenerator random) {
+    private static Topology uniform(Topology whole, IntPredicate there, RandomGenerator random) {
         int[] clients = new int[whole.clients()];
-        for (int i = 0; i < clients.length; i++) clients[i] = i;
+        int online = 0;
+        for (int i = 0; i < clients.length; i++) if (there.test(i)) clients[online++] = i;
         Random shuffling = new UnsharedRandom(random.nextLong());
-        for (int left = clients.length; left > whole.participants(); left--)
+        for (int left = online; left > whole.participants(); left--)
             clients[shuffling.nextInt(left)] = clients[left - 1];
-        int[] drawn = Arrays.copyOf(clients, whole.participants());
+        int[] drawn = Arrays.copyOf(clients, Math.min(online, whole.participants()));
         Arrays.sort(drawn);
         return Topology.served(clients.length, drawn);
     }

@@ -32,7 +32,7 @@ import java.util.Set;
  * <pre>{@code Experiment.federated(1000, 100).localSteps(5).algorithm(new DpFedAvg(0.1, 0.5, 3)).run(50)}</pre>
  *
  * <p>Each client's {@code epsilon} holds for replacing all its data, which changes the sum by up to 2 C. If the server
- * draws its participants uniformly from clients that are always available, epsilon counts every round and credits the
+ * draws its participants uniformly from clients that are always available, and waits for all, epsilon counts every round and credits the
  * sampling without replacement; it then holds against those who do not learn who took part, and error feedback is
  * refused. With any other participation, it counts the rounds in which the client took part, and gives no credit. A
  * round without participants changes nothing. The noise drowns the updates unless hundreds take part. To protect
@@ -135,10 +135,11 @@ public record DpFedAvg(double learningRate, double clip, double noiseMultiplier,
     @Override
     public FedAvg.State step(FedAvg.State state, Round round) {
         Local local = round.local();
-        NDArray X = state.models(), Y = local.descend(X, round.scheduled(learningRate), local.steps()); // (1)
+        NDArray X = state.models(), S = round.messages().staleModels(X);
+        NDArray Y = local.descend(S, round.scheduled(learningRate), local.steps()); // (1)
         NDList mean = round.messages()
                 .relativeTo(ZERO)
-                .mix(new NDList(Y.sub(X)), new NoisyClippedMean(clip, noiseMultiplier, 0)); // (2)
+                .mix(new NDList(Y.sub(S)), new NoisyClippedMean(clip, noiseMultiplier, 0)); // (2)
         if (!round.messages().reachServer()) return state;
         OuterOptimizer.Update update = outer.step(mean.head().get("0:1"), state.memory());
         return new FedAvg.State(X.zerosLike().add(X.get("0:1").add(update.change())), update.memory()); // (3)

@@ -7,6 +7,7 @@ import grapevine.graph.MetropolisWeights;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Weights;
 import grapevine.simulation.internal.plan.MixingSchedule;
+import grapevine.simulation.internal.plan.Timeline;
 import java.util.function.Supplier;
 
 /**
@@ -46,6 +47,6 @@ public record Mixing(
     }
 
     MixingSchedule schedule() {
-        return new MixingSchedule(usual, rule, samples, graphs, availability);
+        return new MixingSchedule(usual, rule, samples, graphs, availability, Timeline.NONE);
     }
 }

@@ -3,6 +3,7 @@ package grapevine.simulation;
 import grapevine.channel.Channel;
 import grapevine.simulation.internal.legacy.EarlierChannelRules;
 import grapevine.simulation.internal.plan.RoundNetwork;
+import grapevine.simulation.internal.plan.Timeline;
 
 /**
  * The links of a round, and what happens to messages on them. A run that was forked has had several.
@@ -11,7 +12,7 @@ import grapevine.simulation.internal.plan.RoundNetwork;
  * @param channel what links do to messages
  */
 public record NetworkSettings(Mixing mixing, Channel channel) {
-    RoundNetwork forRun() {
-        return new RoundNetwork(mixing.schedule(), channel, EarlierChannelRules.of(channel));
+    RoundNetwork forRun(Timeline timeline) {
+        return new RoundNetwork(mixing.schedule().with(timeline), channel, EarlierChannelRules.of(channel));
     }
 }

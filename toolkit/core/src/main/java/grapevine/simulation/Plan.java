@@ -10,6 +10,7 @@ import grapevine.core.Task;
 import grapevine.graph.MixingMatrix;
 import grapevine.simulation.internal.legacy.EarlierChannelRules;
 import grapevine.simulation.internal.plan.RunPlan;
+import grapevine.simulation.internal.plan.Timeline;
 
 /**
  * Everything that defines a run; equal plans give equal numbers.
@@ -76,7 +77,7 @@ public record Plan(
     RunPlan forRun() {
         return new RunPlan(
                 algorithm,
-                mixing.schedule(),
+                mixing.schedule().with(Timeline.of(mixing.schedule(), channel, timing)),
                 task,
                 channel,
                 timing,

@@ -188,7 +188,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
                         if (timeless.getAsInt() >= LONGEST_PAUSE)
                             throw new IllegalStateException("until(time) needs rounds that take time, got "
                                     + LONGEST_PAUSE + " without a client or link at work; run(rounds) ends by itself");
-                        return execution.time() < time;
+                        return execution.time() < time && !execution.trace.stopsAt(execution.round, execution.time());
                     },
                     afterRound);
         } catch (TraceLimits.EndOfTraceException ended) {
@@ -411,6 +411,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         if (execution.ledger != null) values.putAll(measure(List.of(execution.ledger), timed));
         if (plan.mixing().graphs() instanceof ProtocolRounds protocol)
             values.putAll(protocol.measure(execution.round, execution.traffic.bytes));
+        execution.clock.measure(execution.round).forEach(values::putIfAbsent);
         return values;
     }
 
@@ -662,7 +663,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      */
     public void forked(IntFunction<NetworkSettings> networks, int algorithmStart) {
         execution.earlier = round -> Optional.ofNullable(networks.apply(round))
-                .map(NetworkSettings::forRun)
+                .map(network -> network.forRun(plan.mixing().timeline()))
                 .orElse(null);
         execution.algorithmStart = algorithmStart;
     }

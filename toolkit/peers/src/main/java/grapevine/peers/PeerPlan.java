@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.Experiment;
 import grapevine.PeerSetups;
+import grapevine.channel.internal.ClientOrder;
 import grapevine.core.Records;
 import grapevine.inference.TrainedModel;
 import grapevine.internal.files.HeldFiles;
@@ -96,6 +97,11 @@ public final class PeerPlan {
 
     private PeerPlan with(Site site) {
         require(sites.size() < clients(), needsSites() + "one more, " + site.name());
+        List<String> nodes = experiment.topology().names();
+        if (nodes.contains(site.name()) && nodes.indexOf(site.name()) != sites.size())
+            throw new IllegalArgumentException(
+                    "a plan needs its sites in the order of the graph's names, " + ClientOrder.listed(nodes) + ", got "
+                            + site.name() + " in the place of " + nodes.get(sites.size()) + "; add them in that order");
         return new PeerPlan(
                 experiment,
                 rounds,

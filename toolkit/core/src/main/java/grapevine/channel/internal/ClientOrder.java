@@ -3,7 +3,8 @@ package grapevine.channel.internal;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
-import grapevine.graph.Topology;
+import grapevine.internal.code.Text;
+import grapevine.internal.names.FileLabels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Which row of a matrix or a trace belongs to which client. */
+/** Checks and lists the rows of a matrix or a trace, and their names. */
 public final class ClientOrder {
     private static final int LISTED = 8;
 
@@ -50,34 +51,30 @@ public final class ClientOrder {
         return List.copyOf(names);
     }
 
-    /** The row of each client of a graph: by its name or number, or in order if only one of the two has names. */
-    public static int[] rows(String label, List<String> names, int rows, Topology graph) {
-        int n = graph.clients();
-        boolean named = !graph.names().isEmpty();
-        List<String> wanted = named ? graph.names() : numbers(n);
-        Map<String, Integer> places = places(names.isEmpty() && !named ? numbers(rows) : names);
-        List<String> missing =
-                wanted.stream().filter(name -> !places.containsKey(name)).toList();
-        if (missing.isEmpty()) return wanted.stream().mapToInt(places::get).toArray();
-        if (rows == n && (!named || names.isEmpty() || names.equals(numbers(n))))
-            return IntStream.range(0, n).toArray();
-        String needs = label + " needs the " + n + " clients of " + graph.name() + ", got " + rows;
-        throw new IllegalArgumentException(
-                names.isEmpty()
-                        ? needs + " without names; give it a row for each client"
-                        : needs + " named " + listed(names)
-                                + (named || missing.size() < n
-                                        ? "; it lacks " + listed(missing)
-                                        : "; to use only some, read a graph with their names"));
+    /** The label of a file after its rows have got these names. */
+    public static String renamed(String label, List<String> names, int rows) {
+        require(names != null && names.stream().allMatch(Objects::nonNull), "rename(clients) needs names, got null");
+        require(
+                names.size() == rows && Set.copyOf(names).size() == rows,
+                "rename(clients) needs " + rows + " different names, got "
+                        + Set.copyOf(names).size() + " in a list of " + names.size()
+                        + (names.size() < rows ? "; sample(clients, seed) chooses fewer rows" : ""));
+        String call = ".rename(" + Text.of(List.copyOf(names)) + ")";
+        return FileLabels.then(label, rows <= LISTED ? call : ".rename(clients)", call);
     }
 
-    static Map<String, Integer> places(List<String> names) {
+    /** The names or, if there are none, the numbers of so many rows. */
+    public static List<String> orNumbers(List<String> names, int rows) {
+        return names.isEmpty() ? numbers(rows) : names;
+    }
+
+    public static Map<String, Integer> places(List<String> names) {
         Map<String, Integer> places = new HashMap<>();
         for (String name : names) places.put(name, places.size());
         return places;
     }
 
-    private static List<String> numbers(int n) {
+    public static List<String> numbers(int n) {
         return IntStream.range(0, n).mapToObj(Integer::toString).toList();
     }
 

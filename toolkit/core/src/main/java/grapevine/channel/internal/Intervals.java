@@ -101,6 +101,11 @@ public record Intervals(List<Double> bounds) {
         return passed % 2 == 1 ? time : bound(passed);
     }
 
+    /** The first start or end after a time; NEVER if there is none. */
+    public double nextChange(double time) {
+        return bound(Math.abs(Collections.binarySearch(bounds, time) + 1));
+    }
+
     public boolean contains(double time) {
         return next(time) == time;
     }

@@ -22,6 +22,7 @@ import java.util.Objects;
  * @param clients a row for each of the counts per client; null if these are not known
  * @param irregular whether pairwise exchanges are numbered in the order in which they begin
  * @param withoutTrials false if the run follows the rules of release 0.6.0, which called steps on trial
+ * @param timeline null if virtual time has decided nothing
  */
 @Persistent("saved runs")
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -31,9 +32,11 @@ public record SavedNetwork(
         List<String> pattern,
         double[][] clients,
         boolean irregular,
-        @Added("false") boolean withoutTrials) {
+        @Added("false") boolean withoutTrials,
+        @Added SavedTimeline timeline) {
     /** That of a file which has none. */
-    public static final SavedNetwork UNKNOWN = new SavedNetwork(Map.of(), List.of(), List.of(), null, false, false);
+    public static final SavedNetwork UNKNOWN =
+            new SavedNetwork(Map.of(), List.of(), List.of(), null, false, false, null);
 
     private static final String ARRAY = "network.";
 

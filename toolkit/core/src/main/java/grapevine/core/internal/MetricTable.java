@@ -97,6 +97,8 @@ public final class MetricTable {
             entry("maxClientBytes", LOWER, LINEAR),
             entry("averagedModels", NEITHER, LINEAR),
             entry("viewSize", NEITHER, LINEAR),
+            entry("uploads", NEITHER, LINEAR),
+            entry("missedUploads", LOWER, LINEAR, "missed uploads"),
             entry("ownTestRows", NEITHER, LINEAR));
 
     private static final Map<String, MetricInfo> OF_STUDIES = Map.ofEntries(

@@ -88,7 +88,7 @@ record ImageLeakage(String call, Replay replay, int client, int sender) {
         Setup setup = replay.setup(first);
         requirePlainMessages(setup);
         boolean fixed = setup.graphs() == null && setup.topology().participants() == 0;
-        if (fixed && !setup.topology().neighbors(client).contains(sender)) return Optional.empty();
+        if (fixed && !setup.graph().neighbors(client).contains(sender)) return Optional.empty();
         return replay.from(call, first - 1, last, (loop, step) -> {
             Classification task = images(loop);
             FirstLayer layer = firstLayer(task);

@@ -29,7 +29,12 @@ public final class FileLabels {
 
     /** The label after a further call, such as {@code .scale(0.1)}. */
     public static String then(String label, String call) {
-        return of(label + call, code(label) + call);
+        return then(label, call, call);
+    }
+
+    /** The label after a call that it shows in a shorter form. */
+    public static String then(String label, String shown, String call) {
+        return of(label + shown, code(label) + call);
     }
 
     /** The label itself or, during {@link #withFolders}, its code. */

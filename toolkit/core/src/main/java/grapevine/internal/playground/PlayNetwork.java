@@ -18,6 +18,7 @@ import grapevine.internal.running.ClientTable;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.Mixing;
 import grapevine.simulation.Simulation;
+import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -106,7 +107,7 @@ final class PlayNetwork {
                 .mapToObj(i -> new Client(
                         attackers.get(i),
                         cutOff.get(i),
-                        !availability.there(setup.streams(), i, exactNow()),
+                        !Execution.of(loop).available(loop.round()).test(i),
                         values[i],
                         plane.map(inputs -> inputs.examples(i)).orElse(List.<Example>of()),
                         regions.get(i)))

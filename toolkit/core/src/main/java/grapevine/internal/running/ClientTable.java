@@ -2,7 +2,6 @@ package grapevine.internal.running;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
-import grapevine.channel.Availability;
 import grapevine.charts.internal.csv.NumberFormats;
 import grapevine.core.Measurement;
 import grapevine.core.Snapshot;
@@ -11,6 +10,7 @@ import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.networks.NetworkTask;
 import grapevine.data.ByClient;
 import grapevine.graph.Topology;
+import grapevine.internal.settings.ClientNames;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import grapevine.machine.Windows;
@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tech.tablesaw.api.BooleanColumn;
@@ -84,7 +85,7 @@ public final class ClientTable {
         clients.addSites();
         if (setup.learning() instanceof FromData)
             clients.table.addColumns(IntColumn.create("examples", clients.all().map(loop.task()::samples)));
-        clients.addRoles(latest);
+        clients.addRoles(loop, latest);
         if (setup.graph().participants() > 0)
             clients.table.addColumns(BooleanColumn.create("took part", loop.participated()));
         if (clients.measured.tested().length < clients.measured.honest().length)
@@ -146,12 +147,13 @@ public final class ClientTable {
     }
 
     private void addSites() {
-        if (!(setup.learning() instanceof FromData from && from.partition() instanceof ByClient)) return;
-        List<String> sites = from.source().forSeed(setup.seed()).load().clients();
+        List<String> sites = setup.learning() instanceof FromData from && from.partition() instanceof ByClient
+                ? from.source().forSeed(setup.seed()).load().clients()
+                : new ClientNames(setup).names();
         if (sites.size() == n) table.addColumns(StringColumn.create("site", sites));
     }
 
-    private void addRoles(Measurement latest) {
+    private void addRoles(Simulation<?> loop, Measurement latest) {
         Topology graph = setup.graph();
         if (graph.participants() == 0)
             table.addColumns(StringColumn.create("neighbours", all().mapToObj(i -> some(graph.neighbors(i)))));
@@ -166,10 +168,8 @@ public final class ClientTable {
             table.addColumns(BooleanColumn.create("counted", all().mapToObj(counted::contains)));
         }
         if (setup.centralized() || setup.availability().full()) return;
-        Availability availability = setup.matchedAvailability();
-        double now = setup.timing().clocks() == null ? Math.max(0, latest.round() - 1) : latest.time();
-        table.addColumns(
-                BooleanColumn.create("available", all().mapToObj(i -> availability.there(setup.streams(), i, now))));
+        IntPredicate available = Execution.of(loop).available(Math.max(0, latest.round() - 1));
+        table.addColumns(BooleanColumn.create("available", all().mapToObj(available::test)));
     }
 
     private static String some(List<Integer> neighbours) {

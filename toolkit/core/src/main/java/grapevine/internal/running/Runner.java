@@ -136,7 +136,7 @@ public final class Runner implements AutoCloseable {
     public Runner fork(
             Setup next, Function<Setup, Lineage.Fork> recorded, Consumer<String> notes, Consumer<String> warnings) {
         ForkRules.check(setup, next);
-        if (!next.topology().equals(setup.topology())) next.compareClientNames();
+
         Setup before = setup.unsaved(), after = next.unsaved();
         boolean changed = !before.equals(after);
         Runner fork = continuing(loop, next, changed ? lineage.then(recorded.apply(after)) : lineage, changed, notes);
@@ -204,6 +204,7 @@ public final class Runner implements AutoCloseable {
         if (optionWarnings == null || Thread.currentThread().isInterrupted()) return;
         AlgorithmUsage usage = ended ? loop.usage() : loop.usage().soFar();
         if (examined.add(usage)) optionWarnings.print(OptionWarnings.find(setup, new ObservedRun(() -> loop, usage)));
+        if (ended) Execution.of(loop).turnout.note(true).ifPresent(optionWarnings::note);
     }
 
     /** Says once if clients that do not take part have taken most of the time so far. */

@@ -2,6 +2,7 @@ package grapevine.internal.saving;
 
 import static grapevine.core.Records.require;
 
+import grapevine.channel.internal.ClientOrder;
 import grapevine.core.Records;
 import grapevine.data.Dataset;
 import grapevine.data.internal.tables.Metadata;
@@ -34,6 +35,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Values on their way to another machine, written by Java's serialization: records by their components, and along with
@@ -76,7 +78,9 @@ public final class Parcel {
                     && data.clients().isEmpty()
                     && data.metadata().labelSpace() == null
                     && data.metadata().targetScale().equals(Scaling.NONE)) parts.put("metadata", null);
-            if (made instanceof Topology) parts.put("names", List.of());
+            if (made instanceof Topology graph
+                    && !Set.copyOf(graph.names()).equals(Set.copyOf(ClientOrder.numbers(graph.clients()))))
+                parts.put("names", List.of()); // numbers in another order stay, since no names would mean 0, 1, 2, ...
             return StoredComponents.withoutDefaults(made.getClass(), parts);
         }
 

@@ -15,6 +15,8 @@ import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
 import grapevine.checkpoint.internal.Format3;
 import grapevine.checkpoint.internal.SettingsMatcher;
+import grapevine.data.ByClient;
+import grapevine.internal.names.NaturalOrder;
 import grapevine.internal.names.StoredPaths;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.FromData;
@@ -50,6 +52,7 @@ public final class Saved {
         defaults(setup).forEach((axis, value) -> defaults.add(axis, element(value)));
         json.add(EVERY, JsonNull.INSTANCE);
         EarlierFedProx.mark(setup, json);
+        EarlierClients.mark(setup, json);
         return json;
     }
 
@@ -183,9 +186,19 @@ public final class Saved {
         all.add("defaults", defaults);
         if (withNames) return all;
         defaults.getAsJsonObject("mixing").remove("name");
-        if (Stream.of("channel", "availability", "timing").map(chosen::get).noneMatch(Saved::isMatchedByName))
-            removeClientNames(all);
+        if (Stream.of("channel", "availability", "timing").map(chosen::get).noneMatch(Saved::isMatchedByName)
+                && !placesSites(chosen)) removeClientNames(all);
         return all;
+    }
+
+    /** Whether the graph's names say where the data's sites stand. Sorted ones, as from a file, follow from the data. */
+    private static boolean placesSites(JsonObject chosen) {
+        if (!(chosen.getAsJsonObject("topology").get("names") instanceof JsonArray list)
+                || !element(new ByClient())
+                        .equals(chosen.getAsJsonObject("learning").get("partition"))) return false;
+        List<String> names =
+                list.asList().stream().map(JsonElement::getAsString).toList();
+        return !names.equals(names.stream().sorted(NaturalOrder.comparator()).toList());
     }
 
     /** Whether a setting has a matrix or a trace, whose rows go to the clients by the graph's names. */
@@ -234,7 +247,7 @@ public final class Saved {
         boolean saves = every != null && !every.isJsonNull();
         if (setup.checkpointEvery() != null || saves && file == null)
             throw reader.refusal("an experiment that names no file to be written, got checkpointEvery");
-        setup = data.apply(EarlierFedProx.withRuleOf(json, setup));
+        setup = EarlierClients.withRuleOf(json, data.apply(EarlierFedProx.withRuleOf(json, setup)));
         JsonObject defaults = json.getAsJsonObject("defaults");
         for (String axis : defaults.keySet()) {
             Object before = reader.value(

@@ -1,61 +1,241 @@
 package grapevine.internal.settings;
 
-import grapevine.core.Quoted;
+import grapevine.channel.internal.ClientOrder;
 import grapevine.data.ByClient;
+import grapevine.graph.GraphSequence;
+import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
-import java.lang.ref.WeakReference;
+import grapevine.graph.internal.NamedGraph;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Warns if a graph and the data call the clients by different names, since sites are placed by their order alone. */
-final class ClientNames {
-    private static final int LISTED = 8;
+/**
+ * Joins the data, the graph, the matrices and the trace of an experiment by the names of their clients.
+ *
+ * <p>The clients are the data's sites, or else the graph's nodes, or else those of a file with a row for each. They select
+ * their rows from all other parts. A part that only numbers its rows is joined by position, with a warning.
+ */
+public final class ClientNames {
+    private final Setup setup;
+    private final int n;
+    private final List<NamedRows> known = new ArrayList<>(); // each in the order of the clients; later ones by position
+    private final Map<NamedRows, List<Integer>> rows = new HashMap<>();
+    private final List<String> warnings = new ArrayList<>();
 
-    /** What was compared last, so that the runs of a sweep warn once. */
-    private static WeakReference<Topology> lastGraph = new WeakReference<>(null);
-
-    private static List<String> lastSites = List.of();
-
-    private ClientNames() {}
-
-    /** @param sites what the data call the clients of {@link ByClient} */
-    @SuppressWarnings("ReferenceEquality") // a graph that is read again is compared again
-    static synchronized void compare(Topology graph, List<String> sites) {
-        List<String> nodes = graph.names();
-        if (nodes.isEmpty() || sites.isEmpty() || nodes.equals(sites)) return;
-        if (nodes.stream().allMatch(ClientNames::isNumber) && sites.stream().noneMatch(ClientNames::isNumber)) return;
-        if (lastGraph.get() == graph && lastSites.equals(sites)) return;
-        lastGraph = new WeakReference<>(graph);
-        lastSites = sites;
-        System.err.println(
-                "warning: the graph and the data name their clients differently." + only("data", sites, nodes)
-                        + only("graph", nodes, sites) + placement(sites, nodes) + " Use the same names in both.");
+    /** Rejects names that contradict each other. */
+    public ClientNames(Setup setup) {
+        this.setup = setup;
+        n = setup.topology().clients();
+        if (setup.centralized() || !matter(setup)) return;
+        List<NamedRows> files = NamedRows.files(setup);
+        if (setup.availability().legacy()) {
+            files.forEach(file -> rows.put(file, withoutSites(file)));
+            return;
+        }
+        List<String> sites = sites(setup);
+        if (!sites.isEmpty()) known.add(NamedRows.of("the data", sites));
+        if (!sites.isEmpty() && sites.size() != n) {
+            if (!setup.topology().names().isEmpty()) throw contradiction(NamedRows.of(setup.topology()), known.get(0));
+            setup.learning().samples(n, setup.streams()); // the split says what is wrong
+        }
+        if (!setup.topology().names().isEmpty()) join(NamedRows.of(setup.topology()));
+        furtherGraphs(setup)
+                .filter(graph -> !graph.names().isEmpty())
+                .map(NamedRows::of)
+                .forEach(this::join);
+        files.stream()
+                .sorted(Comparator.comparing(
+                        file -> file.names().isEmpty() || file.clients(n).size() != n))
+                .forEach(this::join);
+        if (numberedInFile(setup.topology())) join(NamedRows.of(setup.topology()));
+        if (furtherGraphs(setup).findAny().isPresent())
+            Stream.concat(Stream.of(setup.topology()), furtherGraphs(setup))
+                    .map(NamedRows::of)
+                    .forEach(this::requireInOrder);
     }
 
-    private static boolean isNumber(String name) {
-        return name.matches("-?\\d+");
+    /** Whether an experiment has anything to join. This loads no data. */
+    public static boolean matter(Setup setup) {
+        return !NamedRows.files(setup).isEmpty()
+                || furtherGraphs(setup).anyMatch(graph -> !graph.names().isEmpty())
+                || (bySite(setup) && (!setup.topology().names().isEmpty() || numberedInFile(setup.topology())));
     }
 
-    private static String only(String where, List<String> names, List<String> others) {
-        Set<String> known = Set.copyOf(others);
-        List<String> lone = names.stream().filter(name -> !known.contains(name)).toList();
-        return lone.isEmpty() ? "" : " Only in the " + where + ": " + listed(lone) + ".";
+    /** Unlike those of a ring, the nodes 0, 1, ... of a file stand for somebody. */
+    private static boolean numberedInFile(Topology graph) {
+        return graph.names().isEmpty() && graph.name().startsWith("read");
     }
 
-    /** Nothing if the numbers differ, since the run is then refused. */
-    private static String placement(List<String> sites, List<String> nodes) {
-        if (sites.size() != nodes.size()) return "";
-        List<String> moved = IntStream.range(0, sites.size())
-                .filter(i -> !sites.get(i).equals(nodes.get(i)))
-                .mapToObj(i -> sites.get(i) + " at " + nodes.get(i))
-                .toList();
-        return " Sites are placed in the order of their names: " + listed(moved) + ".";
+    private static Stream<Topology> furtherGraphs(Setup setup) {
+        return Stream.concat(
+                        setup.graphs() instanceof GraphSequence sequence ? sequence.graphs().stream() : Stream.empty(),
+                        setup.mixing() instanceof MixingMatrix W ? Stream.of(W.topology()) : Stream.empty())
+                .filter(graph -> graph.clients() == setup.topology().clients());
     }
 
-    private static String listed(List<String> names) {
-        return names.stream().limit(LISTED).map(Quoted::of).collect(Collectors.joining(", "))
-                + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
+    private static boolean bySite(Setup setup) {
+        return setup.learning() instanceof FromData from && from.partition() instanceof ByClient;
+    }
+
+    private static List<String> sites(Setup setup) {
+        return bySite(setup)
+                ? ((FromData) setup.learning())
+                        .source()
+                        .forSeed(setup.seed())
+                        .load()
+                        .clients()
+                : List.of();
+    }
+
+    private void join(NamedRows part) {
+        if (rows.containsKey(part)) return;
+        rows.put(
+                part,
+                known.stream()
+                        .flatMap(list -> part.find(list.names()).stream())
+                        .findFirst()
+                        .orElseGet(() -> known.isEmpty() ? first(part) : byPosition(part)));
+    }
+
+    /** The first part says who the clients are. */
+    private List<Integer> first(NamedRows part) {
+        List<String> own = part.clients(n), numbers = ClientOrder.numbers(n);
+        boolean numbered = !isGraph(part) && Set.copyOf(own).containsAll(numbers);
+        if (!numbered && own.size() != n) throw wrongSize(part);
+        known.add(NamedRows.of(part.label(), numbered ? numbers : own));
+        return part.find(numbered ? numbers : own).orElseThrow();
+    }
+
+    private List<Integer> byPosition(NamedRows part) {
+        List<String> own = part.clients(n);
+        for (NamedRows list : known)
+            if (own.size() != n || !(part.names().isEmpty() || onlyNumbers(own, list.names())))
+                throw contradiction(part, list);
+        NamedRows first = known.get(0);
+        warnings.add(part.label() + " does not have the names of " + first.label()
+                + ", so they are joined by position: "
+                + ClientOrder.listed(IntStream.range(0, n)
+                        .mapToObj(i -> own.get(i) + " is " + first.names().get(i))
+                        .toList())
+                + ". Use the same names in both" + (isGraph(part) ? "." : ", or call rename(clients)."));
+        if (!part.names().isEmpty()) known.add(NamedRows.of(part.label(), own));
+        return part.find(own).orElseThrow();
+    }
+
+    private boolean isGraph(NamedRows part) {
+        return !NamedRows.files(setup).contains(part);
+    }
+
+    /** Whether one list has numbers where the other has words, or one counts from 0 and the other from 1. */
+    private static boolean onlyNumbers(List<String> one, List<String> other) {
+        return (NamedGraph.counts(one) && NamedGraph.counts(other))
+                || (numeric(one) != numeric(other) && Collections.disjoint(Set.copyOf(one), other));
+    }
+
+    private static boolean numeric(List<String> names) {
+        return names.stream().allMatch(name -> name.matches("-?\\d+"));
+    }
+
+    /** Release 0.6.0 compared a file with the graph alone. */
+    private List<Integer> withoutSites(NamedRows file) {
+        return file.find(ClientOrder.orNumbers(setup.topology().names(), n))
+                .or(() -> file.find(file.clients(n)).filter(all -> all.size() == n))
+                .orElseThrow(() -> wrongSize(file));
+    }
+
+    private void requireInOrder(NamedRows graph) {
+        if (rows.containsKey(graph) && !inOrder(rows.get(graph)))
+            throw new IllegalArgumentException(
+                    "a matrix of weights or a sequence of graphs needs all clients in one order, got "
+                            + ClientOrder.listed(graph.clients(n)) + " in " + graph.label() + " and "
+                            + ClientOrder.listed(names()) + " in "
+                            + known.get(0).label() + "; sort them by name in both");
+    }
+
+    private static boolean inOrder(List<Integer> places) {
+        return IntStream.range(0, places.size()).allMatch(i -> places.get(i) == i);
+    }
+
+    private IllegalArgumentException wrongSize(NamedRows file) {
+        List<String> missing = missing(file, ClientOrder.numbers(n));
+        return new IllegalArgumentException(file.label() + " needs the " + n + " clients of "
+                + setup.topology().name() + ", got " + described(file)
+                + (file.size() > n
+                        ? "; sample(" + n + ", 0) chooses as many with the seed 0"
+                        : missing.size() < n
+                                ? "; it lacks " + ClientOrder.listed(missing)
+                                : "; give it a row for each client"));
+    }
+
+    private IllegalArgumentException contradiction(NamedRows part, NamedRows list) {
+        List<String> missing = missing(part, list.names());
+        String remedy = missing.isEmpty()
+                ? "leave out the others"
+                : missing.size() < list.size()
+                        ? "it lacks " + ClientOrder.listed(missing)
+                        : part.size() < n
+                                ? "give it a row for each client"
+                                : "use the same names in both"
+                                        + (isGraph(part)
+                                                ? ""
+                                                : ", or call " + (part.size() > n ? "sample(" + n + ", 0)." : "")
+                                                        + "rename(clients)");
+        return new IllegalArgumentException(part.label() + " needs the clients of " + list.label() + ", "
+                + described(list) + ", got " + described(part) + "; " + remedy);
+    }
+
+    private static List<String> missing(NamedRows part, List<String> clients) {
+        Set<String> own = Set.copyOf(part.names());
+        return clients.stream().filter(name -> !own.contains(name)).toList();
+    }
+
+    private static String described(NamedRows part) {
+        return part.size() + (part.names().isEmpty() ? " without names" : " named " + ClientOrder.listed(part.names()));
+    }
+
+    /** The row of each client in one of the experiment's files. */
+    List<Integer> rows(NamedRows file) {
+        return rows.get(file);
+    }
+
+    /** The clients' names; empty if nothing was joined, or if they are only the numbers from 0. */
+    public List<String> names() {
+        return known.stream()
+                .map(NamedRows::names)
+                .filter(names -> !names.equals(ClientOrder.numbers(n)))
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /** A sentence for each part that is joined by position. */
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    /** The experiment's graph with its nodes in the order of the data's sites; as it is, unless it has just these. */
+    static Topology placedGraph(Setup setup) {
+        Topology graph = setup.topology();
+        if (setup.availability().legacy() || (graph.names().isEmpty() && !numberedInFile(graph))) return graph;
+        List<String> sites = sites(setup), nodes = ClientOrder.orNumbers(graph.names(), graph.clients());
+        List<Integer> order = NamedRows.of(graph).find(sites).orElse(List.of());
+        if (order.size() != graph.clients() || inOrder(order)) return graph;
+        Map<String, Integer> clients = ClientOrder.places(sites);
+        return new Topology(
+                graph.name(),
+                order.stream()
+                        .map(node -> graph.neighbors(node).stream()
+                                .map(nodes::get)
+                                .map(clients::get)
+                                .toList())
+                        .toList(),
+                graph.participants(),
+                sites);
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.internal.settings;
 
+import grapevine.channel.internal.ClientOrder;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.Records;
 import grapevine.graph.SamplingProtocol;
@@ -31,6 +32,11 @@ public final class ForkRules {
         int clients = before.topology().clients(), now = after.topology().clients();
         Records.require(clients == now, NEEDS + "the same " + clients + " clients, got " + now + ANEW);
         checkLearning(before.learning(), after.learning());
+        List<String> names = new ClientNames(before).names(), others = new ClientNames(after).names();
+        Records.require(
+                names.isEmpty() || others.isEmpty() || names.equals(others),
+                NEEDS + "the same clients, " + ClientOrder.listed(names) + ", got " + ClientOrder.listed(others)
+                        + ANEW);
         Pair both = new Pair(before, after);
         both.same(Setup::seed, "the same seed, which has drawn the clients' data and first models");
         both.same(Setup::runsOn, "the same engine");

@@ -21,7 +21,6 @@ import grapevine.core.internal.Contexts;
 import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.TooFewRowsException;
 import grapevine.core.internal.messages.SendsNothing;
-import grapevine.data.ByClient;
 import grapevine.data.HeldOut;
 import grapevine.data.IndexPartition;
 import grapevine.data.Source;
@@ -53,6 +52,8 @@ import grapevine.simulation.Training;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.OnlineTimes;
 import grapevine.simulation.internal.ShareWeights;
+import grapevine.simulation.internal.cost.LinkSpeeds;
+import grapevine.simulation.internal.plan.Timeline;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.internal.ModelTask;
 import java.util.ArrayList;
@@ -226,7 +227,7 @@ public record Setup(
     }
 
     public Topology graph() {
-        return centralized ? Topology.single() : topology;
+        return centralized ? Topology.single() : ClientNames.placedGraph(this);
     }
 
     /** The chosen rule for weights, or the default for the graph. */
@@ -259,26 +260,25 @@ public record Setup(
                 : new Mixing(weights(), rule(), samples(), changing(), matchedAvailability());
     }
 
-    /** The same experiment with its matrices and its trace in the order of the clients, so that it needs no names. */
+    /** The same experiment with its graph, its matrices and its trace in the order of the clients, so that it needs no names. */
     public Setup matched() {
-        boolean measured = channel.bandwidths() != null
-                || availability.trace() != null
-                || GraphMatching.matrixOf(timing.link()) != null
-                || GraphMatching.matrixOf(timing.compute()) != null;
-        if (centralized || !measured) return this;
-        GraphMatching matching = new GraphMatching(topology);
-        return with("channel", matching.channel(channel))
+        if (centralized || !ClientNames.matter(this)) return this;
+        GraphMatching matching = GraphMatching.of(this);
+        return with("topology", graph())
+                .with("channel", matching.channel(channel))
                 .with("timing", matching.timing(timing))
                 .with("availability", matchedAvailability());
     }
 
     /** The availability that can be asked about a client by its number. */
     public Availability matchedAvailability() {
-        return new GraphMatching(topology).availability(availability, timing.clocks() == null);
+        return availability.trace() == null
+                ? availability
+                : GraphMatching.of(this).availability(availability, timing.clocks() == null);
     }
 
     public OnlineTimes onlineTimes() {
-        return new OnlineTimes(matchedAvailability(), topology);
+        return new OnlineTimes(matchedAvailability(), graph());
     }
 
     /** Whether a trace lets a client join late or come back, which acts like churn. */
@@ -287,7 +287,7 @@ public record Setup(
     }
 
     public boolean messagesTakeTime() {
-        return timing.link() != null || channel.bandwidths() != null || Double.isFinite(channel.bandwidth());
+        return timing.link() != null || new LinkSpeeds(channel).limited();
     }
 
     /** Whether virtual time is more than a count of the rounds. */
@@ -313,22 +313,13 @@ public record Setup(
     }
 
     /** The chosen graph schedule or, if there is a server, the participants of each round. */
-    private GraphSchedule changing() {
+    public GraphSchedule changing() {
         boolean some = served() && topology.participants() < topology.clients();
         return graphs == null && some ? new Participants() : graphs;
     }
 
     public RandomStreams streams() {
         return new RandomStreams(seed);
-    }
-
-    /** Warns if the graph's names are not those of the sites that it places. */
-    public void compareClientNames() {
-        if (!centralized
-                && !topology.names().isEmpty()
-                && learning instanceof FromData from
-                && from.partition() instanceof ByClient)
-            ClientNames.compare(topology, from.source().load().clients());
     }
 
     /** Rejects incompatible settings before anything is computed. */
@@ -373,10 +364,8 @@ public record Setup(
         availability.check(topology.clients());
         timing.check(topology.clients());
         if (graphs != null) graphs.check(topology);
-        if (graphs != null && graphs.duration(0, topology).isPresent() && timing.compute() != null)
-            refuse(
-                    "graphs(" + Text.of(graphs) + ") needs to say itself how long clients compute",
-                    "compute(" + Text.of(timing.compute()) + ")");
+        new VirtualTimeRules(this).check();
+        GraphMatching matching = GraphMatching.of(this);
         require(
                 graphs == null || served() || !(mixing instanceof MixingMatrix),
                 "graphs(schedule) needs weights by a rule, since every graph has its own" + INSTEAD_OF_MATRIX);
@@ -409,7 +398,7 @@ public record Setup(
         IntStream.concat(IntStream.range(0, changing() != null ? LOOK_AHEAD : 0), roundsWithChurn())
                 .distinct()
                 .forEach(t -> checkRound(all, t));
-        new MeasuredLinksCheck(this).check();
+        new MeasuredLinksCheck(this).check(matching);
         if (consensus != null) consensus.check(timing.clocks() != null ? 2 : topology.fewest());
     }
 
@@ -458,7 +447,8 @@ public record Setup(
     /** A server replies in the same round, using only what it received in that round. */
     private void checkServer() {
         String needs = "federated(clients, participants) needs ";
-        Channel allowed = channel.legacy(false).legacyUploads(false).drop(0).bandwidth(Double.POSITIVE_INFINITY);
+        Channel allowed =
+                channel.legacy(false).legacyUploads(false).drop(0).download(0).bandwidth(Double.POSITIVE_INFINITY);
         String faults = Text.changes(new Channel(), allowed.compress(null));
         require(
                 faults.isEmpty(),
@@ -475,7 +465,7 @@ public record Setup(
                 split.isEmpty(),
                 needs + "clients that reach the server, got " + split
                         + "; crash(round, clients) and churn(q) go with it");
-        if (changing() != null && !(algorithm instanceof ClientAlgorithm)) {
+        if ((changing() != null || Timeline.endsEarly(timing)) && !(algorithm instanceof ClientAlgorithm)) {
             require(
                     algorithm.promises().contains(Promise.ENDS_WITH_EXCHANGE),
                     needs + "an algorithm whose round ends with the exchange, or what others do after it is lost, got "
@@ -541,13 +531,14 @@ public record Setup(
             refuse(
                     needs + "messages that do not build on earlier ones",
                     "compress(" + Text.of(channel.compress()) + ")");
-        String away = Text.changes(new Availability(), availability);
+        String away = Text.changes(new Availability(), availability.legacy(false));
         if (!away.isEmpty()) refuse(needs + "clients that are always there", away);
     }
 
     public NetworkSettings network() {
         return new NetworkSettings(
-                exchanges(), centralized ? new Channel() : new GraphMatching(topology).channel(channel));
+                exchanges(),
+                centralized ? new Channel() : GraphMatching.of(this).channel(channel));
     }
 
     public Attackers attackers() {

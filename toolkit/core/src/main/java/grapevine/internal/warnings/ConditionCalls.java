@@ -17,6 +17,7 @@ import grapevine.internal.settings.TaskStarts;
 import grapevine.simulation.Mixing;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
 import grapevine.simulation.internal.OnlineTimes;
+import grapevine.simulation.internal.plan.Timeline;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -129,6 +130,7 @@ record ConditionCalls(Setup setup, ObservedRun run) {
                 !setup.served()
                         ? null
                         : setup.topology().participants() < setup.topology().clients()
+                                        || Timeline.endsEarly(setup.timing())
                                         || (setup.graphs() != null && !(setup.graphs() instanceof Participants))
                                 ? "only some clients in each round"
                                 : churn();

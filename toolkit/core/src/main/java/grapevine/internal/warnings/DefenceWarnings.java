@@ -6,6 +6,7 @@ import grapevine.core.ScheduledAttack;
 import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Setup;
+import grapevine.internal.settings.VirtualTimeRules;
 import grapevine.simulation.Mixing;
 import java.util.BitSet;
 import java.util.List;
@@ -47,7 +48,13 @@ record DefenceWarnings(Setup setup, ObservedRun run) {
         return IntStream.concat(
                         IntStream.range(attack.from(), attack.until()).limit(ROUNDS),
                         changes.sorted().filter(attack::activeIn))
-                .mapToObj(t -> graph(mixing, t).flatMap(graph -> exceeded(graph, attackers, " in round " + t)))
+                .mapToObj(t -> graph(mixing, t)
+                        .flatMap(graph -> exceeded(
+                                graph,
+                                attackers,
+                                new VirtualTimeRules(setup).decidesParticipants()
+                                        ? " in a round that may occur"
+                                        : " in round " + t)))
                 .flatMap(Optional::stream)
                 .findFirst();
     }

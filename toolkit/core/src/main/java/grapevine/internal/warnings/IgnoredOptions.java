@@ -21,6 +21,7 @@ import grapevine.internal.code.Text;
 import grapevine.internal.settings.OwnTask;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
+import grapevine.internal.settings.VirtualTimeRules;
 import grapevine.simulation.Mixing;
 import grapevine.simulation.Training;
 import grapevine.simulation.internal.AlgorithmUsage;
@@ -90,7 +91,7 @@ final class IgnoredOptions {
     private List<String> networkCalls() {
         List<String> calls = new ArrayList<>();
         boolean pooled = setup.centralized(), served = setup.topology().participants() > 0;
-        Availability away = setup.availability();
+        Availability away = setup.availability().legacy(false);
         Timing timing = setup.timing();
         if (setup.mixing() != null) calls.add("mixing(weights)");
         if (setup.graphs() != null && (pooled || !served)) calls.add("graphs(schedule)");
@@ -98,7 +99,11 @@ final class IgnoredOptions {
                         Text.changes(
                                 new Channel(), setup.channel().legacy(false).legacyUploads(false)),
                         Text.changes(pooled ? new Availability() : Records.with(away, "split", List.of()), away),
-                        Text.changes(timing.link(null).trigger(0), timing))
+                        Text.changes(
+                                (pooled ? timing.deadline(0).waitFor(0).buffer(0) : timing)
+                                        .link(null)
+                                        .trigger(0),
+                                timing))
                 .filter(changes -> !changes.isEmpty())
                 .forEach(changes -> calls.add(changes.substring(1)));
         if (pooled && timing.clocks() != null) calls.add("asynchronous()");
@@ -146,6 +151,7 @@ final class IgnoredOptions {
     private boolean attackersSitOut() {
         ScheduledAttack attack = ScheduledAttack.of(setup.attack().attack());
         if (!setup.served()
+                || new VirtualTimeRules(setup).decidesParticipants()
                 || setup.graphs() instanceof SamplingProtocol
                 || attack.until() - attack.from() > Setup.LOOK_AHEAD) return false;
         BitSet attackers = setup.attack().among(setup.topology().clients(), setup.streams());
@@ -157,7 +163,7 @@ final class IgnoredOptions {
     }
 
     private boolean attackersAreCutOff() {
-        Topology graph = setup.topology();
+        Topology graph = setup.graph();
         OnlineTimes online = setup.onlineTimes();
         IntPredicate alive = i -> !online.client(i).isEmpty();
         boolean anyLink =

@@ -6,10 +6,14 @@ import grapevine.channel.internal.Intervals;
 import grapevine.core.Records;
 import grapevine.core.internal.messages.SendsNothing;
 import grapevine.internal.code.Text;
+import grapevine.internal.settings.ClientNames;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
+import grapevine.internal.settings.VirtualTimeRules;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage;
+import grapevine.simulation.internal.plan.Timeline;
+import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +37,8 @@ public final class OptionWarnings {
             all.addAll(new ReferenceNotes(setup, run.usage()).warnings());
         }
         lateStart(setup).ifPresent(all::add);
+        all.addAll(new ClientNames(setup).warnings());
+        if (!setup.centralized()) all.addAll(new VirtualTimeRules(setup).warnings());
         all.addAll(PrivacyWarning.of(setup));
         return all;
     }
@@ -101,11 +107,13 @@ public final class OptionWarnings {
                                 : "The start of " + call("split", List.of(split)) + past
                                         + "only the rest takes place.");
         AvailabilityTrace trace = after.availability().trace();
+        double inTrace =
+                Timeline.timed(after.availability()) ? Execution.of(parent).time() : now;
         if (trace != null
                 && !trace.equals(before.availability().trace())
                 && after.matchedAvailability().trace().changes().stream()
                         .flatMap(List::stream)
-                        .anyMatch(time -> time > 0 && time < now))
+                        .anyMatch(time -> time > 0 && time < inTrace))
             all.add("The start of " + call("trace", trace) + past + "only the rest takes place.");
         boolean sameNetwork = before.channel().equals(after.channel())
                 && before.availability().equals(after.availability())

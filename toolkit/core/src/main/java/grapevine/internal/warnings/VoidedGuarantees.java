@@ -121,8 +121,9 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
                 .filter(i -> !gone.contains(i))
                 .boxed()
                 .toList();
+        Topology graph = setup.graph();
         List<List<Integer>> neighbors = left.stream()
-                .map(i -> setup.topology().neighbors(i).stream()
+                .map(i -> graph.neighbors(i).stream()
                         .map(j -> Collections.binarySearch(left, j))
                         .filter(j -> j >= 0)
                         .toList())
@@ -141,8 +142,9 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
                 || !(setup.graphs() == null || setup.graphs() instanceof RandomEdges)) return Optional.empty();
         OnlineTimes online = setup.onlineTimes();
         int n = setup.topology().clients();
+        Topology graph = setup.graph();
         List<List<Integer>> neighbors = IntStream.range(0, n)
-                .mapToObj(i -> setup.topology().neighbors(i).stream()
+                .mapToObj(i -> graph.neighbors(i).stream()
                         .filter(j -> !online.link(i, j).isEmpty())
                         .toList())
                 .toList();

@@ -3,6 +3,7 @@ package grapevine.simulation.internal;
 import grapevine.channel.Availability;
 import grapevine.channel.internal.Intervals;
 import grapevine.graph.Topology;
+import grapevine.simulation.internal.plan.Timeline;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,11 +17,22 @@ public final class OnlineTimes {
 
     /** For an availability whose trace, if it has one, is matched to the graph. */
     public OnlineTimes(Availability availability, Topology graph) {
+        this(availability, graph, Timeline.NONE, 0);
+    }
+
+    /** As it is known in a round of a run. Beside a trace by virtual time, later crashes have no time yet. */
+    public OnlineTimes(Availability availability, Topology graph, Timeline timeline, int round) {
         this.graph = graph;
         double[] crashes = new double[graph.clients()];
         Arrays.fill(crashes, Intervals.NEVER);
-        for (Availability.Crash crash : availability.crash())
-            for (int i : crash.clients()) crashes[i] = Math.min(crashes[i], crash.round());
+        for (Availability.Crash crash : availability.crash()) {
+            double time = !Timeline.timed(availability)
+                    ? crash.round()
+                    : crash.round() > round
+                            ? Intervals.NEVER
+                            : timeline.rounds().containsKey(crash.round()) ? timeline.start(crash.round()) : 0;
+            for (int i : crash.clients()) crashes[i] = Math.min(crashes[i], time);
+        }
         clients = IntStream.range(0, crashes.length)
                 .mapToObj(i -> traced(availability, i).before(crashes[i]))
                 .toList();

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /**
  * The virtual times of what some clients did in a round. Calls follow each other, and each lasts as long as its slowest
  * message: that link's time in that direction, and its bytes over that link's bandwidth. An upload and an answer are
- * half an exchange each.
+ * half an exchange each, but their bytes count in full if each direction has its own bandwidth.
  */
 public final class Durations {
     private static final int HIGH_BITS = 48; // a call's number stands above those of all exchanges
@@ -82,11 +82,13 @@ public final class Durations {
         private final double[] ofRow = new double[clients.length];
         private final long number;
         private final double share;
+        private final Transfer.Leg leg;
         private final boolean twoWay;
         private double time = -1, link, size, bandwidth;
 
         Slowest(Transfer call, long number) {
             this.number = number;
+            leg = call.leg();
             share = call.leg() == Transfer.Leg.BETWEEN_CLIENTS ? 1 : 0.5;
             twoWay = share == 1 && call.links().symmetric();
         }
@@ -95,13 +97,14 @@ public final class Durations {
         public void visit(int sender, int receiver, long bytes) {
             int from = clients[sender], to = clients[receiver];
             double latency = share * latency(plan.timing(), plan.streams(), from, to, twoWay, number);
-            double speed = speeds.of(from, to), whole = latency + share * bytes / speed;
+            double counted = (speeds.separate() ? 1 : share) * bytes;
+            double speed = speeds.of(leg, from, to), whole = latency + counted / speed;
             ofRow[sender] = Math.max(ofRow[sender], whole);
             ofRow[receiver] = Math.max(ofRow[receiver], whole);
             if (whole <= time) return;
             time = whole;
             link = latency;
-            size = share * bytes;
+            size = counted;
             bandwidth = speed;
         }
     }

@@ -36,6 +36,13 @@ public final class TrafficTotals {
         for (int row = 0; row < busy.length; row++) counts[BUSY][round.clients[row]] += busy[row];
     }
 
+    /** Adds to one client's counts the time of a job, and downloads that the round has counted only in its sums. */
+    public void addJob(int client, double busy, List<Long> downloads) {
+        if (counts == null) return;
+        counts[BUSY][client] += busy;
+        for (long size : downloads) received(client, 1, size);
+    }
+
     /** On a fixed graph, this takes no time for each client. */
     void overEachLink(Delivery used, int[] rows, long each) {
         if (used != links || rows != linked) settle();

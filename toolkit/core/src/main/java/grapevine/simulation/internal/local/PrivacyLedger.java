@@ -61,7 +61,8 @@ public final class PrivacyLedger implements Metric {
         return plan.algorithm() instanceof NoisyAggregation
                 && mixing.usual().topology().participants() < plan.clients()
                 && new Participants().equals(mixing.graphs())
-                && mixing.availability().full();
+                && mixing.availability().full()
+                && !mixing.timeline().selects();
     }
 
     /** Called once a round has succeeded. If it credits the sampling, a round counts for those who were not drawn, too. */

@@ -40,6 +40,11 @@ public final class PrivacyRules {
         PrivacyRules rules = new PrivacyRules(plan, server ? plan.algorithm() : option);
         if (server) rules.checkServer();
         rules.checkData();
+        if (plan.mixing().timeline().selects() && !plan.shipped())
+            rules.refuse(
+                    "clients whose data cannot decide whether they finish in time",
+                    "an algorithm of your own, whose messages may have any size",
+                    "use FedAvg, or a server that waits for all and a trace that counts rounds");
         if (!plan.training().differentStarts() && !MixedArchitectures.in(plan.task()) && !Windows.equalRows(start))
             rules.refuse(
                     "clients that start from a public model, since only what they learn gets noise",

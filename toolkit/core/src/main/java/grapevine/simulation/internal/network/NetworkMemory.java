@@ -94,7 +94,8 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
                         pattern.last,
                         run.network().clients(),
                         run.network().irregular(),
-                        run.network().withoutTrials()));
+                        run.network().withoutTrials(),
+                        run.network().timeline()));
     }
 
     private static Map<String, SavedNetwork.Broadcasts> broadcasts(RunState<?> saved) {

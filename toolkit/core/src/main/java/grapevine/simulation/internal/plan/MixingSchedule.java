@@ -11,8 +11,11 @@ import grapevine.graph.RoundContext;
 import grapevine.graph.ServerWeights;
 import grapevine.graph.Topology;
 import grapevine.graph.Weights;
+import grapevine.graph.internal.DrawsOnline;
+import grapevine.simulation.internal.OnlineTimes;
 import grapevine.simulation.internal.ShareWeights;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -20,16 +23,57 @@ import java.util.stream.IntStream;
 
 /**
  * The mixing matrix of each exchange: the weights on the current graph, without the links of absent clients.
- * The components are those of the public record {@code Mixing}.
+ * The components are those of the public record {@code Mixing}, and the run's timeline.
  */
 public record MixingSchedule(
-        MixingMatrix usual, Weights rule, Supplier<double[]> samples, GraphSchedule graphs, Availability availability) {
+        MixingMatrix usual,
+        Weights rule,
+        Supplier<double[]> samples,
+        GraphSchedule graphs,
+        Availability availability,
+        Timeline timeline) {
     private static final String SERVED = "Topology.served(whole.clients(), participants)";
     private static final String LINKED = "Topology.of(whole.clients(), edges)";
     private static final Topology PAIR = Topology.complete(2);
 
+    public MixingSchedule with(Timeline ofRun) {
+        return new MixingSchedule(usual, rule, samples, graphs, availability, ofRun);
+    }
+
+    /** Where a synchronous round stands in the trace: at its start in virtual time, or at its number. */
+    public double inTrace(int round) {
+        return Timeline.timed(availability) ? timeline.start(round) : round;
+    }
+
+    /** Whether the trace and the crashes leave each client online at a virtual time of a synchronous round. */
+    public IntPredicate online(int round, double time) {
+        if (availability.trace() == null && availability.crash().isEmpty()) return i -> true;
+        double now = Timeline.timed(availability) ? time : round;
+        return crashed(round).negate().and(i -> OnlineTimes.traced(availability, i)
+                .contains(now));
+    }
+
+    public IntPredicate crashed(int round) {
+        BitSet gone = new BitSet();
+        for (Availability.Crash crash : availability.crash())
+            if (crash.round() <= round) crash.clients().forEach(gone::set);
+        return gone::get;
+    }
+
+    /** Whether each client is {@link #online}, and not kept away by churn. */
+    public IntPredicate available(RandomStreams streams, int round, double time) {
+        if (availability.churn() == 0) return online(round, time);
+        Availability churn = new Availability(availability.churn(), availability.away(), List.of(), List.of());
+        return online(round, time).and(i -> churn.there(streams, i, round));
+    }
+
+    /** Whether each client that a round's graph has takes part. */
+    private IntPredicate there(RandomStreams streams, int round) {
+        return timeline.arrived(round).isPresent() ? i -> true : available(streams, round, inTrace(round));
+    }
+
     public boolean constant() {
-        return graphs == null && availability.full() && !byRound();
+        return graphs == null && !timeline.selects() && availability.full() && !byRound();
     }
 
     /** Whether the rule takes a context, so that it is asked in every round. */
@@ -66,7 +110,9 @@ public record MixingSchedule(
     public MixingMatrix at(RandomStreams streams, int round, int exchange) {
         if (usual.topology().participants() > 0 && !constant()) return around(streams, round, exchange);
         MixingMatrix W = whole(streams, round, exchange);
-        return availability.at(W, streams, round);
+        if (availability.full()) return W;
+        boolean[] there = participating(streams, round);
+        return W.keeping((i, j) -> there[i] && there[j] && availability.joined(i, j, round));
     }
 
     /** W on a route. For shares, the weight of a missing link stays with the sender, so that columns keep their sums. */
@@ -125,16 +171,34 @@ public record MixingSchedule(
         Topology graph = graph(streams, round, exchange);
         int[] taking = IntStream.range(0, graph.clients())
                 .filter(i -> graph.participants() > 0 && graph.participates(i))
-                .filter(i -> availability.there(streams, i, round))
+                .filter(there(streams, round))
                 .toArray();
         return on(Topology.served(graph.clients(), taking), streams, round, exchange);
     }
 
     /** The graph of an exchange, with the links of absent clients. */
     public Topology graph(RandomStreams streams, int round, int exchange) {
+        return timeline.arrived(round)
+                .map(clients -> Topology.served(usual.topology().clients(), clients))
+                .orElseGet(() -> scheduled(streams, round, exchange, inTrace(round)));
+    }
+
+    /** The clients on whom a server calls in a round that begins at this time. */
+    public int[] drawn(RandomStreams streams, int round, double time) {
+        if (graphs == null)
+            return Arrays.stream(usual.topology().participating())
+                    .filter(online(round, time))
+                    .toArray();
+        Topology graph = scheduled(streams, round, 0, time);
+        return graph.participants() == 0 ? new int[0] : graph.participating();
+    }
+
+    private Topology scheduled(RandomStreams streams, int round, int exchange, double time) {
         if (graphs == null) return usual.topology();
         Topology all = usual.topology();
-        IntPredicate there = i -> availability.there(streams, i, round);
+        IntPredicate there = !(graphs instanceof DrawsOnline)
+                ? available(streams, round, time)
+                : availability.legacy() ? i -> true : online(round, time);
         Topology graph = graphs.at(round + exchange, all, there, samples, streams.of("graph", round, exchange));
         if (graph == null || graph.clients() != all.clients())
             throw new IllegalArgumentException(
@@ -155,7 +219,9 @@ public record MixingSchedule(
 
     /** Whether all clients take part in all rounds. */
     public boolean complete() {
-        return availability.full() && (graphs == null || usual.topology().participants() == 0);
+        return availability.full()
+                && !timeline.selects()
+                && (graphs == null || usual.topology().participants() == 0);
     }
 
     /** The clients that take part in a round: all available ones or, with a server, the participants among them. */
@@ -163,7 +229,8 @@ public record MixingSchedule(
         Topology all = usual.topology(), graph = all.participants() > 0 ? graph(streams, round, 0) : all;
         boolean[] taking = new boolean[all.clients()];
         if (all.participants() > 0 && graph.participants() == 0) return taking; // a round without clients
-        for (int i : graph.participating()) taking[i] = availability.there(streams, i, round);
+        IntPredicate there = there(streams, round);
+        for (int i : graph.participating()) taking[i] = there.test(i);
         return taking;
     }
 

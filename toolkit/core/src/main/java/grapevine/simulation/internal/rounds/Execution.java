@@ -76,6 +76,8 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
 
     public final RunPlan plan;
     public final TraceLimits trace;
+    public final RoundClock clock;
+    public final Turnout turnout;
     public final NDManager base;
     public final TrafficTotals traffic;
     public final AbsentClientsTime absentTime;
@@ -138,6 +140,8 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     Execution(RunPlan plan, Algorithm<S> algorithm, NDManager base, float[] initialModel, Legacy legacy) {
         this.plan = plan;
         trace = new TraceLimits(plan);
+        clock = new RoundClock(plan, trace, base);
+        turnout = new Turnout(plan);
         this.algorithm = algorithm;
         this.base = base;
         traffic = new TrafficTotals(plan.clients());
@@ -209,6 +213,19 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         if (takingAt != round) taking = plan.mixing().participating(plan.streams(), round);
         takingAt = round;
         return taking;
+    }
+
+    /** Whether each client is available at the start of the last or the next round; in pairwise exchanges, now. */
+    public final IntPredicate available(int t) {
+        if (plan.pairwise()) return i -> plan.mixing().availability().there(plan.streams(), i, time());
+        return plan.mixing()
+                .available(plan.streams(), t, t < round ? plan.mixing().inTrace(t) : time());
+    }
+
+    /** Forgets what followed from the participants of this round, since the timeline now has others. */
+    final void participantsChanged() {
+        takingAt = -1;
+        activity = null;
     }
 
     /** The same without the clients whose uploads to a server are dropped in it, which count as absent. */
@@ -311,7 +328,13 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     /** The state of the run without its messages. */
     final RunState<S> saved(List<NDArray> draws, RunState.Upcoming upcoming, boolean irregular) {
         SavedNetwork counts = new SavedNetwork(
-                Map.of(), clientMemory.save(), List.of(), traffic.ofClients(), irregular, !earlierRelease);
+                Map.of(),
+                clientMemory.save(),
+                List.of(),
+                traffic.ofClients(),
+                irregular,
+                !earlierRelease,
+                clock.save(round).orElse(null));
         return new RunState<>(
                 state,
                 draws,
@@ -548,7 +571,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         here = fresh;
         state = saved;
         round = rounds;
-        activity = null;
+        participantsChanged();
     }
 
     private void requireState(S made, Shape models, String by) {

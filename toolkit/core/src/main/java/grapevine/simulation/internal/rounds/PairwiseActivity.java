@@ -6,6 +6,7 @@ import grapevine.channel.Times;
 import grapevine.channel.Timing;
 import grapevine.core.internal.Activity;
 import grapevine.graph.Topology;
+import grapevine.simulation.internal.cost.LinkSpeeds;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -43,7 +44,7 @@ final class PairwiseActivity implements IntFunction<Activity> {
         Timing timing = plan.timing();
         if (graph.links() == 0) return round -> Activity.EQUAL;
         ToDoubleBiFunction<Integer, Integer> carrying = carrying(plan, clients);
-        boolean oneBandwidth = plan.channel().bandwidths() == null;
+        boolean oneBandwidth = !new LinkSpeeds(plan.channel()).measured();
         if (timing.compute() == null && timing.link() == null && oneBandwidth && carrying.applyAsDouble(0, 1) == 0) {
             Activity exact = regular(graph) ? Activity.EQUAL : instant(graph, timing.clocks());
             return round -> exact;
@@ -59,7 +60,7 @@ final class PairwiseActivity implements IntFunction<Activity> {
     /** All messages have the same size, so one time serves all links, or one for each if bandwidths differ. */
     private static ToDoubleBiFunction<Integer, Integer> carrying(RunPlan plan, Events.Clients clients) {
         List<int[]> edges = Events.edges(plan.mixing().usual().topology());
-        if (plan.channel().bandwidths() == null) {
+        if (!new LinkSpeeds(plan.channel()).measured()) {
             double all = clients.carrying(edges.get(0)[0], edges.get(0)[1]);
             return (one, other) -> all;
         }

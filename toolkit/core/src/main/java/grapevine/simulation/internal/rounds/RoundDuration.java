@@ -3,9 +3,11 @@ package grapevine.simulation.internal.rounds;
 import grapevine.channel.Availability;
 import grapevine.channel.Timing;
 import grapevine.simulation.internal.cost.Durations;
+import grapevine.simulation.internal.cost.LinkSpeeds;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.local.LocalRound;
 import grapevine.simulation.internal.plan.RunPlan;
+import java.util.Arrays;
 import java.util.OptionalDouble;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
@@ -13,7 +15,7 @@ import java.util.stream.IntStream;
 
 /**
  * The virtual time of a synchronous round. All clients wait for the slowest one and then, message after message, for
- * the slowest link that carries one.
+ * the slowest link that carries one. With bandwidths for each direction, a server's clients do not wait for each other.
  */
 record RoundDuration(RunPlan plan, int round, Durations durations, TraceLimits trace) {
 
@@ -35,6 +37,8 @@ record RoundDuration(RunPlan plan, int round, Durations durations, TraceLimits t
                     durations.links(sent.exchanges.get(exchange), SynchronousRounds.exchange(round, exchange)))
                 duration += call;
         duration += durations.carrying();
+        if (plan.served() && scheduled.isEmpty() && new LinkSpeeds(plan.channel()).separate())
+            duration = Arrays.stream(durations.busy).max().orElse(0);
         if (duration > 0 || scheduled.isPresent()) return duration;
         if (!Durations.chosen(plan) || idleForGood()) return 1;
         return timing.compute() != null || !sent.calls().isEmpty() || sends.getAsBoolean() ? 0 : 1;

@@ -33,6 +33,7 @@ final class ServerActivity implements IntFunction<Activity> {
     /** The activity by round, to be asked in ascending order. */
     static IntFunction<Activity> of(RunPlan plan) {
         if (!plan.mixing().availability().full()
+                || plan.mixing().timeline().selects()
                 || plan.channel().drop() > 0
                 || plan.mixing().byRound()) return new ServerActivity(plan);
         MixingMatrix W = plan.mixing().usual();

@@ -2,6 +2,7 @@ package grapevine.simulation.internal.rounds;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.types.Shape;
 import grapevine.core.Algorithm;
 import grapevine.core.Consensus;
 import grapevine.core.MessageKind;
@@ -382,5 +383,25 @@ public final class StepMessages implements Messages {
                         .mapToDouble(i -> ofAll.weight(0, i))
                         .toArray()))
                 .sum();
+    }
+
+    @Override
+    public NDArray staleModels(NDArray X) {
+        if (plan.timing().buffer() == 0) return X;
+        Shape models = new Shape(step.clients.length, step.execution.shape.get(1));
+        Records.require(
+                X != null && X.getShape().equals(models),
+                "staleModels(X) needs models of the shape " + models + ", got " + (X == null ? null : X.getShape()));
+        NDArray S = step.execution.clock.staleModels(step.clients, step.execution.state.models(), step.scope);
+        return localColumns.any()
+                ? joined(localColumns.shared(S), localColumns.local(Fusion.read(X)))
+                : step.fusion.adopt(S);
+    }
+
+    @Override
+    public NDArray modelAges() {
+        return step.column(Arrays.stream(step.execution.clock.staleness(step.clients))
+                .asDoubleStream()
+                .toArray());
     }
 }

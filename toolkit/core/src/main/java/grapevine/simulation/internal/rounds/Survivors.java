@@ -4,7 +4,9 @@ import grapevine.channel.Availability;
 import grapevine.channel.internal.Intervals;
 import grapevine.core.internal.CrashedClients;
 import grapevine.simulation.internal.OnlineTimes;
+import grapevine.simulation.internal.plan.MixingSchedule;
 import grapevine.simulation.internal.plan.RunPlan;
+import grapevine.simulation.internal.plan.Timeline;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,11 +22,13 @@ public final class Survivors {
     /** The honest clients that do not count after the last of so many rounds, which ended at this time; null if none. */
     public static CrashedClients crashed(Execution<?> execution, int rounds, double time) {
         RunPlan plan = execution.plan;
-        double now = !plan.pairwise() ? Math.max(0, rounds - 1) : time;
+        int round = Math.max(0, rounds - 1);
+        MixingSchedule mixing = rounds == 0 ? plan.mixing().with(Timeline.NONE) : plan.mixing();
+        double now = plan.pairwise() ? time : mixing.inTrace(round);
         Availability availability = plan.mixing().availability();
         boolean traced = availability.trace() != null;
         if (!traced && availability.crash().isEmpty()) return null;
-        OnlineTimes online = new OnlineTimes(availability, plan.mixing().usual().topology());
+        OnlineTimes online = new OnlineTimes(availability, mixing.usual().topology(), mixing.timeline(), round);
         int[] honest = execution.honest();
         double last = Arrays.stream(honest)
                 .mapToDouble(i -> leftAt(online.client(i), now))

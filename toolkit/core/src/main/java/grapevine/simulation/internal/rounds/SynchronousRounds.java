@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import grapevine.checkpoint.RunState;
+import grapevine.checkpoint.internal.SavedTimeline;
 import grapevine.core.Algorithm;
 import grapevine.core.NotFinite;
 import grapevine.core.Records;
@@ -80,16 +81,33 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
 
     @Override
     public boolean advance() {
+        if (clock.begin(round, time)) participantsChanged();
+        while (true) {
+            long counted = gradients;
+            Outcome outcome = attempt();
+            if (outcome != Outcome.OTHER_CLIENTS) return outcome == Outcome.DONE;
+            gradients = counted;
+            participantsChanged();
+        }
+    }
+
+    private enum Outcome {
+        DONE,
+        OVER_BUDGET,
+        OTHER_CLIENTS
+    }
+
+    private Outcome attempt() {
         Cohort cohort = plan.mixing().complete() || sharesInTransit() || (!plan.served() && memory.store.inTransit())
                 ? null
                 : Cohort.of(plan, round, participating(), this::equalModels).orElse(null);
         if (cohort == null) {
             long start = System.nanoTime();
-            boolean done = advance(null);
-            if (done && absentTime.avoidable) absentTime.countRound(System.nanoTime() - start, taken);
+            Outcome done = advance(null);
+            if (done == Outcome.DONE && absentTime.avoidable) absentTime.countRound(System.nanoTime() - start, taken);
             return done;
         }
-        boolean[] done = new boolean[1];
+        Outcome[] done = new Outcome[1];
         long numbers = cohort.clients().length * state.models().getShape().get(1);
         Parallel.alone(plan.engine(), numbers, () -> done[0] = advance(cohort));
         return done[0];
@@ -100,14 +118,16 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     }
 
     /** @param cohort the clients whose rows the algorithm gets; null: all */
-    private boolean advance(Cohort cohort) {
+    private Outcome advance(Cohort cohort) {
         try {
             S next = steps(cohort, null);
+            if (!clock.confirms(sent, local)) return Outcome.OTHER_CLIENTS;
             checkRound(local, !plan.served() || exchange.reachesServer());
             if (!finite(next))
                 throw peer == null ? diverged(active(cohort), search -> steps(cohort, search)) : peerDiverged();
             if (protocol != null) protocol.recount(round, sent);
-            if (!affordable(sent)) return false;
+            clock.addMissed(sent);
+            if (!affordable(sent)) return Outcome.OVER_BUDGET;
             Durations durations = new Durations(plan, sent.clients);
             double duration = protocol == null
                     ? new RoundDuration(plan, round, durations, trace)
@@ -128,12 +148,14 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
             page.ifPresent(MessageLog.Page::end);
             usage().endRound();
             for (RoundMemory each : memory.all()) each.end(round);
+            time = clock.end(duration);
+            clock.commit(state.models(), traffic);
+            turnout.count(round, taken);
             state = next;
-            time += duration;
             round++;
-            traffic.add(sent, durations.busy);
+            traffic.add(sent, plan.mixing().timeline().selects() ? new double[0] : durations.busy);
             if (peer != null) traffic.replace(peer.messagesSent(), peer.bytesSent(), null);
-            return true;
+            return Outcome.DONE;
         } finally {
             memory.all().forEach(RoundMemory::cancel);
             page.ifPresent(MessageLog.Page::close);
@@ -349,11 +371,13 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     public void check(RunState<S> saved) {
         SavedRunChecks.requireFit(saved.time() >= 0 && Double.isFinite(saved.time()), "the time " + saved.time());
         memory.check(saved);
+        if (saved.network().timeline() != null) clock.check(saved.network().timeline(), shape);
     }
 
     @Override
     public void restore(RunState<S> saved) {
         time = saved.time();
+        clock.restore(Optional.ofNullable(saved.network().timeline()));
         memory.restore(round, saved);
     }
 
@@ -361,6 +385,11 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     void continueFrom(Execution<?> other, boolean messages, Consumer<String> notes) {
         writable.clear();
         time = other.time();
+        Optional<SavedTimeline> past = other.clock.save(round);
+        clock.restore(past);
+        if (plan.timing().buffer() == 0
+                && past.filter(before -> !before.working().isEmpty()).isPresent())
+            notes.accept("The clients that were still working for the buffer give up.");
         int lost = memory.continueFrom(((SynchronousRounds<?>) other).memory, round, messages);
         if (lost > 0)
             notes.accept("The messages of " + (lost == 1 ? "one round" : lost + " rounds") + " are lost in transit"

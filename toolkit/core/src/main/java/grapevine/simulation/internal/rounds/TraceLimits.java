@@ -1,15 +1,21 @@
 package grapevine.simulation.internal.rounds;
 
+import grapevine.channel.Availability;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.internal.Intervals;
 import grapevine.simulation.internal.OnlineTimes;
+import grapevine.simulation.internal.cost.Durations;
 import grapevine.simulation.internal.plan.RunPlan;
+import grapevine.simulation.internal.plan.Timeline;
 
 /** When a trace makes a run wait, and when it ends the run. Without a trace, neither happens. */
 public final class TraceLimits {
     private final RunPlan plan;
     private final AvailabilityTrace trace;
-    private final OnlineTimes online;
+    private final boolean timed; // whether synchronous rounds replay it by virtual time
+    private OnlineTimes online;
+    private long crashes = -1; // that it knows of, if the trace is timed
+    private boolean toldOfEnd;
 
     /** An asynchronous run has had the last event that its trace allows. */
     public static final class EndOfTraceException extends IllegalStateException {
@@ -23,6 +29,7 @@ public final class TraceLimits {
     TraceLimits(RunPlan plan) {
         this.plan = plan;
         trace = plan.mixing().availability().trace();
+        timed = !plan.pairwise() && Timeline.timed(plan.mixing().availability());
         online = trace == null
                 ? null
                 : new OnlineTimes(
@@ -31,17 +38,40 @@ public final class TraceLimits {
 
     /** Whether no link is online at this round or time, but one will be. */
     public boolean waitsForLink(double now) {
-        return trace != null && online.anyLink().paused(now);
+        return trace != null && online.anyLink().paused(timed ? plan.mixing().inTrace((int) now) : now);
     }
 
     /** Whether nothing that takes time is online in this round, but something will be. */
     public boolean waitsForWork(int round) {
-        return trace != null && work().paused(round);
+        return trace != null && !timed && work().paused(round);
     }
 
     /** Whether nothing that takes time is online from this round on. */
     boolean workHasEnded(int round) {
-        return trace != null && work().end() <= round;
+        return trace != null && work().end() <= plan.mixing().inTrace(round);
+    }
+
+    /** When a synchronous round can begin, from this time on; NEVER if a trace by virtual time has ended. */
+    double nextRound(int round, double time) {
+        if (!timed) return time;
+        Availability availability = plan.mixing().availability();
+        long past = availability.crash().stream()
+                .filter(crash -> crash.round() <= round)
+                .count();
+        if (past != crashes)
+            online = new OnlineTimes(availability, plan.mixing().usual().topology(), Timeline.NONE, round);
+        crashes = past;
+        return (Durations.chosen(plan) ? work() : online.anyClient()).next(time);
+    }
+
+    /** Whether a trace by virtual time has ended before this synchronous round, of which the user is told once. */
+    public boolean stopsAt(int round, double time) {
+        if (nextRound(round, time) < Intervals.NEVER) return false;
+        if (!toldOfEnd)
+            System.err.println("warning: " + trace + " leaves nobody to work from the time " + work().end()
+                    + " on, so training stops.");
+        toldOfEnd = true;
+        return true;
     }
 
     private Intervals work() {
@@ -70,7 +100,11 @@ public final class TraceLimits {
 
     /** Tells the user if this synchronous round is the first after the trace. */
     public void warnIfEndsAt(int round) {
-        if (trace != null && !plan.pairwise() && round > 0 && online.anyClient().end() == round)
+        if (timed) stopsAt(round, plan.mixing().inTrace(round));
+        else if (trace != null
+                && !plan.pairwise()
+                && round > 0
+                && online.anyClient().end() == round)
             System.err.println(
                     "warning: " + trace + " has no client online from round " + round + " on, so training stops.");
     }

@@ -1,0 +1,61 @@
+package grapevine.simulation.internal.rounds;
+
+import grapevine.channel.Availability;
+import grapevine.graph.internal.DrawsOnline;
+import grapevine.simulation.internal.plan.MixingSchedule;
+import grapevine.simulation.internal.plan.RunPlan;
+import grapevine.simulation.internal.plan.Timeline;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Finds out whether most of the clients that a server has drawn have not taken part. */
+public final class Turnout {
+    private static final int ENOUGH = 10; // expected clients, below which it may be chance
+
+    private final RunPlan plan;
+    private long expected, came;
+    private boolean told;
+
+    Turnout(RunPlan plan) {
+        this.plan = plan;
+    }
+
+    /** Counts a round in which these clients took part. */
+    void count(int round, boolean[] taking) {
+        MixingSchedule mixing = plan.mixing();
+        boolean selects = mixing.timeline().selects();
+        if (told
+                || !plan.served()
+                || mixing.graphs() instanceof ProtocolRounds
+                || (mixing.availability().full() && !selects)) return;
+        long there = IntStream.range(0, taking.length).filter(i -> taking[i]).count();
+        long drawn = selects
+                ? there + mixing.timeline().rounds().get(round).missed()
+                : mixing.drawn(plan.streams(), round, mixing.inTrace(round)).length;
+        expected += Math.min(drawn, ServerEvents.wanted(plan.timing()));
+        came += there;
+    }
+
+    /** What the user should know, once; empty as long as that is nothing. Without the counts, it holds for many runs. */
+    public Optional<String> note(boolean withCounts) {
+        if (told || expected < ENOUGH || 2 * came >= expected) return Optional.empty();
+        told = true;
+        Availability away = plan.mixing().availability();
+        List<String> causes = new ArrayList<>();
+        if (away.churn() > 0) causes.add("dropped out after the draw, by churn(" + away.churn() + ")");
+        if (plan.timing().deadline() > 0) causes.add("missed the deadline");
+        if (Timeline.timed(away) && plan.mixing().timeline().selects())
+            causes.add("went offline before they had finished");
+        if ((away.trace() != null || !away.crash().isEmpty())
+                && plan.mixing().graphs() != null
+                && (away.legacy() || !(plan.mixing().graphs() instanceof DrawsOnline)))
+            causes.add("were offline when the schedule called on them");
+        return Optional.of((withCounts
+                        ? "The server got only " + came + " of the " + expected
+                        : "In some runs, the server got fewer than half of the")
+                + " uploads that it asked for."
+                + (causes.isEmpty() ? "" : " The other clients " + String.join(", or ", causes) + "."));
+    }
+}
