@@ -16,6 +16,7 @@ import grapevine.core.Round;
 import grapevine.data.Csv;
 import grapevine.data.Digits;
 import grapevine.data.TableSource;
+import grapevine.graph.Topology;
 import grapevine.peers.PeersTest.Dying;
 import grapevine.peers.internal.run.PlanFile;
 import grapevine.privacy.DpSgd;
@@ -419,5 +420,17 @@ class PeerPlanTest {
         refused("64 hexadecimal digits", () -> one.site("south", "127.0.0.1:7002", "site.key", 10));
         refused("a name of up to 40 letters", () -> one.site("../south", "127.0.0.1:7002", key, 10));
         refused("about how many examples each has, got none for north", () -> plan(fruit("ripe"), 5, 0));
+    }
+
+    @Test
+    void aSiteDoesNotTakeThePlaceOfAnotherInTheGraph() {
+        Topology graph = new Topology("star", Topology.star(3).neighbors(), 0, List.of("east", "north", "south"));
+        PeerPlan begun = Peers.plan(Experiment.on(graph).model("softmax"), 1);
+        assertEquals(
+                "a plan needs its sites in the order of the graph's names, east, north, south, got north in the place of east; add them in that order",
+                assertThrows(
+                                IllegalArgumentException.class,
+                                () -> begun.outboundSite("north", Peers.newKey(key(0)), 10))
+                        .getMessage());
     }
 }
