@@ -59,8 +59,10 @@ public record AvailabilityTrace(String label, List<String> names, List<List<Doub
     }
 
     /**
-     * The intervals in a file, which may overlap and come in any order. Each client needs a line; one without times is
-     * never online. The file is read now, and a saved run contains its times.
+     * The trace in a file of intervals ({@code client,from,to}), of events ({@code time,client,event}), or of a 0 or 1
+     * for each client and time step. Lines may come in any order, and intervals may overlap. Each client needs a line or
+     * a column; an interval without times is never online. A note says how the file was understood. It is read now, and
+     * a saved run contains its times.
      *
      * @throws IllegalArgumentException if the file is missing or holds something else
      */

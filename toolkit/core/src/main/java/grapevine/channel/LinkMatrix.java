@@ -65,19 +65,43 @@ public record LinkMatrix(String label, List<String> names, List<List<Double>> va
     }
 
     /**
-     * The square matrix or single column in a file, with or without a header and a first column of names. Named clients
-     * are numbered in the order of their names. The file is read now, and a saved run contains its values.
+     * The square matrix, single column or list of links ({@code from,to,latency}) in a file, with or without a header
+     * and names. Named clients are numbered in the order of their names, and a negative number is a gap. A note says how
+     * the file was understood. It is read now, and a saved run contains its values.
      *
      * @throws IllegalArgumentException if the file is missing or holds something else
      */
     public static LinkMatrix read(Path file) {
-        ClientRows read = LinkMatrixReader.read(file);
+        ClientRows read = LinkMatrixReader.read(file, null);
         return new LinkMatrix(GraphFile.label("LinkMatrix.read(", file, ")"), read.names(), read.rows());
     }
 
     /** As {@link #read(Path)}, by the file's name: {@code read("ping.csv")}. */
     public static LinkMatrix read(String file) {
         return read(FileNames.path("read(file)", file));
+    }
+
+    /**
+     * One column of a list of links, such as {@code from,to,latency,bandwidth}, or of a table with a line for each
+     * client, such as {@code device,compute,upload,download}. The file is read now, and a saved run contains the values.
+     *
+     * @param column its name in the header, in any letter case, with or without its unit in brackets
+     * @throws IllegalArgumentException if the file or the column is missing, or holds something else
+     */
+    public static LinkMatrix read(Path file, String column) {
+        require(
+                column != null && !column.isBlank(),
+                "read(file, column) needs the name of a column, got " + (column == null ? "null" : "an empty string")
+                        + "; read(file) takes the only one");
+        ClientRows read = LinkMatrixReader.read(file, column);
+        String literal = column.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+        return new LinkMatrix(
+                GraphFile.label("LinkMatrix.read(", file, ", \"" + literal + "\")"), read.names(), read.rows());
+    }
+
+    /** One column of a list of links or a table of clients, by the file's name: {@code read("devices.csv", "upload")}. */
+    public static LinkMatrix read(String file, String column) {
+        return read(FileNames.path("read(file, column)", file), column);
     }
 
     /** All values times a factor, such as 0.001 for milliseconds to seconds, or 125,000 for Mbit to bytes. */

@@ -96,7 +96,6 @@ class NetworkFilesTest {
     void aDamagedOrAmbiguousMatrixIsRefusedWithItsLine() {
         refused("m.csv line 2 needs 3 values, one for each receiver, got 2", () -> matrix("0,4,2\n4,0\n2,3,0"));
         refused("m.csv line 1 needs a number, got 2ms in column 3", () -> matrix("0,4,2ms\n4,0,3\n2,3,0"));
-        refused("m.csv line 2 needs a number >= 0, or -1 for a gap, got -4 in column 1", () -> matrix("0,4\n-4,0"));
         refused(
                 "m.csv line 1 needs numbers with one decimal mark and no thousands separator, got 1,200 in column 2",
                 () -> matrix("0;1,200\n900;0"));
@@ -131,9 +130,18 @@ class NetworkFilesTest {
     void aTraceWithOtherColumnsOrBackwardTimesIsRefused() {
         String needs =
                 "t.csv line 1 needs the columns client, from, to, with a line for each time that a client is online, got ";
-        refused(needs + "client, start, duration", () -> trace("client,start,duration\n0,1,5"));
-        refused(needs + "client, from, to, state", () -> trace("client,from,to,state\n0,1,5,off"));
-        refused(needs + "4 cells", () -> trace("0,1,1,0"));
+        refused(
+                needs + "client, start, duration; for durations, in Python, run data = pandas.read_csv(file);"
+                        + " data[\"to\"] = data[\"start\"] + data.pop(\"duration\");"
+                        + " data.to_csv(\"converted.csv\", index=False)",
+                () -> trace("client,start,duration\n0,1,5"));
+        refused(
+                needs + "client, from, to, state; keep only these columns and lines",
+                () -> trace("client,from,to,state\n0,1,5,off"));
+        refused(
+                needs + "4 cells; for a log, use a header such as time,client,online,"
+                        + " and for a 0 or 1 at each step, time,a,b or client,0,1",
+                () -> trace("0,1,1,0"));
         refused("t.csv line 2 needs 0 <= from <= to, got from 5 to 2", () -> trace("0,0,\n1,5,2"));
     }
 }

@@ -1,6 +1,5 @@
 package grapevine.channel.internal;
 
-import static grapevine.channel.internal.CsvCells.isMissing;
 import static grapevine.channel.internal.CsvCells.isWord;
 import static grapevine.graph.internal.NamedGraph.counts;
 
@@ -11,7 +10,6 @@ import grapevine.graph.internal.GraphFile;
 import grapevine.graph.internal.NamedGraph;
 import grapevine.internal.names.NaturalOrder;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -23,29 +21,43 @@ import java.util.stream.Stream;
 /** Reads a matrix of latencies or bandwidths, and tells the names in its first row and column from its values. */
 public final class LinkMatrixReader {
     private static final String CONTENTS = "a square matrix or one value per client";
-    private static final int MOST_CLIENTS = 5000; // of a square
 
     private final CsvCells csv;
+    private final LinkCells cells;
     private final List<Row> all, rest;
     private final Row first;
     private final int width;
 
-    private LinkMatrixReader(Path file) {
-        csv = new CsvCells(file, CONTENTS);
+    private LinkMatrixReader(CsvCells csv) {
+        this.csv = csv;
+        cells = new LinkCells(csv);
         all = csv.filled();
         first = all.get(0);
         rest = all.subList(1, all.size());
         width = all.stream().mapToInt(Row::width).max().orElseThrow();
     }
 
-    /** Also prints how the file was understood. */
-    public static ClientRows read(Path file) {
-        return GraphFile.withinMemory(file, "its values", () -> noted(new LinkMatrixReader(file)));
+    /** Reads any layout, and prints how it was understood. The column of values is null if none is chosen. */
+    public static ClientRows read(Path file, String column) {
+        String contents = "CSV with a square matrix, a list of links or one value per client";
+        return GraphFile.withinMemory(file, "its values", () -> noted(new CsvCells(file, contents), column));
     }
 
-    private static ClientRows noted(LinkMatrixReader reader) {
-        ClientRows matrix = reader.read();
-        reader.csv.note((matrix.rows().get(0).size() == 1 ? "one value for each of " : "a matrix of ")
+    /** Numbers below client or name are names too, unless they complete a square. */
+    private static boolean hasNamesInSecondColumn(CsvCells csv) {
+        Columns table = Columns.named(csv, comment -> false);
+        return table.mostly(1, CsvCells::isWord)
+                || (ColumnNames.isClient(table.header().cell(1)) && table.body().size() != table.width() - 1);
+    }
+
+    private static ClientRows noted(CsvCells csv, String column) {
+        if (hasNamesInSecondColumn(csv)) csv.skipIndex();
+        ClientRows matrix = LinkListReader.of(csv)
+                .map(list -> list.read(column))
+                .orElseGet(
+                        () -> column == null ? new LinkMatrixReader(csv).read() : ClientTableReader.read(csv, column));
+        StrayClients.warn(csv, matrix.names());
+        csv.note((matrix.rows().get(0).size() == 1 ? "one value for each of " : "a matrix of ")
                 + NumberText.count(matrix.rows().size(), "client")
                 + ClientOrder.note(matrix.names()));
         return matrix;
@@ -86,7 +98,8 @@ public final class LinkMatrixReader {
     private boolean isNamedColumn(boolean wordsAbove, boolean wordsLeft) {
         if (wordsLeft || rest.size() > 2) return true;
         if (rest.size() < 2) return false;
-        return counts(firstCells(wordsAbove || first.cell(0).isEmpty() ? rest : all)) && value(rest.get(1), 1) > 0;
+        return counts(firstCells(wordsAbove || first.cell(0).isEmpty() ? rest : all))
+                && new LinkCells(csv).value(rest.get(1), 1) > 0;
     }
 
     /** A symmetric matrix with an empty diagonal also has an empty corner, and a first row like its first column. */
@@ -95,7 +108,7 @@ public final class LinkMatrixReader {
         if (!first.cell(0).isEmpty() || first.width() < 2) return false;
         if (wordsLeft) return true;
         List<String> above = cellsAfterCorner();
-        if (above.contains("") || !Set.copyOf(above).equals(Set.copyOf(firstCells(rest)))) return false;
+        if (above.contains("") || !new HashSet<>(above).equals(new HashSet<>(firstCells(rest)))) return false;
         if (IntStream.range(0, all.size()).anyMatch(i -> !all.get(i).cell(i).isEmpty())) return true;
         if (counts(above) && above.get(0).equals("1"))
             throw csv.error(first, "a word in its first cell if it holds names, or 0 if it holds values", "nothing");
@@ -131,17 +144,18 @@ public final class LinkMatrixReader {
                 && first.width() == rest.size()
                 && !first.cell(0).isEmpty();
         List<String> receivers = header(cornerless ? 0 : 1);
-        if (!Collections.disjoint(senders, receivers)) {
+        Set<String> known = new HashSet<>(senders);
+        if (Collections.disjoint(known, receivers)) {
+            List<String> bare = receivers.stream().map(ColumnNames::withoutUnit).toList();
+            if (!counts(senders) && known.containsAll(bare)) receivers = bare;
+        }
+        if (!Collections.disjoint(known, receivers)) {
             if (senders.stream().noneMatch(CsvCells::isWord))
-                for (int k = 1; k < first.width(); k++)
-                    if (isWord(first.cell(k))) throw csv.error(first, k, "a number");
+                for (int k = 1; k < width; k++) if (isWord(first.cell(k))) throw csv.error(first, k, "a number");
             return square(rest, 1, senders, receivers);
         }
         if (senders.size() != receivers.size() || !(counts(senders) || counts(receivers)))
-            throw csv.error(
-                    CONTENTS,
-                    "rows that begin with " + ClientOrder.listed(senders) + " and the columns "
-                            + ClientOrder.listed(receivers));
+            return ClientTableReader.read(csv, null);
         List<String> names = counts(senders) ? receivers : senders;
         return square(rest, 1, names, names);
     }
@@ -150,11 +164,11 @@ public final class LinkMatrixReader {
     private ClientRows column() {
         long from = first.line() + (isWord(first.cell(0)) ? 1 : 0),
                 to = all.get(all.size() - 1).line();
-        return matrix(
+        return cells.rows(
                 List.of(),
                 csv.rows().stream()
                         .filter(row -> row.line() >= from && row.line() <= to)
-                        .map(row -> new double[] {value(row, 0)})
+                        .map(row -> new double[] {cells.value(row, 0)})
                         .toArray(double[][]::new));
     }
 
@@ -162,8 +176,8 @@ public final class LinkMatrixReader {
         List<String> own = names(rows), names = sorted(own, own);
         Map<String, Integer> places = ClientOrder.places(names);
         double[][] values = new double[names.size()][1];
-        for (int i = 0; i < rows.size(); i++) values[places.get(own.get(i))][0] = value(rows.get(i), 1);
-        return matrix(names, values);
+        for (int i = 0; i < rows.size(); i++) values[places.get(own.get(i))][0] = cells.value(rows.get(i), 1);
+        return cells.rows(names, values);
     }
 
     /** A client that has only a row or only a column gets gaps for the other. */
@@ -177,15 +191,24 @@ public final class LinkMatrixReader {
                 throw csv.error(
                         row,
                         columns + " values, one for each receiver",
-                        "" + (row.cells().size() - skipped));
-        if (n > MOST_CLIENTS) throw csv.error("a matrix of at most " + MOST_CLIENTS + " clients", "" + n);
-        double[][] values = new double[n][n];
+                        (row.cells().size() - skipped)
+                                + (width == 3 && n > 3
+                                        ? "; if the lines are links, add the header from,to,value"
+                                        : ""));
+        if (named
+                && ColumnNames.isClient(first.cell(0))
+                && isWord(first.cell(1))
+                && !isWord(rest.get(0).cell(0)))
+            csv.rule(
+                    "warning: the columns are read as receivers; for a table of clients, call LinkMatrix.read(file, column)");
+        StrayClients.warnOfOneSided(csv, names, senders, receivers);
+        double[][] values = cells.square(n);
         for (int i = 0; i < rows.size(); i++) {
             double[] sent = values[named ? places.get(senders.get(i)) : i];
             for (int j = 0; j < columns; j++)
-                sent[named ? places.get(receivers.get(j)) : j] = value(rows.get(i), skipped + j);
+                sent[named ? places.get(receivers.get(j)) : j] = cells.value(rows.get(i), skipped + j);
         }
-        return matrix(names, values);
+        return cells.rows(names, values);
     }
 
     private List<String> sorted(List<String> senders, List<String> receivers) {
@@ -198,17 +221,5 @@ public final class LinkMatrixReader {
                 .distinct()
                 .sorted(NaturalOrder.comparator())
                 .toList();
-    }
-
-    /** 0 for a gap. */
-    private double value(Row row, int column) {
-        double value = isMissing(row.cell(column)) ? 0 : csv.number(row, column);
-        if (value < 0 && value != -1) throw csv.error(row, column, "a number >= 0, or -1 for a gap");
-        return Math.max(0, value);
-    }
-
-    private static ClientRows matrix(List<String> names, double[][] values) {
-        return new ClientRows(
-                names, Arrays.stream(values).<List<Double>>map(NumberList::new).toList());
     }
 }
