@@ -143,7 +143,7 @@ public final class PeerSetups {
         within(from.data())
                 .filter(part -> part instanceof Csv || part instanceof TableSource)
                 .map(table -> Records.components((Record) table))
-                .forEach(options -> List.of("holdOutGroups", "holdOutLatest", "holdOutLastRows")
+                .forEach(options -> List.of("holdOutGroups", "holdOutLatest", "holdOutLastRows", "splitBy")
                         .forEach(option -> require(
                                 Arrays.asList(null, false, List.of()).contains(options.get(option)),
                                 needs + option + "; leave it out, keep its columns from the model with leaveOut, and"

@@ -67,6 +67,7 @@ import java.util.stream.Stream;
  * @param holdOutGroups the column whose values are held out whole, or null
  * @param window how several rows make an example; null if each is one
  * @param totalsByName whether last rows with a name such as Total are skipped whatever their numbers
+ * @param splitBy the column that marks training and test rows, or null
  */
 public record Csv(
         Path file,
@@ -100,7 +101,8 @@ public record Csv(
         @Added("false") boolean holdOutLastRows,
         @Added String holdOutGroups,
         @Added Window window,
-        @Added("false") boolean totalsByName)
+        @Added("false") boolean totalsByName,
+        @Added String splitBy)
         implements Source {
 
     public Csv {
@@ -118,7 +120,7 @@ public record Csv(
         missingIn = edits.gaps();
         rescale = edits.rescalings();
         holdOutLatest = TableSources.names("holdOutLatest", holdOutLatest);
-        RowChoices rows = TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window);
+        RowChoices rows = TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy);
         rows.check(label, test != null);
         files = SiteFiles.checked(files);
         Dialect dialect = new Dialect(separator, charset, header, skipLines, columns, false, quotes, sheet);
@@ -139,7 +141,77 @@ public record Csv(
                 "legacy(true) needs no options but words, leaveOut and fillMissing, got others; call legacy(false)");
     }
 
-    /** With all choices but {@code totalsByName}. */
+    /** With all choices but {@code splitBy}. */
+    public Csv(
+            Path file,
+            String label,
+            long seed,
+            List<String> words,
+            List<String> leaveOut,
+            boolean fillMissing,
+            List<String> keep,
+            List<String> missing,
+            Target target,
+            String clients,
+            Path test,
+            String decimal,
+            Boolean dayFirst,
+            String separator,
+            String charset,
+            Boolean header,
+            List<String> columns,
+            Integer skipLines,
+            boolean legacy,
+            Boolean quotes,
+            String sheet,
+            List<String> files,
+            boolean pairs,
+            List<Replacement> replace,
+            List<GapMark> missingIn,
+            List<Rescaling> rescale,
+            boolean dropUnlabelled,
+            List<String> holdOutLatest,
+            boolean holdOutLastRows,
+            String holdOutGroups,
+            Window window,
+            boolean totalsByName) {
+        this(
+                file,
+                label,
+                seed,
+                words,
+                leaveOut,
+                fillMissing,
+                keep,
+                missing,
+                target,
+                clients,
+                test,
+                decimal,
+                dayFirst,
+                separator,
+                charset,
+                header,
+                columns,
+                skipLines,
+                legacy,
+                quotes,
+                sheet,
+                files,
+                pairs,
+                replace,
+                missingIn,
+                rescale,
+                dropUnlabelled,
+                holdOutLatest,
+                holdOutLastRows,
+                holdOutGroups,
+                window,
+                totalsByName,
+                null);
+    }
+
+    /** With all choices but {@code totalsByName} and {@code splitBy}. */
     public Csv(
             Path file,
             String label,
@@ -427,6 +499,16 @@ public record Csv(
         return Records.with(this, "holdOutGroups", TableSources.given("holdOutGroups(column)", column));
     }
 
+    /**
+     * Splits by a column of words such as train, val and test, instead of at random. Validation rows are for testing if
+     * no others are, and are otherwise left out. The column is no feature unless you {@link #keep} it.
+     *
+     * @throws IllegalArgumentException together with another choice of test rows
+     */
+    public Csv splitBy(String column) {
+        return Records.with(this, "splitBy", TableSources.given("splitBy(column)", column));
+    }
+
     /** Makes each example from several consecutive rows. Unless you choose other test rows, they are the last fifth. */
     public Csv window(Window window) {
         return Records.with(this, "window", TableSources.given("window(window)", window));
@@ -573,7 +655,7 @@ public record Csv(
                 new CellFormat(decimal, dayFirst, missing),
                 new CellEdits(replace, missingIn, rescale),
                 dropUnlabelled,
-                TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window),
+                TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy),
                 earlier,
                 earlier || totalsByName);
     }
@@ -610,8 +692,10 @@ public record Csv(
         return TableSources.couplings(testSplit(false), window);
     }
 
-    /** Empty if files give the test rows. */
+    /** Empty if files or a column give the test rows. */
     List<Coupling> testSplit(boolean earlier) {
-        return siteFiles(earlier).hasTests() ? List.of() : List.of(Coupling.testSplit("call test(file)"));
+        return splitBy != null || siteFiles(earlier).hasTests()
+                ? List.of()
+                : List.of(Coupling.testSplit("call test(file)"));
     }
 }

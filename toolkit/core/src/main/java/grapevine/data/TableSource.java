@@ -48,6 +48,7 @@ import tech.tablesaw.api.Table;
  * @param holdOutLastRows whether the last rows of the table are for testing
  * @param holdOutGroups the column whose values are held out whole, or null
  * @param window how several rows make an example; null if each is one
+ * @param splitBy the column that marks training and test rows, or null
  */
 public record TableSource(
         MemoryTable table,
@@ -70,7 +71,8 @@ public record TableSource(
         @Added("[]") List<String> holdOutLatest,
         @Added("false") boolean holdOutLastRows,
         @Added String holdOutGroups,
-        @Added Window window)
+        @Added Window window,
+        @Added String splitBy)
         implements Source {
 
     public TableSource {
@@ -88,8 +90,56 @@ public record TableSource(
         missingIn = edits.gaps();
         rescale = edits.rescalings();
         holdOutLatest = TableSources.names("holdOutLatest", holdOutLatest);
-        RowChoices rows = TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window);
+        RowChoices rows = TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy);
         rows.check(label, test != null);
+    }
+
+    /** With all choices but {@code splitBy}. */
+    public TableSource(
+            MemoryTable table,
+            String label,
+            long seed,
+            List<String> words,
+            List<String> leaveOut,
+            boolean fillMissing,
+            List<String> keep,
+            List<String> missing,
+            Target target,
+            String clients,
+            MemoryTable test,
+            String decimal,
+            Boolean dayFirst,
+            List<Replacement> replace,
+            List<GapMark> missingIn,
+            List<Rescaling> rescale,
+            boolean dropUnlabelled,
+            List<String> holdOutLatest,
+            boolean holdOutLastRows,
+            String holdOutGroups,
+            Window window) {
+        this(
+                table,
+                label,
+                seed,
+                words,
+                leaveOut,
+                fillMissing,
+                keep,
+                missing,
+                target,
+                clients,
+                test,
+                decimal,
+                dayFirst,
+                replace,
+                missingIn,
+                rescale,
+                dropUnlabelled,
+                holdOutLatest,
+                holdOutLastRows,
+                holdOutGroups,
+                window,
+                null);
     }
 
     /** With choices about columns, missing values and test rows. */
@@ -280,6 +330,16 @@ public record TableSource(
         return Records.with(this, "holdOutGroups", TableSources.given("holdOutGroups(column)", column));
     }
 
+    /**
+     * Splits by a column of words such as train, val and test, instead of at random. Validation rows are for testing if
+     * no others are, and are otherwise left out. The column is no feature unless you {@link #keep} it.
+     *
+     * @throws IllegalArgumentException together with another choice of test rows
+     */
+    public TableSource splitBy(String column) {
+        return Records.with(this, "splitBy", TableSources.given("splitBy(column)", column));
+    }
+
     /** Makes each example from several consecutive rows. Unless you choose other test rows, they are the last fifth. */
     public TableSource window(Window window) {
         return Records.with(this, "window", TableSources.given("window(window)", window));
@@ -309,7 +369,7 @@ public record TableSource(
                 new CellFormat(decimal, dayFirst, missing),
                 new CellEdits(replace, missingIn, rescale),
                 dropUnlabelled,
-                TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window),
+                TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy),
                 false,
                 false);
         return Memory.recall(
@@ -329,6 +389,6 @@ public record TableSource(
 
     List<Coupling> couplings() {
         return TableSources.couplings(
-                test != null ? List.of() : List.of(Coupling.testSplit("call test(rows)")), window);
+                test != null || splitBy != null ? List.of() : List.of(Coupling.testSplit("call test(rows)")), window);
     }
 }

@@ -35,13 +35,13 @@ final class TableSources {
         return Stream.concat(before.stream(), Stream.of(more)).toList();
     }
 
-    static RowChoices rows(List<String> times, boolean last, String groups, Window window) {
+    static RowChoices rows(List<String> times, boolean last, String groups, Window window, String split) {
         Records.require(
                 times.isEmpty() || !last, "a table needs holdOutLatest or holdOutLastRows, got both; leave one out");
         List<String> latest = times.isEmpty() && !last ? null : times;
         return window == null
-                ? new RowChoices(latest, groups, 0, 0, null)
-                : new RowChoices(latest, groups, window.length(), window.horizon(), window.per());
+                ? new RowChoices(latest, groups, 0, 0, null, split)
+                : new RowChoices(latest, groups, window.length(), window.horizon(), window.per(), split);
     }
 
     static <T> T given(String call, T value) {

@@ -271,6 +271,11 @@ class PeerPlanTest {
             refused(
                     "their own test rows, got holdOut",
                     () -> plan(Experiment.ring(3).data(held), 5, 80));
+        Path marked = Files.writeString(
+                folder.resolve("marked.csv"), "sugar,fold,ripe\n" + "1,train,no\n5,train,yes\n2,test,yes\n".repeat(4));
+        refused(
+                "their own test rows, got splitBy",
+                () -> plan(Experiment.ring(3).data(new Csv(marked, "ripe").splitBy("fold")), 5, 80));
     }
 
     @Test

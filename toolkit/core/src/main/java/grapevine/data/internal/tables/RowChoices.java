@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables;
 
 import grapevine.core.Records;
+import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Persistent;
 import java.util.List;
 import java.util.Objects;
@@ -14,17 +15,22 @@ import java.util.stream.Stream;
  * @param length the number of rows in a window; 0: no windows
  * @param horizon how many rows after a window's last its label stands
  * @param series the column that tells several series of a client apart, or null
+ * @param split the column that marks training and test rows, or null
  */
 @Persistent("model files and job files")
-public record RowChoices(List<String> latest, String groups, int length, int horizon, String series) {
+public record RowChoices(
+        List<String> latest, String groups, int length, int horizon, String series, @Added String split) {
 
     /** Each row is an example, and a random fifth is for testing. */
-    public static final RowChoices NONE = new RowChoices(null, null, 0, 0, null);
+    public static final RowChoices NONE = new RowChoices(null, null, 0, 0, null, null);
 
     public RowChoices {
         Records.require(
                 latest == null || groups == null,
                 "a table needs one way to hold out rows, got holdOutGroups and another; leave one out");
+        Records.require(
+                split == null || (latest == null && groups == null),
+                "a table needs one way to hold out rows, got splitBy and another; leave one out");
         Records.require(length >= 0 && horizon >= 0, "a window needs sizes >= 0, got " + length + " and " + horizon);
         latest = latest == null ? null : List.copyOf(latest);
     }
@@ -32,15 +38,22 @@ public record RowChoices(List<String> latest, String groups, int length, int hor
     /** Refuses choices that contradict the others. */
     public void check(String label, boolean hasTestRows) {
         Records.require(
-                !hasTestRows || (latest == null && groups == null),
-                "a table needs test(...) or " + call() + ", got both; leave one out");
+                !hasTestRows || !holdsOut(), "a table needs test(...) or " + call() + ", got both; leave one out");
+        Records.require(
+                !label.equals(split), "splitBy(column) needs another column than the label, got " + Cells.shown(label));
         Records.require(
                 !columns().contains(label),
                 "holdOutLatest, holdOutGroups and per need other columns than the label, got " + Cells.shown(label));
     }
 
+    /** Whether an option chooses the test rows. */
+    public boolean holdsOut() {
+        return latest != null || groups != null || split != null;
+    }
+
     /** The option that holds out rows, for messages. */
     public String call() {
+        if (split != null) return "splitBy";
         return groups != null ? "holdOutGroups" : times().isEmpty() ? "holdOutLastRows" : "holdOutLatest";
     }
 
@@ -58,6 +71,7 @@ public record RowChoices(List<String> latest, String groups, int length, int hor
     }
 
     public List<String> columns() {
-        return Stream.concat(times().stream(), ids().stream()).toList();
+        return Stream.concat(Stream.concat(times().stream(), ids().stream()), Stream.ofNullable(split))
+                .toList();
     }
 }

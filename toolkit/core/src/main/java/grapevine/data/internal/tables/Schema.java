@@ -44,9 +44,11 @@ public final class Schema {
         sites = new Sites(clients);
         Set<Integer> times = positions(options.rows().times()),
                 ids = positions(options.rows().ids());
+        int splitAt =
+                options.rows().split() == null ? -1 : first.find(options.rows().split());
         boolean forecasts = options.rows().horizon() > 0;
         int last = IntStream.range(0, first.names().size())
-                .filter(c -> c != labelAt && c != clientsAt && !leaveOut.contains(c) && !isEmpty(c))
+                .filter(c -> c != labelAt && c != clientsAt && c != splitAt && !leaveOut.contains(c) && !isEmpty(c))
                 .max()
                 .orElse(-1);
         for (int c = 0; c < first.names().size(); c++) {
@@ -58,6 +60,7 @@ public final class Schema {
                                         ? label.encoding.width() + " classes"
                                         : label.encoding.description()));
             else if (c == clientsAt && !keep.contains(c)) describe(c, "client");
+            else if (c == splitAt && !keep.contains(c)) describe(c, "split");
             else if (times.contains(c) && !keep.contains(c)) describe(c, "time");
             else if (ids.contains(c) && !keep.contains(c)) describe(c, "group");
             else if (leaveOut.contains(c)) describe(c, "left out");

@@ -36,6 +36,7 @@ final class ExampleRows {
     private final List<double[]> times;
     private final List<int[]> ids;
     private final int rows;
+    private final SplitColumn marked; // null unless a column gives the split
     private Series series;
 
     /** Reads the columns of time and of groups, while the tables still have their text. */
@@ -46,7 +47,7 @@ final class ExampleRows {
         this.report = report;
         choices = options.rows();
         Records.require(
-                !testsGiven || (choices.latest() == null && choices.groups() == null),
+                !testsGiven || !choices.holdsOut(),
                 name + " needs test files or " + choices.call()
                         + ", got both; leave it out, or choose the training files with files(patterns)");
         rows = tables.stream().mapToInt(TextTable::rows).sum();
@@ -56,6 +57,7 @@ final class ExampleRows {
         ids = choices.ids().stream()
                 .map(column -> RowKeys.ids(tables, column, report))
                 .toList();
+        marked = choices.split() == null ? null : new SplitColumn(name, tables, choices.split(), report);
         boolean ordered = choices.hasWindows() || choices.latest() != null;
         if (ordered && times.isEmpty()) SplitWarnings.ofFileOrder(tables, options, report.findings());
         else if (!testsGiven && choices.equals(RowChoices.NONE))
@@ -71,6 +73,9 @@ final class ExampleRows {
         if (testsGiven) {
             train = IntStream.range(0, rows).toArray();
             test = new int[0];
+        } else if (marked != null) {
+            train = marked.train;
+            test = marked.test;
         } else if (choices.equals(RowChoices.NONE)) {
             RowSplit split = new RowSplit(name, features, clients, options.seed(), report);
             train = split.train;
@@ -84,9 +89,19 @@ final class ExampleRows {
         }
         trainingRows = train;
         if (choices.hasWindows()) keepWholeWindows(label, sites);
-        if (blocks == null) return;
-        cuts = blocks.cuts(train);
-        if (label.isWords()) warnOfOneSidedClasses(label);
+        if (blocks != null) cuts = blocks.cuts(train);
+        if ((blocks != null || marked != null) && label.isWords()) warnOfOneSidedClasses(label);
+    }
+
+    /** The sites that become clients, with -1 for the rows of others; null if there are no sites. */
+    TypedColumn clients(TypedColumn sites) {
+        return sites == null || marked == null ? sites : marked.clients(sites, report);
+    }
+
+    /** The client of each of these rows; empty unless all have one. */
+    static double[] clientsOf(int[] rows, TypedColumn clients) {
+        double[] found = clients == null ? new double[0] : clients.at(rows);
+        return Arrays.stream(found).allMatch(client -> client >= 0) ? found : new double[0];
     }
 
     /** In a file that is sorted by class, the last rows have classes of their own. */
@@ -102,7 +117,7 @@ final class ExampleRows {
             report.findings()
                     .note("warning: only test rows have the label " + Cells.listed(unseen)
                             + ", so no model can learn it"
-                            + (choices.groups() == null
+                            + (choices.groups() == null && marked == null
                                     ? "; if the rows are in order of their labels, call holdOutGroups(column) or test(file)"
                                     : ""));
     }
@@ -124,7 +139,7 @@ final class ExampleRows {
                 + (choices.horizon() == 0
                         ? " of the last; Window's horizon(rows) forecasts instead"
                         : " " + Cells.count(choices.horizon(), "row") + " later"));
-        if (!testsGiven && choices.latest() == null && choices.groups() == null)
+        if (!testsGiven && !choices.holdsOut())
             report.note("tests on the last fifth of the rows, since windows overlap");
     }
 

@@ -158,7 +158,7 @@ record SiteFile(
                 .orElse(null);
     }
 
-    private static Part part(String word) {
+    static Part part(String word) {
         return word.startsWith("train") ? Part.TRAIN : word.matches("(val|dev|eval).*") ? Part.VALIDATION : Part.TEST;
     }
 

@@ -158,17 +158,18 @@ public final class TableReader {
         correct(tables);
         ExampleRows examples = new ExampleRows(name, tables, options, tests.areGiven(), report);
         TextSchema schema = new TextSchema(name, tables, column, options, report);
-        List<TextRows.Row> rows = TextSchema.rows(
-                schema.texts, schema.label.values, schema.clients == null ? new double[0] : schema.clients.values);
         examples.split(List.of(schema.numbered()), schema.label, schema.clients);
+        TypedColumn clients = examples.clients(schema.clients);
+        Function<int[], List<TextRows.Row>> rows = some -> TextSchema.rows(
+                Arrays.stream(some).mapToObj(schema.texts::get).toList(),
+                schema.label.at(some),
+                ExampleRows.clientsOf(some, clients));
         return new TextRows(
                 name,
                 schema.label.encoding.words(),
-                schema.clients == null ? List.of() : schema.clients.encoding.words(),
-                Arrays.stream(examples.train).mapToObj(rows::get).toList(),
-                tests.areGiven()
-                        ? tests.texts(schema, column)
-                        : Arrays.stream(examples.test).mapToObj(rows::get).toList(),
+                clients == null ? List.of() : clients.encoding.words(),
+                rows.apply(examples.train),
+                tests.areGiven() ? tests.texts(schema, column) : rows.apply(examples.test),
                 Stream.concat(report.notes().stream(), report.findings().notes().stream())
                         .toList());
     }
@@ -183,7 +184,9 @@ public final class TableReader {
                 name,
                 rows * copies,
                 schema.features.stream().map(column -> column.encoding).toList());
+        SplitColumn.warn(schema.features, options, tests.areGiven(), report);
         examples.split(schema.features, schema.label, schema.clients);
+        TypedColumn clients = examples.clients(schema.clients);
         TableEncoding encoding = TableEncoding.of(
                 schema.label.encoding.name(),
                 fit(name, schema.features, examples.trainingRows),
@@ -194,9 +197,7 @@ public final class TableReader {
         Function<int[], float[]> features =
                 examples.features(some -> encoding.features(values, some), encoding.rowWidth());
         Function<int[], EncodedTable.Rows> encode = some -> new EncodedTable.Rows(
-                features.apply(some),
-                schema.label.at(some),
-                schema.clients == null ? new double[0] : schema.clients.at(some));
+                features.apply(some), schema.label.at(some), ExampleRows.clientsOf(some, clients));
         EncodedTable.Rows train = encode.apply(examples.train),
                 test =
                         tests.areGiven()
@@ -207,14 +208,14 @@ public final class TableReader {
                                         more -> budget.requireFeatures(
                                                 name, (rows + more) * copies, encoding.columns()))
                                 : encode.apply(examples.test);
-        if (schema.clients != null) noteUntested(schema.clients.encoding.words(), test.clients, tests.areGiven());
+        if (clients != null) noteUntested(clients.encoding.words(), test.clients, tests.areGiven());
         Metadata metadata = Metadata.NONE
                 .with("encoding", encoding)
                 .with("columns", schema.summary)
                 .with("notes", report.notes())
                 .with("findings", report.findings().notes())
                 .with("cuts", examples.cuts)
-                .with("clients", schema.clients == null ? List.of() : schema.clients.encoding.words());
+                .with("clients", clients == null ? List.of() : clients.encoding.words());
         return new EncodedTable(name, schema.label.encoding.words(), train, test, metadata);
     }
 
