@@ -577,8 +577,9 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
 
     /** {@link #labels} as a heat map. */
     public Chart labelsChart() {
-        return LabelsChart.of(
-                labels(), setup.data("labelsChart()").source().load().classes());
+        int[][] counts = labels();
+        var from = setup.data("labelsChart()");
+        return LabelsChart.of(counts, from.shown(from.source().load()).classes());
     }
 
     /** Some training images of each client, as it sees them. */

@@ -150,7 +150,7 @@ class RefusedCallsTest {
                         .task(Quadratic.of(new double[][] {{1}, {1}}, new double[][] {{1}, {2}}))
                         .labels());
         refused(
-                "model(() -> block) needs one output per class, 10, got the shape [(1, 5)] for a batch of 1",
+                "model(() -> block) needs one output per class, 10, got the shape [(1, 5)] for a batch of 1; end it in a dense layer with 10 outputs",
                 () -> SMALL.model(() -> Models.softmax(5)).run(0));
         refused("model(() -> block) needs a new block at each call, got null", () -> SMALL.model(() -> null)
                 .run(0));

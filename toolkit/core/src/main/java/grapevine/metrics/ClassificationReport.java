@@ -6,10 +6,12 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.Classifier;
 import grapevine.core.Quoted;
 import grapevine.core.internal.RocCurve;
+import grapevine.core.internal.SpareClasses;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -42,6 +44,7 @@ public final class ClassificationReport {
     private final int[] predicted;
     private final double[] auc;
     private final int examples;
+    private final Set<Integer> spare; // outputs that stand for no class of the data
 
     /**
      * Scores any predictions.
@@ -52,7 +55,12 @@ public final class ClassificationReport {
      * @throws IllegalArgumentException if these do not fit together, or a probability is not finite
      */
     public ClassificationReport(List<String> classes, int[] labels, double[][] probabilities) {
+        this(classes, labels, probabilities, Set.of());
+    }
+
+    private ClassificationReport(List<String> classes, int[] labels, double[][] probabilities, Set<Integer> spare) {
         check(classes, labels, probabilities);
+        this.spare = spare;
         this.classes = List.copyOf(classes);
         examples = labels.length;
         counts = new int[classes.size()][classes.size()];
@@ -81,7 +89,8 @@ public final class ClassificationReport {
                         .mapToObj(Integer::toString)
                         .toList()
                 : task.classNames();
-        return new ClassificationReport(names, task.labels(), probabilities);
+        Set<Integer> spare = task instanceof SpareClasses wide ? wide.spareClasses() : Set.of();
+        return new ClassificationReport(names, task.labels(), probabilities, spare);
     }
 
     static double[][] probabilities(Classifier task, NDArray model) {
@@ -161,7 +170,7 @@ public final class ClassificationReport {
 
     /**
      * The mean over the classes that occur or are predicted. The AUC is the mean over all classes, so its macro average
-     * is NaN if one has no example; of two classes it is that of the second.
+     * is NaN if one has no example; of two classes it is that of the second. A model's spare outputs do not count.
      *
      * @throws IllegalArgumentException if the average is null
      */
@@ -173,7 +182,7 @@ public final class ClassificationReport {
                 mean(c -> row(c).precision(), weight),
                 mean(c -> row(c).recall(), weight),
                 mean(c -> row(c).f1(), weight),
-                classes.size() == 2 ? auc[1] : mean(c -> auc[c], c -> macro ? 1 : support[c]),
+                classes.size() == 2 ? auc[1] : mean(c -> auc[c], c -> macro && !spare.contains(c) ? 1 : support[c]),
                 examples);
     }
 

@@ -100,7 +100,7 @@ final class LayerChain implements HiddenLayers {
     private NDList pass(NDArray model, NDArray examples) {
         ParameterStore store = network.parameters(model, examples.getManager());
         NDList found = new NDList();
-        NDList x = new NDList(network.input(examples));
+        NDList x = network.adapter().inputs(examples);
         for (int k = 0; k < layers.size(); k++) {
             int layer = found.size();
             if (layer < hidden() && k == weighted[layer + 1]) found.add(byUnit(x.head(), layer));

@@ -45,6 +45,9 @@ record NeededOutputs(Outputs kind, Shape shape, String words) {
 
     private String remedy(Shape... made) {
         if (made.length != 1) return "; return only one array";
+        if (kind == Outputs.CLASSES) return "; end it in a dense layer with " + shape.get(0) + " outputs";
+        if (kind == Outputs.NUMBERS && shape.get(0) == 1)
+            return "; end it in a dense layer with 1 output, or call target(Target.CLASSES) if a file's labels are classes";
         boolean tagging = made[0].dimension() == 3 && made[0].get(1) == shape.get(0) && made[0].get(2) == 2;
         return kind == Outputs.LABELS && tagging ? "; for a class per token, call target(Target.CLASSES)" : "";
     }

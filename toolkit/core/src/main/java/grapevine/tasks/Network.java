@@ -19,6 +19,7 @@ import grapevine.machine.TorchScript;
 import grapevine.tasks.internal.BlockAdapter;
 import grapevine.tasks.internal.EngineLock;
 import grapevine.tasks.internal.FeatureBlock;
+import grapevine.tasks.internal.InputLayout;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.NamedBlock;
 import grapevine.tasks.internal.OutputLayer;
@@ -110,7 +111,10 @@ final class Network implements AutoCloseable {
 
     /** The direct network, once it has given the block's outputs for two random examples. */
     private DirectNetwork translated() {
-        DirectNetwork layers = DirectLayers.of(block, trained(), input.slice(1), adapter.oneLogit(), loss, manager);
+        if (InputLayout.of(block, input) == InputLayout.CHANNELS_LAST)
+            throw UnsupportedLayer.because("the model takes its channels last");
+        Shape example = InputLayout.shape(block, input).slice(1);
+        DirectNetwork layers = DirectLayers.of(block, trained(), example, adapter.oneLogit(), loss, manager);
         if (!untrained.isEmpty()) throw UnsupportedLayer.because("the model has frozen parameters");
         if (!givesTheOutputs((row, examples) -> layers.outputs(row, examples, outputs), layers.vocabulary()))
             throw UnsupportedLayer.because("its outputs would differ from the engine's");
@@ -130,8 +134,9 @@ final class Network implements AutoCloseable {
         ENGINE.lock();
         try {
             seed(seed);
-            block.initialize(manager, DataType.FLOAT32, input);
-            return block.getOutputShapes(new Shape[] {input});
+            Shape[] taken = {InputLayout.shape(block, input)};
+            block.initialize(manager, DataType.FLOAT32, taken);
+            return block.getOutputShapes(taken);
         } catch (EngineException e) {
             throw unfit(e);
         } finally {

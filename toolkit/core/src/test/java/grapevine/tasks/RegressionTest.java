@@ -158,7 +158,8 @@ class RegressionTest {
                 "Regression(data, ...) needs data with targets, got digits; use new Sine().load()",
                 () -> new Regression(digits, List.of(new int[] {0}), Models.affine(1), TestEngines.ANY_NATIVE, 0));
         refused(
-                "model(() -> block) needs one output per target, 1, got the shape [(1, 3)] for a batch of 1",
+                "model(() -> block) needs one output per target, 1, got the shape [(1, 3)] for a batch of 1; end it in a"
+                        + " dense layer with 1 output, or call target(Target.CLASSES) if a file's labels are classes",
                 () -> new Regression(sine, List.of(new int[] {0}), Models.affine(3), TestEngines.ANY_NATIVE, 0));
     }
 

@@ -249,11 +249,12 @@ class ExportedTest {
                         + " an example batch of the shape (2, 1, 28, 28)",
                 refusal(() -> on(file("unet")).run(1)));
         Samples all = new Samples(new float[4 * 6], new int[] {0, 1, 0, 1});
-        Dataset two = new Dataset("two", List.of(6), List.of("a", "b"), all, all);
+        Dataset four = new Dataset("four", List.of(6), List.of("a", "b", "c", "d"), all, all);
         assertEquals(
                 new Exported(file("lstm"))
-                        + " needs one output per class, 2, or one logit, got the shape [(1, 3)] for a batch of 1",
-                refusal(() -> on(file("lstm")).data(two).run(1)));
+                        + " needs one output per class, 4, got the shape [(1, 3)] for a batch of 1; end it in a dense"
+                        + " layer with 4 outputs",
+                refusal(() -> on(file("lstm")).data(four).run(1)));
     }
 
     @Test

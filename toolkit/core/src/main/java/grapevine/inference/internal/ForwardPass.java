@@ -21,6 +21,7 @@ import grapevine.tasks.Vae;
 import grapevine.tasks.internal.BlockAdapter;
 import grapevine.tasks.internal.BlockAdapter.Outputs;
 import grapevine.tasks.internal.EngineLock;
+import grapevine.tasks.internal.InputLayout;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.OutputLayer;
 import grapevine.tasks.internal.ParameterNames;
@@ -100,7 +101,7 @@ final class ForwardPass implements AutoCloseable {
                     return owner.create(shape, type); // a placeholder: layers get their weights from the store
                 });
         });
-        Shape[] one = {new Shape(1).addAll(input)};
+        Shape[] one = {InputLayout.shape(block, new Shape(1).addAll(input))};
         block.initialize(manager, DataType.FLOAT32, one);
         return block.getOutputShapes(one)[0].slice(1);
     }

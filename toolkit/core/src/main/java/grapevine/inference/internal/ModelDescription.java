@@ -12,6 +12,7 @@ import grapevine.tasks.Vae;
 import grapevine.tasks.internal.FrozenEncoder;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.ResizingBlock;
+import grapevine.tasks.internal.SpareOutputs;
 import java.util.function.Supplier;
 
 /**
@@ -64,7 +65,11 @@ public record ModelDescription(
             return new ModelDescription(
                     architecture,
                     input.get(),
-                    OutputEncoding.of(data, block instanceof Vae),
+                    OutputEncoding.of(
+                            own == null || block instanceof Vae
+                                    ? data
+                                    : SpareOutputs.of(data, block).addTo(data),
+                            block instanceof Vae),
                     null,
                     size,
                     encoder(block),

@@ -11,6 +11,7 @@ import grapevine.core.Records;
 import grapevine.core.ScheduledAttack;
 import grapevine.core.Task;
 import grapevine.core.internal.MixedArchitectures;
+import grapevine.core.internal.SpareClasses;
 import grapevine.data.Corruption;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
@@ -47,6 +48,7 @@ import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.PyTorchInitializer;
 import grapevine.tasks.internal.ShiftedData;
 import grapevine.tasks.internal.SourceEncoder;
+import grapevine.tasks.internal.SpareOutputs;
 import grapevine.tasks.internal.ValidationScores;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -262,6 +264,8 @@ public record FromData(
     @Override
     public Task task(int clients, boolean pooled, RandomStreams streams, String engine, Attackers attackers) {
         ModelTask task = ofClient(0).modelTask(clients, pooled, streams, engine, attackers);
+        SpareOutputs spare = SpareOutputs.of(dataset(streams).classes(), task);
+        if (task instanceof SpareClasses classes) classes.declareSpareClasses(spare.positions());
         if (partition instanceof OwnShare own && own.planned()) task.declareSamples(own.sizes());
         if (localStatistics) task.keepStatisticsLocal();
         if (localStatistics && !mixed() && !task.statistics().local()) {
@@ -271,7 +275,8 @@ public record FromData(
         }
         if (shift != null) {
             ShiftRules.checkOrClose(task);
-            task.shift(new ShiftedData(shift, seen(clients, streams), shares(clients, pooled, streams), streams));
+            task.shift(new ShiftedData(
+                    shift, spare.addTo(seen(clients, streams)), shares(clients, pooled, streams), streams));
         }
         task.prepareFurtherNetworks(
                 validation == 0 ? new int[0] : validated(streams).stream().toArray(), pyTorchInitialisation);
@@ -297,10 +302,11 @@ public record FromData(
 
     private ModelTask modelTask(
             int clients, boolean pooled, RandomStreams streams, String engine, Attackers attackers) {
-        Dataset seen = seen(clients, streams);
+        Dataset read = seen(clients, streams);
         List<int[]> shares = shares(clients, pooled, streams);
         long seed = streams.seed();
         Block network = block(seed, engine);
+        Dataset seen = withOutputs(read, network);
         if (attackers != null && attackers.underlying() instanceof Poisoning poisoning) {
             int[] theirs = attackers.among(clients, streams).stream()
                     .flatMap(i -> Arrays.stream(shares.get(i)))
@@ -329,6 +335,19 @@ public record FromData(
         return seen.numeric()
                 ? new Regression(seen, shares, network, engine, seed)
                 : new Classification(seen, shares, network, engine, seed);
+    }
+
+    /** The data with a class for each output of the model. Partitions and checksums do not depend on that. */
+    private Dataset withOutputs(Dataset read, Block block) {
+        return model instanceof Own && !(block instanceof Vae)
+                ? SpareOutputs.of(read, block).addTo(read)
+                : read;
+    }
+
+    /** The data for views of the clients' examples: a shift gets the labels that it gets in a run. */
+    public Dataset shown(Dataset read) {
+        FromData first = ofClient(0);
+        return shift == null ? read : first.withOutputs(read, first.block());
     }
 
     /** The data set for this seed. */
@@ -376,8 +395,9 @@ public record FromData(
     @Override
     public List<Metric> metrics(RandomStreams streams) {
         if (validation == 0) return List.of();
+        Dataset dataset = dataset(streams);
         return List.of(new ValidationScores(
-                dataset(streams).train().at(validated(streams).stream().toArray())));
+                dataset.train().at(validated(streams).stream().toArray()), dataset.classes()));
     }
 
     /** The positions of the validation examples. They do not depend on how the others are dealt. */
@@ -445,7 +465,7 @@ public record FromData(
 
     /** Some training images of each client. */
     public Pictures pictures(int clients, boolean pooled, RandomStreams streams) {
-        Dataset seen = seen(clients, streams);
+        Dataset seen = shown(seen(clients, streams));
         require(seen.shape().size() == 3, "pictures() needs data with images, got " + seen.name());
         Pictures all = Pictures.none();
         List<int[]> shares = shares(clients, pooled, streams);
@@ -466,7 +486,7 @@ public record FromData(
 
     /** The number of training examples per client and class. */
     public int[][] labels(int clients, boolean pooled, RandomStreams streams) {
-        Dataset dataset = dataset(streams);
+        Dataset dataset = shown(dataset(streams));
         List<int[]> shares = shares(clients, pooled, streams);
         int[][] counts = new int[shares.size()][dataset.classes().size()];
         if (shift != null) {

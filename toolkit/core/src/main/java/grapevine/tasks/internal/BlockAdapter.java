@@ -51,11 +51,17 @@ public final class BlockAdapter {
         this.output = output;
         this.shape = shape;
         this.oneLogit = oneLogit;
+        Block first = firstLayer(block);
+        embedding = first instanceof Embedding<?> ? first : null;
+        shipped = shipped(block);
+    }
+
+    /** The layer that gets a block's inputs. */
+    static Block firstLayer(Block block) {
         Block first = block;
         while (first.getClass() == SequentialBlock.class && !first.getChildren().isEmpty())
             first = first.getChildren().valueAt(0);
-        embedding = first instanceof Embedding<?> ? first : null;
-        shipped = shipped(block);
+        return first;
     }
 
     /** Whether all code of a block is DJL's or this module's. */
@@ -147,7 +153,7 @@ public final class BlockAdapter {
     /** A batch as the block takes it. */
     public NDList inputs(NDArray examples) {
         NDArray input = embedding == null
-                ? input(examples)
+                ? InputLayout.arrange(block, input(examples))
                 : indices(
                         examples,
                         embedding.getParameters().valueAt(0).getArray().size(0),

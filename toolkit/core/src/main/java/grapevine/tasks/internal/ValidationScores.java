@@ -6,6 +6,7 @@ import grapevine.core.Snapshot;
 import grapevine.data.Samples;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -13,15 +14,18 @@ import java.util.Map;
  * {@code validationLoss} and so on.
  */
 public final class ValidationScores implements Metric {
-    private final Samples examples;
+    private final Samples heldOut;
+    private final List<String> classes;
 
-    public ValidationScores(Samples examples) {
-        this.examples = examples;
+    public ValidationScores(Samples heldOut, List<String> classes) {
+        this.heldOut = heldOut;
+        this.classes = classes;
     }
 
     @Override
     public Map<String, double[]> measure(Snapshot snapshot) {
         ModelTask task = (ModelTask) snapshot.task();
+        Samples examples = SpareOutputs.of(classes, task).relabel(heldOut);
         int[] clients =
                 Arrays.stream(snapshot.testedRows()).map(snapshot::client).toArray();
         boolean equal =

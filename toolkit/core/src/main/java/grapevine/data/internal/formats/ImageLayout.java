@@ -6,12 +6,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Brings examples that are stored as (height, width) or (height, width, channels) to (channels, height, width). */
-final class ImageLayout {
+public final class ImageLayout {
     private static final Set<Integer> CHANNELS = Set.of(1, 3, 4);
 
     private ImageLayout() {}
 
-    private static boolean channelsLast(List<Integer> stored) {
+    /** Whether examples of this shape are read as (height, width, channels). */
+    public static boolean channelsLast(List<Integer> stored) {
         return stored.size() == 3 && CHANNELS.contains(stored.get(2)) && stored.get(0) != 1 && stored.get(0) != 3;
     }
 

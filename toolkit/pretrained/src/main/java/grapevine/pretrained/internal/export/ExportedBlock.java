@@ -15,6 +15,7 @@ import ai.djl.training.ParameterStore;
 import ai.djl.util.PairList;
 import grapevine.machine.TorchScript;
 import grapevine.tasks.internal.FeatureBlock;
+import grapevine.tasks.internal.FixedInputBlock;
 import grapevine.tasks.internal.GivenMasks;
 import grapevine.tasks.internal.NamedBlock;
 import grapevine.tasks.internal.layers.DirectBlock;
@@ -37,7 +38,8 @@ import java.util.stream.Stream;
  * An exported model as a block, with one parameter per tensor under PyTorch's name. All values come from the parameter
  * store, and training updates the store's running statistics in place. Several threads may call it at the same time.
  */
-public final class ExportedBlock extends AbstractBlock implements NamedBlock, DirectBlock, FeatureBlock {
+public final class ExportedBlock extends AbstractBlock
+        implements NamedBlock, DirectBlock, FeatureBlock, FixedInputBlock {
     private static final Pattern REASON =
             Pattern.compile("(?s).*" + ProgramWriter.MARK + "([^@\\n]+)" + ProgramWriter.MARK + "\\s*");
 
@@ -73,6 +75,11 @@ public final class ExportedBlock extends AbstractBlock implements NamedBlock, Di
     @Override
     public String call() {
         return name;
+    }
+
+    @Override
+    public Shape exampleShape() {
+        return shape(model.input(), 1).slice(1);
     }
 
     @Override
@@ -118,7 +125,7 @@ public final class ExportedBlock extends AbstractBlock implements NamedBlock, Di
 
     private void requireInput(Shape... shapes) {
         require(shapes.length == 1 && shapes[0].dimension() > 0, name + " needs one batch of examples");
-        Shape needed = shape(model.input(), 1).slice(1), given = shapes[0].slice(1);
+        Shape needed = exampleShape(), given = shapes[0].slice(1);
         if (!needed.equals(given))
             throw new IllegalArgumentException(name + " needs examples of the shape " + needed + ", got " + given
                     + "; export it with an example batch of the shape " + new Shape(2).addAll(given));
