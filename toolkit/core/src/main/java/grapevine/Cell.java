@@ -1,14 +1,15 @@
 package grapevine;
 
-import grapevine.core.ConfidenceInterval;
+import grapevine.charts.internal.tidy.Factor;
+import grapevine.charts.internal.tidy.Level;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.NotFinite;
 import grapevine.core.Records;
 import grapevine.core.Subject;
+import grapevine.core.internal.ClientStatistic;
 import grapevine.core.internal.MetricTable;
-import grapevine.core.internal.NumberText;
-import grapevine.core.internal.SeedCount;
+import grapevine.core.internal.TargetCost;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.data.DataFolder;
 import grapevine.internal.RateSearch;
@@ -16,51 +17,41 @@ import grapevine.internal.report.Checklist;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.report.Goal;
-import grapevine.internal.report.LatexTable;
 import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.SavedRuns;
 import grapevine.internal.saving.StoredKey;
-import grapevine.internal.saving.SweepParts;
 import grapevine.internal.settings.DataFiles;
+import grapevine.internal.settings.ExperimentMetrics;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Learning;
 import grapevine.internal.settings.Setup;
+import grapevine.internal.sweeps.SeedRuns;
+import grapevine.internal.sweeps.Tuning;
 import grapevine.internal.verify.Verification;
 import grapevine.internal.warnings.OptionWarnings;
 import grapevine.internal.warnings.WarningLog;
 import grapevine.simulation.internal.AlgorithmUsage;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import org.apache.commons.math3.stat.StatUtils;
 
 /** One cell of a {@link Sweep}: an experiment with its learning rate tuned, run once per seed. */
-final class Cell implements LatexTable.Entry {
-    static final DoubleFunction<String> THREE_DECIMALS = number -> String.format(Locale.ROOT, "%.3f", number);
-
+final class Cell {
     private static final String FAILED = "failed", DIVERGED = "diverged";
 
     private final Sweep sweep;
@@ -76,20 +67,17 @@ final class Cell implements LatexTable.Entry {
     private final Map<String, Finished> finished = new LinkedHashMap<>(); // by the name of the job
     final Set<String> notes = new LinkedHashSet<>(); // about published runs
     int reused; // published runs
-    final Map<Double, Double> tuning = new LinkedHashMap<>(); // the score of each learning rate that was tried
-    final Map<Long, History> runs; // by seed, in the order of the sweep; they end with the final scores
-    final Map<Long, History> curves; // the same as they were measured, perhaps on a sample of the test set
-    final Map<Long, String> failures = new LinkedHashMap<>(); // what diverged or failed, by seed
+    final Tuning tuning;
+    final SeedRuns scores;
+    private final List<Experiment> variants; // for each combination of the tuned factors
+    private final List<Experiment> candidates; // those of them that differ
     final Map<String, SavedRuns.Whole> arrived =
             new HashMap<>(); // from other machines, by the name of the job, until its turn comes
     double seconds; // taken by all its runs, including measurements
-    private Goal goal; // of its tuning; null until a rate has a score
-    private String outcome = "";
     private String otherData; // those of a published run of its own code, if they differ from the data here
     private boolean warned;
     private WarningLog optionWarnings; // null: nobody is told
     private final Set<AlgorithmUsage> examined = new HashSet<>(); // for those
-    private boolean earlierRule; // of RateSearch, if its picture or a run for tuning was stored under that rule
 
     /**
      * A run whose turn has come.
@@ -107,23 +95,43 @@ final class Cell implements LatexTable.Entry {
     private record Finished(Job job, SavedRuns.Whole whole, Supplier<StoredKey> key) {}
 
     /** Takes its published runs, and rejects learning rates that do not fit. It loads data only to check the runs of a user's code. */
-    Cell(Sweep sweep, String setting, String algorithm, int rounds, ReuseCheck reuse) {
+    Cell(Sweep sweep, int number, Map<String, Level> levels, int rounds, ReuseCheck reuse) {
         this.sweep = sweep;
         this.reuse = reuse;
-        this.experiment = sweep.experiment(setting, algorithm);
-        this.name = SweepParts.cellName(setting, algorithm);
         this.rounds = rounds;
-        this.ownCode = RunIdentity.hasOwnCode(experiment.setup());
-        this.code = OwnCode.hashes(experiment.setup());
-        List<Long> seeds = Arrays.stream(sweep.parts.seeds()).boxed().toList();
-        this.runs = new TreeMap<>(Comparator.comparing(seeds::indexOf));
-        this.curves = new TreeMap<>(Comparator.comparing(seeds::indexOf));
-        this.given =
-                sweep.parts.rates().length == 1 ? sweep.parts.rates()[0] : sweep.tunedElsewhere(setting, algorithm);
-        this.budget = sweep.parts.budgets().getOrDefault(setting, Job.UNLIMITED);
-        this.earlierRule = sweep.parts.tunedByEarlierRule().contains(name);
-        for (double rate : sweep.parts.rates()) experiment.learningRate(rate);
+        name = SeedRuns.name(levels.values());
+        variants = sweep.variants(number);
+        candidates = variants.stream().distinct().toList();
+        experiment = variants.get(0);
+        ownCode = candidates.stream().map(Experiment::setup).anyMatch(RunIdentity::hasOwnCode);
+        code = new LinkedHashMap<>();
+        candidates.forEach(one -> code.putAll(OwnCode.hashes(one.setup())));
+        given = sweep.parts.rates().length == 1 ? sweep.parts.rates()[0] : sweep.tunedElsewhere(levels);
+        budget = sweep.parts
+                .budgets()
+                .getOrDefault(
+                        levels.getOrDefault(Factor.SETTING, Level.category("")).name(), Job.UNLIMITED);
+        tuning = new Tuning(
+                sweep.parts.rates(),
+                given,
+                candidates.stream().map(this::tunedLevels).toList());
+        tuning.earlierRule = sweep.parts.tunedByEarlierRule().contains(name);
+        scores = new SeedRuns(levels, sweep.parts.seeds(), tuning, () -> rated().setup());
+        for (Experiment one : candidates) {
+            for (double rate : sweep.parts.rates()) one.learningRate(rate);
+            Records.require(
+                    candidates.size() == 1 || source(one).equals(source(experiment)),
+                    "tune(name, change, values) needs the same data for all values, got others in " + name
+                            + "; vary(name, change, values) compares them");
+        }
         fill(job -> null);
+    }
+
+    /** The values of those tuned factors that make a difference here. */
+    private Map<String, Level> tunedLevels(Experiment candidate) {
+        Map<String, Level> levels = sweep.parts.tunedFactors().levels(variants.indexOf(candidate));
+        sweep.parts.tunedFactors().withoutEffect(variants::get).forEach(factor -> levels.remove(factor.key()));
+        return levels;
     }
 
     /**
@@ -138,10 +146,11 @@ final class Cell implements LatexTable.Entry {
         if (reused > 0 && ready().isEmpty() && !ownFiles) return;
         if (experiment.setup().learning() instanceof FromData from)
             Records.require(from.data().load() != null, name + " needs a source that loads a data set, got null");
-        experiment.setup().check();
+        candidates.forEach(one -> one.setup().check());
         String here = DataIdentity.of(experiment.setup().learning());
         for (Cell other : published)
-            if (!DataIdentity.matches(other.data, here) && other.source().equals(source()))
+            if (!DataIdentity.matches(other.data, here)
+                    && source(other.experiment).equals(source(experiment)))
                 throw sweep.parts.published().otherData(other.name, other.data, here);
         data = here;
     }
@@ -161,7 +170,7 @@ final class Cell implements LatexTable.Entry {
     }
 
     /** All that the checksum of the data comes from. */
-    private Object source() {
+    private static Object source(Experiment experiment) {
         Learning learning = experiment.setup().learning();
         return learning instanceof FromData from
                 ? List.of(from.data(), from.encoder(), from.partition().checksum())
@@ -176,16 +185,27 @@ final class Cell implements LatexTable.Entry {
     Stream<PublishedRuns.Entry> entries(boolean curves) {
         return finished.values().stream().map(run -> {
             History history = run.whole().history();
-            Measurement last = history == null ? null : TestSample.finalScores(history.last());
-            List<Measurement> rows = history == null ? List.of() : curves ? history.rows() : List.of(last);
-            if (history != null && !this.curves.containsValue(history)) {
-                Map<String, double[]> scores = new LinkedHashMap<>(last.values());
-                scores.keySet()
-                        .retainAll(List.of(sweep.goal(history).metric(), MetricTable.mainMetric(history.metrics())));
-                rows = List.of(Records.with(last, "values", scores));
-            }
+            List<Measurement> rows = history == null ? List.of() : published(run.job(), history, curves);
             return new PublishedRuns.Entry(run.job().name(), run.key().get(), data, run.whole(), rows);
         });
+    }
+
+    /** A cost until a target needs its curve, also in a run for tuning. */
+    private List<Measurement> published(Job job, History history, boolean curves) {
+        String goal = sweep.goal(history).metric();
+        Optional<String> watched = TargetCost.of(goal).map(TargetCost::metric);
+        String[] kept = Stream.concat(Stream.of(watched.orElse(goal)), sweep.parts.kept().stream())
+                .filter(name -> ClientStatistic.of(name).isPresent())
+                .toArray(String[]::new);
+        ExperimentMetrics derived = new ExperimentMetrics(job.experiment().setup());
+        boolean reported = scores.curves.containsValue(history);
+        Measurement last = derived.with(TestSample.finalScores(history), kept).last();
+        if (watched.isPresent() || (reported && curves))
+            return TestSample.withFinal(derived.with(history, kept), last, kept).rows();
+        if (reported) return List.of(last);
+        Map<String, double[]> values = new LinkedHashMap<>(last.values());
+        values.keySet().retainAll(List.of(goal, MetricTable.mainMetric(history.metrics())));
+        return List.of(Records.with(last, "values", values));
     }
 
     /**
@@ -201,72 +221,64 @@ final class Cell implements LatexTable.Entry {
     /** The runs that need no others first: those of the grid, then one beyond its end, then one for each seed. */
     List<Ready> ready() {
         List<Ready> ready = new ArrayList<>();
-        boolean none = !grid().isEmpty() && Double.isNaN(rate());
-        boolean broken = none && outcome.equals(FAILED); // a lower rate cures divergence, but no error
-        for (double rate : search().next()) if (!broken || grid().contains(rate)) ready.add(tune(rate));
+        boolean none = tuning.best().isEmpty();
+        boolean broken = none && scores.outcome.equals(FAILED); // a lower rate cures divergence, but no error
+        tuning.next(!broken).forEach(one -> ready.add(tune(one)));
         if (!ready.isEmpty()) return ready;
-        if (none && outcome.isEmpty()) outcome = DIVERGED;
+        if (none && scores.outcome.isEmpty()) scores.outcome = DIVERGED;
         for (long seed : sweep.parts.seeds())
-            if (none) failures.put(seed, "all learning rates of the grid diverged or failed");
-            else if (!runs.containsKey(seed) && !failures.containsKey(seed)) ready.add(report(seed));
+            if (none) scores.failures.put(seed, "all learning rates of the grid diverged or failed");
+            else if (!scores.runs.containsKey(seed) && !scores.failures.containsKey(seed)) ready.add(report(seed));
         return ready;
     }
 
     /** The runs that are left, if the grid's middle is best. Afterwards, its rate counts as tuned; only for estimates. */
     List<Job> assumeTuned() {
         List<Job> left = new ArrayList<>();
-        if (!search().next().isEmpty()) {
-            search().next().forEach(rate -> left.add(tune(rate).job()));
-            tuning.clear();
-            grid().forEach(rate -> tuning.put(rate, rate.equals(grid().get(grid().size() / 2)) ? 1.0 : 0.0));
-            if (!search().next().isEmpty()) tuning.put(search().next().get(0), 0.0); // a grid of two has no middle
-        }
+        tuning.next(true).forEach(one -> left.add(tune(one).job()));
+        if (!left.isEmpty()) tuning.assume();
         ready().forEach(run -> left.add(run.job()));
         return left;
     }
 
     /** Prepares failed runs to be tried again. The learning rate stays if some runs already used it. */
     void forgetFailures() {
-        if (!outcome.equals(FAILED)) return;
-        if (runs.isEmpty()) tuning.values().removeIf(score -> score == Double.NEGATIVE_INFINITY);
-        failures.clear();
-        outcome = "";
+        if (!scores.outcome.equals(FAILED)) return;
+        if (scores.runs.isEmpty()) tuning.forgetFailures();
+        scores.failures.clear();
+        scores.outcome = "";
     }
 
-    /** The learning rates to choose from; none if there is nothing to choose. */
-    private List<Double> grid() {
-        double[] rates = sweep.parts.rates();
-        return rates.length > 1 ? Arrays.stream(rates).boxed().toList() : List.of();
-    }
-
-    private RateSearch search() {
-        return new RateSearch(grid(), tuning, earlierRule);
-    }
-
-    /** Whether only the earlier rule of {@link RateSearch} is sure to repeat its search: some rates scored the same. */
-    boolean needsEarlierRule() {
-        return earlierRule && Set.copyOf(tuning.values()).size() < tuning.size();
-    }
-
-    private Ready tune(double rate) {
-        Experiment tried = Experiment.of(experiment.setup().validated())
-                .learningRate(rate)
-                .seed(sweep.parts.tuningSeed())
-                .evaluateEvery(Math.max(1, rounds));
+    /** Only a cost until a target needs the measurements before the last. */
+    private Ready tune(Tuning.Candidate one) {
+        Experiment held = withRate(
+                        Experiment.of(candidates.get(one.variant()).setup().validated()), one.rate())
+                .seed(sweep.parts.tuningSeed());
+        boolean curve = sweep.parts.goal() != null
+                && TargetCost.of(sweep.parts.goal().metric()).isPresent();
+        Experiment tried = curve ? held : held.evaluateEvery(Math.max(1, rounds));
         return new Ready(
-                new Job(name + ", rate " + rate, tried, data, rounds, budget),
-                history -> tuning.put(rate, score(TestSample.finalScores(history))),
-                failure -> tuning.put(rate, Double.NEGATIVE_INFINITY));
+                new Job(name + tuning.name(one), tried, data, rounds, budget),
+                history -> {
+                    History full = TestSample.finalScores(history);
+                    Goal goal = sweep.goal(full);
+                    tuning.score(one, new ExperimentMetrics(tried.setup()).with(full, goal.metric()), goal);
+                },
+                failure -> tuning.fail(one));
+    }
+
+    private static Experiment withRate(Experiment experiment, double rate) {
+        return Double.isNaN(rate) ? experiment : experiment.learningRate(rate);
     }
 
     private Ready report(long seed) {
         return new Ready(
                 new Job(name + ", seed " + seed, rated().seed(seed), data, rounds, budget),
                 history -> {
-                    curves.put(seed, history);
-                    runs.put(seed, TestSample.finalScores(history));
+                    scores.curves.put(seed, history);
+                    scores.runs.put(seed, TestSample.finalScores(history));
                 },
-                failure -> failures.put(seed, failure));
+                failure -> scores.failures.put(seed, failure));
     }
 
     /**
@@ -274,9 +286,9 @@ final class Cell implements LatexTable.Entry {
      * for the first such seed; only once. A cell of published runs alone is left out, since its data may be missing.
      */
     Optional<String> warning() {
-        if (warned || runs.isEmpty() || finished.size() == reused) return Optional.empty();
+        if (warned || scores.runs.isEmpty() || finished.size() == reused) return Optional.empty();
         Map<Long, String> found = new LinkedHashMap<>();
-        runs.forEach((seed, history) -> experiment
+        scores.runs.forEach((seed, history) -> experiment
                 .setup()
                 .failedTraining(seed)
                 .warning(history)
@@ -295,8 +307,8 @@ final class Cell implements LatexTable.Entry {
             if (whole == null) return false;
             if (whole.failed() == null)
                 finished.put(run.job().name(), new Finished(run.job(), whole, key(run.job(), before)));
-            if (whole.failed() == null && tuning.size() < grid().size())
-                earlierRule |= RateSearch.earlierRuleIn(whole.revision());
+            if (whole.failed() == null && tuning.done() < tuning.planned())
+                tuning.earlierRule |= RateSearch.earlierRuleIn(whole.revision());
             seconds += whole.seconds();
             if (optionWarnings != null && whole.usage() != null && examined.add(whole.usage()))
                 optionWarnings.print(OptionWarnings.find(experiment.setup(), whole.usage()));
@@ -305,7 +317,7 @@ final class Cell implements LatexTable.Entry {
             if (Thread.currentThread().isInterrupted()) return false; // not a failure of the run
             boolean diverged = failure instanceof NotFinite;
             if (!diverged) System.err.println(run.job().name() + " failed: " + failure);
-            if (!diverged || outcome.isEmpty()) outcome = diverged ? DIVERGED : FAILED;
+            if (!diverged || scores.outcome.isEmpty()) scores.outcome = diverged ? DIVERGED : FAILED;
             run.failed().accept(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         }
         return true;
@@ -328,8 +340,10 @@ final class Cell implements LatexTable.Entry {
         StoredKey key = PublishedRuns.key(job);
         Stream<PublishedRuns.Entry> found = file.find(key, job)
                 .filter(entry -> data == null || DataIdentity.matches(entry.data(), data))
-                .filter(entry -> sweep.parts.goal() == null
-                        || entry.measured(sweep.parts.goal().metric()));
+                .filter(entry -> Stream.concat(
+                                Stream.ofNullable(sweep.parts.goal()).map(Goal::metric),
+                                PublishedRuns.triesRate(job.name()) ? Stream.empty() : sweep.parts.kept().stream())
+                        .allMatch(metric -> implies(entry, job, metric)));
         return file.confirmed(found, entry -> objection(job, key, entry), notes::add)
                 .map(entry -> {
                     if (data == null) data = entry.data();
@@ -343,7 +357,7 @@ final class Cell implements LatexTable.Entry {
                                             job,
                                             entry,
                                             experiment.setup().learning())));
-                    return entry.whole(experiment.setup().subject());
+                    return entry.whole(job.experiment().setup().subject());
                 });
     }
 
@@ -368,33 +382,41 @@ final class Cell implements LatexTable.Entry {
         return reuse.objection(job, key, entry.key(), entry.whole(Subject.NONE));
     }
 
-    /** The score of a learning rate: higher is better, and NaN is worst. */
-    private double score(History history) {
-        goal = sweep.goal(history);
-        history.require(goal.metric());
-        double score = history.last().mean(goal.metric());
-        return Double.isNaN(score) ? Double.NEGATIVE_INFINITY : goal.highest() ? score : -score;
+    private static boolean implies(PublishedRuns.Entry entry, Job job, String metric) {
+        return entry.measured(metric)
+                || new ExperimentMetrics(job.experiment().setup())
+                        .with(new History(entry.rows()), metric)
+                        .metrics()
+                        .contains(metric);
+    }
+
+    /** What a picture holds of it: its first variant with its numbers, and then the other variants. */
+    Stream<Origin.Part> parts() {
+        Origin.Part first = part();
+        return Stream.concat(
+                Stream.of(first),
+                variants.stream()
+                        .skip(1)
+                        .map(other ->
+                                new Origin.Part(name, rounds, first.data(), null, withRate(other, given), null, code)));
     }
 
     Origin.Part part() {
-        Experiment rated = Double.isNaN(given) ? experiment : experiment.learningRate(given);
-        List<Measurement> last = runs.values().stream().map(History::last).toList();
+        Experiment rated = withRate(experiment, given);
+        List<Measurement> last =
+                scores.runs.values().stream().map(History::last).toList();
         boolean complete = !last.isEmpty() && done() == size();
-        Map<String, Double> numbers = complete ? FinalNumbers.of(average(last)) : null;
-        if (complete && !failures.isEmpty())
+        Map<String, Double> numbers = complete ? FinalNumbers.of(SeedRuns.averaged(last)) : null;
+        if (complete && !scores.failures.isEmpty())
             numbers.put("seeds averaged out of " + sweep.parts.seeds().length, (double) last.size());
         return new Origin.Part(
                 name, rounds, data == null ? null : DataIdentity.checksum(data), numbers, rated, null, code);
     }
 
-    /** The metric by which its learning rates were scored; empty if none has a score. */
-    Optional<Goal> goal() {
-        return Optional.ofNullable(goal);
-    }
-
     /** The experiment of the reported runs, without a seed. */
     Experiment rated() {
-        return Double.isNaN(rate()) ? experiment : experiment.learningRate(rate());
+        return withRate(
+                candidates.get(tuning.best().map(Tuning.Candidate::variant).orElse(0)), tuning.rate());
     }
 
     @Override
@@ -407,173 +429,26 @@ final class Cell implements LatexTable.Entry {
         return new Checklist.Facts(
                 name,
                 rated().seed(0).toString(), // the default seed is not printed; the sweep has its own
-                rate(),
+                tuning.rate(),
                 setup.runsOn(),
                 setup.learning() instanceof FromData from ? from.data() : null,
                 size(),
                 done(),
-                tuning.size(),
-                failures.size(),
+                tuning.done(),
+                scores.failures.size(),
                 seconds);
     }
 
     int done() {
-        return tuning.size() + runs.size() + failures.size();
+        return tuning.done() + scores.runs.size() + scores.failures.size();
     }
 
     int size() {
-        return Math.max(grid().size(), tuning.size()) + sweep.parts.seeds().length;
-    }
-
-    /** The chosen learning rate; NaN if the algorithm keeps its own, or if none was chosen yet. */
-    double rate() {
-        return grid().isEmpty() ? given : search().best();
-    }
-
-    /** The chosen rate, marked if it lies at an end of the grid. */
-    String rateInWords() {
-        double rate = rate();
-        if (Double.isNaN(rate)) return "";
-        String text = NumberText.asTyped(rate);
-        if (tuning.size() < 2) return text;
-        if (rate == Collections.min(tuning.keySet())) return text + " (lowest)";
-        return rate == Collections.max(tuning.keySet()) ? text + " (highest)" : text;
-    }
-
-    boolean awaitsFirstSeed() {
-        return runs.isEmpty() && failures.isEmpty();
-    }
-
-    boolean measured(String metric) {
-        return runs.values().stream().anyMatch(history -> history.metrics().contains(metric));
-    }
-
-    /** One number per seed; empty unless all seeds were run and measured the metric. */
-    double[] scores(String metric) {
-        return runs.size() < sweep.parts.seeds().length || !measured(metric)
-                ? new double[0]
-                : runs.values().stream().mapToDouble(h -> h.last().mean(metric)).toArray();
-    }
-
-    @Override
-    public double mean(String metric) {
-        return Arrays.stream(scores(metric)).average().orElse(Double.NaN);
-    }
-
-    @Override
-    public double deviation(String metric) {
-        return deviation(scores(metric));
-    }
-
-    private static double deviation(double... scores) {
-        return scores.length < 2 ? Double.NaN : Math.sqrt(StatUtils.variance(scores));
-    }
-
-    /** Mean and standard deviation, or "diverged" or "failed", or how many seeds have a score. */
-    @Override
-    public String text(String metric) {
-        boolean tiny =
-                failures.isEmpty() && scores(metric).length > 0 && mean(metric) != 0 && Math.abs(mean(metric)) < 5e-4;
-        return text(metric, tiny ? number -> String.format(Locale.ROOT, "%.1e", number) : THREE_DECIMALS);
-    }
-
-    /** The same with this text for the mean and for the deviation. */
-    String text(String metric, DoubleFunction<String> format) {
-        if (!failures.isEmpty()) return outcome;
-        if (!measured(metric)) return "";
-        double[] scores = scores(metric);
-        boolean none = scores.length > 0 && Arrays.stream(scores).noneMatch(Double::isFinite); // such as infinity
-        if (!none && !Double.isFinite(mean(metric))) return missingSeeds(metric);
-        String mean = format.apply(mean(metric));
-        double deviation = deviation(metric);
-        return Double.isNaN(deviation) ? mean : mean + " ± " + format.apply(deviation);
-    }
-
-    /** The difference from another cell, such as {@code +0.042 (0.011 to 0.073)}, or why there is none. */
-    String against(Cell other, String metric) {
-        if (!failures.isEmpty()) return outcome;
-        if (!other.failures.isEmpty()) return "baseline " + other.outcome;
-        if (!Double.isFinite(mean(metric))) return text(metric);
-        if (!Double.isFinite(other.mean(metric))) return other.measured(metric) ? "baseline " + other.text(metric) : "";
-        return ConfidenceInterval.paired(scores(metric), other.scores(metric)).format(3);
-    }
-
-    /** The errors of its runs, with their seeds if other seeds ended. */
-    String failuresInWords() {
-        List<String> errors = new ArrayList<>();
-        failures.forEach((seed, error) -> errors.add(runs.isEmpty() ? error : "seed " + seed + ", " + error));
-        return String.join("; ", errors);
-    }
-
-    /** Such as {@code 2 of 6 seeds (4 diverged)}; empty if the runs of all seeds ended. */
-    String missingSeeds() {
-        return missingSeeds(0);
-    }
-
-    /** Counts the seeds that have a finite score; empty if all have one. */
-    String missingSeeds(String metric) {
-        return missingSeeds((int) runs.values().stream()
-                .filter(run -> measured(metric) && !Double.isFinite(run.last().mean(metric)))
-                .count());
-    }
-
-    private String missingSeeds(int notFinite) {
-        return new SeedCount(runs.size() - notFinite, sweep.parts.seeds().length, failures.size(), outcome, notFinite)
-                .text();
+        return Math.max(tuning.planned(), tuning.done()) + sweep.parts.seeds().length;
     }
 
     /** Whether all its runs were done, and none ended in an error other than divergence. */
     boolean succeeded() {
-        return done() == size() && !outcome.equals(FAILED);
-    }
-
-    /** Combines the runs so far: each metric has one number per seed, its mean over clients. No rows if there is no run. */
-    History average() {
-        return averageOf(runs.values());
-    }
-
-    /** The same for curves. If a seed was published without its curve, only the final scores are left. */
-    History averageCurves() {
-        return averageOf(
-                (curves.values().stream().map(History::last).allMatch(TestSample::usedIn) ? curves : runs).values());
-    }
-
-    private History averageOf(Collection<History> seeds) {
-        List<History> all = List.copyOf(seeds);
-        Subject one = all.isEmpty() ? experiment.setup().subject() : all.get(0).subject();
-        Subject subject = new Subject(one.method(), one.setting(), true, List.of(), missingSeeds());
-        if (all.isEmpty()) return new History(List.of(), subject);
-        List<Measurement> rows = new ArrayList<>();
-        int fewest =
-                all.stream().mapToInt(history -> history.rows().size()).min().orElseThrow(); // budgets end runs early
-        for (int row = 0; row < fewest - 1; row++) {
-            int at = row;
-            rows.add(average(all.stream().map(history -> history.rows().get(at)).toList()));
-        }
-        rows.add(average(all.stream().map(History::last).toList()));
-        return new History(rows, subject);
-    }
-
-    private static Measurement average(List<Measurement> seeds) {
-        Map<String, double[]> values = new LinkedHashMap<>();
-        for (String metric : seeds.get(0).values().keySet())
-            values.put(metric, seeds.stream().mapToDouble(m -> m.mean(metric)).toArray());
-        return new Measurement(
-                seeds.get(0).round(),
-                (long) mean(seeds, Measurement::messages),
-                (long) mean(seeds, Measurement::bytes),
-                mean(seeds, Measurement::seconds),
-                mean(seeds, Measurement::time),
-                values,
-                seeds.stream()
-                        .map(Measurement::crashed)
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                        .map(crashed -> crashed.at(Map.of()))
-                        .orElse(null));
-    }
-
-    private static double mean(List<Measurement> seeds, ToDoubleFunction<Measurement> number) {
-        return seeds.stream().mapToDouble(number).average().orElseThrow();
+        return done() == size() && !scores.outcome.equals(FAILED);
     }
 }

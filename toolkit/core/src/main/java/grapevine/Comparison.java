@@ -326,7 +326,7 @@ public final class Comparison implements AutoCloseable, Drawable {
 
     /** Plots a metric of all runs against {@code rounds, messages, bytes, seconds, time} or, as dots, another one. */
     public Chart chart(String metric, String axis) {
-        Map<String, History> histories = histories(Run::history);
+        Map<String, History> histories = histories(run -> run.historyWith(metric, axis));
         boolean forks = runs.values().stream().anyMatch(run -> !run.lineage().isEmpty()); // they may add metrics
         if (forks
                 && histories.values().stream()

@@ -1,11 +1,13 @@
 package grapevine;
 
 import grapevine.charts.internal.figure.Quantity;
+import grapevine.charts.internal.tidy.Factor;
 import grapevine.core.Engines;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.internal.MetricTable;
 import grapevine.data.Sources;
+import grapevine.internal.settings.ExperimentMetrics;
 import grapevine.metrics.ClassificationReport;
 import grapevine.tasks.internal.ModelNames;
 import java.lang.reflect.Executable;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import tech.tablesaw.api.Table;
 
 /**
  * The names that Tab offers inside a string: metrics, axes, data sets, models, engines and so on. It reads what was
@@ -40,7 +41,7 @@ final class NameChoices implements BiFunction<Object, Parameter, List<String>> {
             case "engine" -> Engines.available();
             case SETTING -> settings(receiver);
             case "algorithm", "baseline" ->
-                receiver instanceof Results results ? algorithms(results.rates()) : List.of();
+                receiver instanceof Results results ? results.pivot().columns() : List.of();
             case "axis" -> call.getName().equals("along") ? List.of() : Quantity.AXES; // along takes a title
             default -> byCall(receiver, call);
         };
@@ -55,6 +56,12 @@ final class NameChoices implements BiFunction<Object, Parameter, List<String>> {
                 Engines.available();
             case "Engines.useDevice" -> List.of("cpu", "gpu");
             case "Claim.budget" -> List.of(Contender.GRADIENTS, "bytes", "messages", "time", "rounds");
+            case "Results.by", "Results.where" -> factors(receiver);
+            case "Results.plot" ->
+                Stream.of(factors(receiver), metrics(receiver, false), Quantity.AXES, ExperimentMetrics.NAMES)
+                        .flatMap(List::stream)
+                        .distinct()
+                        .toList();
             case "Run.state" -> receiver instanceof Run run ? run.stateNames() : List.of();
             case "SiteGains.gain" -> receiver instanceof SiteGains gains ? gains.sites() : List.of();
             case "ClassificationReport.of" ->
@@ -93,31 +100,17 @@ final class NameChoices implements BiFunction<Object, Parameter, List<String>> {
         if (receiver instanceof Comparison all)
             return all.runs().values().stream().flatMap(NameChoices::newest);
         if (!(receiver instanceof Results results)) return Stream.of();
-        Table cells = results.rates();
-        return settingsOf(cells).stream().flatMap(setting -> algorithms(cells).stream()
-                .flatMap(algorithm -> newest(results, setting, algorithm)));
-    }
-
-    private static Stream<Measurement> newest(Results results, String setting, String algorithm) {
-        try {
-            return newest(results.average(setting, algorithm));
-        } catch (IllegalStateException noRunSucceeded) {
-            return Stream.of();
-        }
+        return results.pivot().histories().flatMap(NameChoices::newest);
     }
 
     private static List<String> settings(Object receiver) {
         if (receiver instanceof Sweep sweep) return sweep.settings();
-        return receiver instanceof Results results ? settingsOf(results.rates()) : List.of();
+        return receiver instanceof Results results ? results.pivot().rows() : List.of();
     }
 
-    private static List<String> settingsOf(Table cells) {
-        return cells.containsColumn(SETTING) ? cells.stringColumn(SETTING).asList() : List.of("");
-    }
-
-    private static List<String> algorithms(Table cells) {
-        return cells.columnNames().stream()
-                .filter(name -> !name.equals(SETTING))
-                .toList();
+    private static List<String> factors(Object receiver) {
+        return receiver instanceof Results results
+                ? results.pivot().factors().stream().map(Factor::name).toList()
+                : List.of();
     }
 }

@@ -7,6 +7,7 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Schedule;
 import grapevine.core.Task;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.evaluation.DerivedMetrics;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.internal.report.Tolerance;
 import grapevine.internal.saving.DataIdentity;
@@ -132,6 +133,7 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
         if (now.round() != saved.round())
             return List.of(Pair.within("round of a measurement:", -1, saved.round(), now.round(), 0));
         if (!TestSample.usedIn(saved)) now = TestSample.finalScores(now);
+        for (String metric : saved.values().keySet()) now = DerivedMetrics.with(now, metric, true);
         Tolerance tolerance = TaskStarts.tolerance(setup(), saved.round());
         if (saved.round() < last().round()) tolerance = tolerance.forDigits(PublishedRuns.CURVE.getPrecision());
         String main = MetricTable.mainMetric(saved.values().keySet());

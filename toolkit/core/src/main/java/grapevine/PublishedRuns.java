@@ -279,7 +279,7 @@ final class PublishedRuns {
     }
 
     /** Such a run keeps only its score, and the checksum of all data, so it is no reported run on the held-out part. */
-    private static boolean triesRate(String name) {
+    static boolean triesRate(String name) {
         return name.startsWith(", rate ", name.lastIndexOf(", "));
     }
 

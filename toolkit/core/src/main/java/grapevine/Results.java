@@ -5,12 +5,14 @@ import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.Drawable;
 import grapevine.charts.Live;
+import grapevine.charts.SweepPlot;
 import grapevine.charts.Tables;
+import grapevine.charts.internal.tidy.Factor;
+import grapevine.charts.internal.tidy.Level;
 import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
-import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.RoundText;
 import grapevine.core.internal.evaluation.TestSample;
@@ -19,27 +21,29 @@ import grapevine.internal.names.FileNames;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.Checklist;
 import grapevine.internal.report.Goal;
-import grapevine.internal.report.LatexTable;
-import grapevine.internal.running.RunTables;
 import grapevine.internal.running.TestingHint;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.SavedRuns;
+import grapevine.internal.sweeps.Design;
+import grapevine.internal.sweeps.Pivot;
+import grapevine.internal.sweeps.SeedRuns;
+import grapevine.internal.sweeps.SweepCharts;
+import grapevine.internal.sweeps.SweepTables;
+import grapevine.internal.sweeps.TidyTable;
 import grapevine.internal.warnings.UnusedExamples;
 import grapevine.internal.warnings.WarningLog;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tech.tablesaw.api.StringColumn;
 import tech.tablesaw.api.Table;
 
 /**
@@ -47,12 +51,10 @@ import tech.tablesaw.api.Table;
  * mean and sample standard deviation over seeds, or says that a seed diverged or failed.
  */
 public final class Results implements Drawable {
-    private static final String NUMBER = "-?\\d+(\\.\\d+)?([eE]-?\\d+)?";
-
     private final Sweep sweep;
     private final int rounds;
-    private final Map<String, Map<String, Cell>> cells = new LinkedHashMap<>();
-    private final SweepCharts charts;
+    private final List<Cell> cells;
+    private final Pivot whole, pivot; // all cells, and those that tables and charts show
     private final ReuseCheck check;
     private final SavedRuns saved;
     private Chart last;
@@ -67,19 +69,123 @@ public final class Results implements Drawable {
         this.check = check;
         this.sweep = sweep;
         this.rounds = rounds;
-        this.charts = new SweepCharts(sweep, cells);
+
         this.saved = new SavedRuns(sweep.parts.file(), check);
-        for (String setting : sweep.settings()) {
-            Map<String, Cell> row = new LinkedHashMap<>();
-            for (String algorithm : sweep.algorithms())
-                row.put(algorithm, new Cell(sweep, setting, algorithm, rounds, check));
-            cells.put(setting, row);
-        }
+        Design<?> design = Design.of(sweep.factors());
+        cells = IntStream.range(0, (int) design.size())
+                .mapToObj(k -> new Cell(sweep, k, design.levels(k), rounds, check))
+                .toList();
+        whole = Pivot.of(
+                design.factors(), cells.stream().map(cell -> cell.scores).toList());
+        pivot = whole;
+        whole.table(); // rejects equal names
         List<Cell> published = all().stream().filter(cell -> cell.reused > 0).toList();
         all().forEach(cell -> cell.check(published));
         WarningLog log = new WarningLog();
         all().forEach(cell -> cell.warnTo(log));
         UnusedExamples.print(all().stream().flatMap(Cell::firstSetup));
+    }
+
+    /** Another view of the same runs. */
+    private Results(Results same, Pivot pivot) {
+        sweep = same.sweep;
+        rounds = same.rounds;
+        cells = same.cells;
+        whole = same.whole;
+        check = same.check;
+        saved = same.saved;
+        this.pivot = pivot;
+    }
+
+    /**
+     * The results with one factor in the rows of their tables, and another in the columns. Further factors add rows. Calls
+     * that take a setting and an algorithm then mean such a row and column.
+     *
+     * <pre>{@code results.by("attack", "defence").latex("accuracy")}</pre>
+     */
+    public Results by(String rows, String columns) {
+        String call = "by(rows, columns)";
+        Factor down = pivot.factor(call, rows), across = pivot.factor(call, columns);
+        Records.require(!down.equals(across), call + " needs two different factors, got " + Quoted.of(rows) + " twice");
+        return new Results(this, pivot.by(List.of(down), across));
+    }
+
+    /** The results whose tables and charts show only these numbers or labels of a factor: {@code where("alpha", 0.1)}. */
+    public Results where(String factor, Object... values) {
+        Records.require(
+                Arguments.required("where", values).length > 0, "where(factor, values) needs a value, got none");
+        return new Results(this, pivot.where(pivot.factor("where(factor, values)", factor), Arrays.asList(values)));
+    }
+
+    /**
+     * Plots any columns against each other, with intervals over the seeds. Against the rounds, bytes or time it draws
+     * curves, and otherwise the final scores.
+     *
+     * <pre>{@code results.plot("churn", "accuracy", "accuracy_min").colour("algorithm").panel("graph")}</pre>
+     *
+     * @param x a factor, a metric such as {@code spectralGap}, or {@code round}, {@code bytes} or {@code time}
+     * @param y one or several metrics, or a factor; none for the main metric
+     */
+    public SweepPlot plot(String x, String... y) {
+        requireBegun();
+        SweepPlot plot = charts().plot(x, Arguments.required("plot", y).length == 0 ? new String[] {headline()} : y);
+        Stream.of(y).forEach(this::warnOfTuning);
+        return plot;
+    }
+
+    /**
+     * All measurements as one table: a column for each factor, for what was tuned, the seed, the round and each metric.
+     * Factors of numbers are columns of numbers.
+     *
+     * @param metrics further columns that are derived, such as {@code spectralGap} or {@code accuracy_p10}
+     */
+    public Table tidy(String... metrics) {
+        Stream.of(Arguments.required("tidy", metrics)).forEach(this::requireMeasured);
+        return new TidyTable(
+                        pivot,
+                        Stream.concat(sweep.parts.kept().stream(), Stream.of(metrics))
+                                .toArray(String[]::new))
+                .typed();
+    }
+
+    Pivot pivot() {
+        return pivot;
+    }
+
+    private SweepTables tables() {
+        return new SweepTables(pivot);
+    }
+
+    private SweepCharts charts() {
+        return new SweepCharts(pivot, Optional.ofNullable(sweep.parts.goal()), origin());
+    }
+
+    /** The metrics by which its cells were tuned, here or in the sweeps whose rates they have. */
+    private List<String> tunedBy() {
+        return Stream.concat(
+                        pivot.cells().stream()
+                                .flatMap(cell -> cell.tuning.goal().stream())
+                                .map(Goal::metric),
+                        sweep.parts.tuned().stream()
+                                .filter(other -> pivot.cells().stream()
+                                        .anyMatch(cell -> !Double.isNaN(other.rateOrNone(cell.levels))))
+                                .flatMap(other -> other.tunedBy().stream()))
+                .distinct()
+                .toList();
+    }
+
+    /** The title of a table that shows a metric. */
+    private String title(String shown, String metric) {
+        warnOfTuning(metric);
+        return shown + (tunedBy().isEmpty() ? "" : ", tuned by " + String.join(" or ", tunedBy()));
+    }
+
+    private void warnOfTuning(String metric) {
+        if (!MetricTable.isPersonal(metric) || tunedBy().stream().allMatch(MetricTable::isPersonal)) return;
+        String warning = "warning: " + metric + " scores personal models, but the sweep was tuned by "
+                + String.join(" or ", tunedBy()) + "; " + (Goal.of(metric).highest() ? "highest" : "lowest") + "(\""
+                + metric + "\") on the sweep tunes for them.";
+        if (guesses.add(warning)) System.err.println(warning);
     }
 
     /** Prints each note on published runs once. Some are taken only after others were computed. */
@@ -92,7 +198,7 @@ public final class Results implements Drawable {
         Origin origin = Origin.from(Results.class, picture);
         Results again = Sweep.from(origin.sweep(), Origin.experiments(origin.runs()), origin.revision())
                 .run(origin.runs().get(0).rounds());
-        origin.compare(again.all().stream().map(Cell::part).toList());
+        origin.compare(again.all().stream().flatMap(Cell::parts).toList());
         return again;
     }
 
@@ -103,10 +209,10 @@ public final class Results implements Drawable {
 
     private Supplier<String> origin() {
         List<String> earlier = all().stream()
-                .filter(Cell::needsEarlierRule)
+                .filter(cell -> cell.tuning.needsEarlierRule())
                 .map(Cell::toString)
                 .toList();
-        return Origin.text(Results.class, all().stream().map(Cell::part).toList(), sweep.shared(earlier));
+        return Origin.text(Results.class, all().stream().flatMap(Cell::parts).toList(), sweep.shared(earlier));
     }
 
     /** Continues the sweep after an interrupt or a failure. */
@@ -136,7 +242,7 @@ public final class Results implements Drawable {
         }
         if (Thread.currentThread().isInterrupted()) return this;
         all().forEach(cell -> cell.warning().ifPresent(System.err::println));
-        if (sweep.parts.goal() == null && sweep.parts.rates().length > 1)
+        if (sweep.parts.goal() == null && sweep.tuningRuns() > 0)
             histories().map(History::metrics).map(MetricTable::mainMetric).forEach(this::warnOfGuess);
         return this;
     }
@@ -161,27 +267,24 @@ public final class Results implements Drawable {
     private String ended() {
         if (done() < size()) return "stopped";
         return RoundText.ended(
-                all().stream().flatMap(cell -> cell.runs.values().stream()).mapToInt(history -> history.last()
-                        .round()),
-                rounds);
+                whole.histories().mapToInt(history -> history.last().round()), rounds);
     }
 
     /** Does the missing runs one after the other, until an interrupt. */
     private void here(Live live, int before, TestingHint hint) {
-        for (String setting : sweep.settings())
-            for (Cell cell : cells.get(setting).values())
-                if (!cell.fill(job -> saved.get(
-                        job,
-                        () -> job.run((round, run) -> {
-                            expect(live, before);
-                            show(
-                                    live,
-                                    setting,
-                                    round,
-                                    job.name(),
-                                    run,
-                                    run.countedIn(hint).text());
-                        })))) return;
+        for (Cell cell : cells)
+            if (!cell.fill(job -> saved.get(
+                    job,
+                    () -> job.run((round, run) -> {
+                        expect(live, before);
+                        show(
+                                live,
+                                whole.row(cell.scores),
+                                round,
+                                job.name(),
+                                run,
+                                run.countedIn(hint).text());
+                    })))) return;
     }
 
     /** Counts runs found in the file as done before. */
@@ -192,12 +295,7 @@ public final class Results implements Drawable {
     private void show(Live live, String setting, int round, String name, Run run, String hint) {
         live.position(() -> RoundText.of(round, rounds) + " · run " + (done() + 1) + " of " + size());
         live.update(rounds(round), name + Run.deviceNote(List.of(run)) + hint, () -> {
-            String metric = MetricTable.mainMetric(run.recorded().metrics());
-            Map<String, History> curves = charts.averages(setting, metric);
-            curves.keySet()
-                    .removeIf(algorithm -> cells.get(setting).get(algorithm).awaitsFirstSeed());
-            curves.put(name, run.recorded());
-            last = Curves.growing(curves, metric, rounds);
+            last = new SweepCharts(whole, Optional.empty(), () -> "").growing(setting, name, run.recorded(), rounds);
             return last;
         });
     }
@@ -230,7 +328,7 @@ public final class Results implements Drawable {
     }
 
     List<Cell> all() {
-        return cells.values().stream().flatMap(row -> row.values().stream()).toList();
+        return cells;
     }
 
     /** Whether all runs were done, some gave numbers, and none ended in an error other than divergence. */
@@ -239,7 +337,7 @@ public final class Results implements Drawable {
     }
 
     private boolean begun() {
-        return all().stream().anyMatch(cell -> !cell.runs.isEmpty());
+        return histories().findAny().isPresent();
     }
 
     /** The mean over seeds; NaN if a seed diverged, failed or was not run. */
@@ -257,12 +355,7 @@ public final class Results implements Drawable {
     /** The last value for each seed, in the order of {@link Sweep#seeds}; all NaN if one diverged, failed or was not run. */
     public double[] values(String setting, String algorithm, String metric) {
         requireMeasured(metric);
-        double[] scores = cell(setting, algorithm).scores(metric);
-        return scores.length > 0
-                ? scores
-                : Arrays.stream(sweep.parts.seeds())
-                        .mapToDouble(seed -> Double.NaN)
-                        .toArray();
+        return cell(setting, algorithm).values(metric);
     }
 
     /** {@link #mean(String, String, String)} for a sweep without settings, or with one. */
@@ -292,10 +385,10 @@ public final class Results implements Drawable {
 
     private double[] overSettings(String algorithm, String metric) {
         double[] means = new double[sweep.parts.seeds().length];
-        for (String setting : sweep.settings()) {
+        for (String setting : pivot.rows()) {
             double[] values = values(setting, algorithm, metric);
             for (int k = 0; k < means.length; k++)
-                means[k] += values[k] / sweep.settings().size();
+                means[k] += values[k] / pivot.rows().size();
         }
         return means;
     }
@@ -306,13 +399,13 @@ public final class Results implements Drawable {
      * the others; then it warns, and its charts say so, as in "2 of 6 seeds".
      */
     public History average(String setting, String algorithm) {
-        Cell cell = cell(setting, algorithm);
+        SeedRuns cell = cell(setting, algorithm);
         if (cell.runs.isEmpty())
             throw new IllegalStateException(
                     "average(setting, algorithm) needs a run that succeeded, got none; failures() says why");
         String warning = "The average of " + cell + " covers only " + cell.missingSeeds() + ".";
         if (!cell.missingSeeds().isEmpty() && guesses.add(warning)) System.err.println(warning);
-        return cell.averageCurves();
+        return cell.averageCurves(sweep.parts.kept().toArray(String[]::new));
     }
 
     /** {@link #average(String, String)} for a sweep without settings, or with one. */
@@ -327,12 +420,22 @@ public final class Results implements Drawable {
 
     /** The chosen learning rate; NaN if the algorithm kept its own. */
     public double rate(String setting, String algorithm) {
-        return cell(setting, algorithm).rate();
+        return cell(setting, algorithm).tuning.rate();
     }
 
-    double rateOrNone(String setting, String algorithm) {
-        Map<String, Cell> row = cells.getOrDefault(setting, Map.of());
-        return row.containsKey(algorithm) ? row.get(algorithm).rate() : Double.NaN;
+    /** The rate of the cell that has these values, of which some may belong to factors that this sweep lacks. */
+    double rateOrNone(Map<String, Level> levels) {
+        Set<String> keys = new HashSet<>(List.of(Factor.SETTING));
+        sweep.parts.design().factors().forEach(factor -> keys.add(factor.key()));
+        Level none = Level.category("");
+        return pivot.cells().stream()
+                .filter(cell -> keys.stream().allMatch(key -> cell.levels
+                        .getOrDefault(key, none)
+                        .name()
+                        .equals(levels.getOrDefault(key, none).name())))
+                .mapToDouble(cell -> cell.tuning.rate())
+                .findFirst()
+                .orElse(Double.NaN);
     }
 
     /** {@link #table(String)} for the main metric. */
@@ -340,17 +443,17 @@ public final class Results implements Drawable {
         return table(headline());
     }
 
-    /** A row per setting, a column per algorithm. */
+    /** A column for each algorithm, or each value of the last factor, and a row for the others; see {@link #by}. */
     public Table table(String metric) {
         if (begun()) requireMeasured(metric);
-        return table(cell -> cell.text(metric)).setName(metric);
+        return tables().scores(metric).setName(title(metric, metric));
     }
 
     /** The same with another text for each number, such as {@code x -> String.format("%.1f", 100 * x)} for percentages. */
     public Table table(String metric, DoubleFunction<String> format) {
         Arguments.required("table", format);
         if (begun()) requireMeasured(metric);
-        return table(cell -> cell.text(metric, format)).setName(metric);
+        return tables().scores(metric, format).setName(title(metric, metric));
     }
 
     /** {@link #against(String, String)} for the main metric. */
@@ -362,37 +465,29 @@ public final class Results implements Drawable {
      * The difference between each algorithm and a baseline, paired by seed: the mean and its 95 % confidence interval
      * from Student's t distribution.
      *
-     * @param baseline one of the algorithms
+     * @param baseline one of the algorithms, or a value of another factor, such as {@code alpha = 1}
      */
     public Table against(String baseline, String metric) {
-        requireKnown("an algorithm", sweep.algorithms(), baseline);
+        if (sweep.hasOnlyNames() && !pivot.rows().contains(String.valueOf(baseline)))
+            requireKnown("an algorithm", pivot.columns(), baseline);
         if (begun()) requireMeasured(metric);
-        Table table = table((row, algorithm) -> row.get(algorithm).against(row.get(baseline), metric))
-                .setName(metric + " minus that of " + baseline);
-        return table.removeColumns(sweep.algorithms().indexOf(baseline) + (sweep.hasSettings() ? 1 : 0));
+        String call = "against(baseline)";
+        List<String> found = pivot.columns().contains(baseline)
+                ? List.of(pivot.across().name(), baseline)
+                : charts().data().find(call, baseline);
+        return new SweepTables(pivot.by(List.of(), pivot.factor(call, found.get(0))))
+                .against(found.get(1), metric)
+                .setName(title(metric + " minus that of " + found.get(1), metric));
     }
 
-    /** The chosen learning rates. One at an end of those tried is marked, since a better one may lie beyond it. */
+    /** The chosen learning rates and tuned factors. One at an end of those tried is marked, since a better one may lie beyond it. */
     public Table rates() {
-        return table(Cell::rateInWords).setName("learning rates");
+        return tables().rates();
     }
 
     /** The error messages of runs that diverged or failed, with their seeds if other seeds ended. */
     public Table failures() {
-        return table(Cell::failuresInWords).setName("failures");
-    }
-
-    private Table table(Function<Cell, String> text) {
-        return table((row, algorithm) -> text.apply(row.get(algorithm)));
-    }
-
-    private Table table(BiFunction<Map<String, Cell>, String, String> text) {
-        Table table = Table.create("results", StringColumn.create("setting", sweep.settings()));
-        for (String algorithm : sweep.algorithms()) {
-            Stream<String> column = cells.values().stream().map(row -> text.apply(row, algorithm));
-            table.addColumns(StringColumn.create(ColumnNames.unique(algorithm, table.columnNames()), column));
-        }
-        return sweep.hasSettings() ? table : table.removeColumns("setting");
+        return tables().failures();
     }
 
     /**
@@ -407,35 +502,13 @@ public final class Results implements Drawable {
 
     /** The same for another metric. */
     public Table beside(String paper, double[][] reported, String metric) {
-        return beside(paper, reported, metric, Cell.THREE_DECIMALS);
+        return beside(paper, reported, metric, SeedRuns.THREE_DECIMALS);
     }
 
     /** The same with another text for each number, the paper's too; see {@link #table(String, DoubleFunction)}. */
     public Table beside(String paper, double[][] reported, String metric, DoubleFunction<String> format) {
-        Arguments.required("beside", format);
-        List<String> settings = sweep.settings(), algorithms = sweep.algorithms();
-        Arguments.required("beside", paper);
-        Arguments.required("beside", metric);
-        Records.require(
-                Arguments.required("beside", reported).length == settings.size(),
-                "beside(paper, reported) needs a row per setting, " + settings.size() + ", got " + reported.length);
-        Table table = Table.create(metric, StringColumn.create("setting"), StringColumn.create("source"));
-        algorithms.forEach(
-                algorithm -> table.addColumns(StringColumn.create(ColumnNames.unique(algorithm, table.columnNames()))));
-        for (int row = 0; row < settings.size(); row++) {
-            double[] numbers = Arguments.required("beside", reported[row]);
-            Records.require(
-                    numbers.length == algorithms.size(),
-                    "beside(paper, reported) needs a number per algorithm, " + algorithms.size() + ", got "
-                            + numbers.length + (sweep.hasSettings() ? " for " + settings.get(row) : ""));
-            table.stringColumn(0).append(settings.get(row)).append("");
-            table.stringColumn(1).append(paper).append("here");
-            for (int k = 0; k < numbers.length; k++)
-                table.stringColumn(2 + k)
-                        .append(Double.isNaN(numbers[k]) ? "" : format.apply(numbers[k]))
-                        .append(cell(settings.get(row), algorithms.get(k)).text(metric, format));
-        }
-        return table;
+        Stream.of(format, paper, metric, reported).forEach(given -> Arguments.required("beside", given));
+        return tables().beside(paper, reported, metric, format).setName(title(metric, metric));
     }
 
     /** {@link #latex(String)} for the main metric. */
@@ -467,10 +540,9 @@ public final class Results implements Drawable {
     private String latexTable(String metric, String label, DoubleFunction<String> format) {
         Arguments.required("latex", label);
         requireMeasured(metric);
-        Map<String, Map<String, LatexTable.Entry>> entries = new LinkedHashMap<>();
-        cells.forEach((setting, row) -> entries.put(setting, new LinkedHashMap<>(row)));
-        return new LatexTable(metric, sweep.parts.goal(), entries, format)
-                .text(rounds, !sweep.parts.budgets().isEmpty(), sweep.parts.seeds().length, label);
+        warnOfTuning(metric);
+        return tables().latex(metric, sweep.parts.goal(), format)
+                .text(rounds, !sweep.parts.budgets().isEmpty(), sweep.parts.seeds().length, label, tunedBy());
     }
 
     /**
@@ -488,12 +560,15 @@ public final class Results implements Drawable {
                         all().stream().map(Cell::facts).toList(),
                         goals)
                 .text();
+        for (Factor factor : sweep.parts.tunedFactors().factors())
+            text += "\n\nTuned on held-out examples with the seed " + sweep.parts.tuningSeed()
+                    + ", where it applies: the best of " + String.join("; ", factor.names()) + ".";
         if (!sweep.parts.budgets().isEmpty())
             text += "\n\nRuns end earlier rather than send more than these bytes: " + sweep.parts.budgets() + ".";
         if (histories().anyMatch(history -> history.metrics().contains("maxEpsilon")))
             text += "\n\nEach run's epsilon covers that run alone, and not the tuning or the other runs.";
         if (all().stream()
-                .flatMap(cell -> cell.curves.values().stream())
+                .flatMap(cell -> cell.scores.curves.values().stream())
                 .map(History::last)
                 .anyMatch(TestSample::usedIn))
             text +=
@@ -509,35 +584,10 @@ public final class Results implements Drawable {
 
     /**
      * All measurements: a row per setting, algorithm, seed and evaluated round. Runs that diverged, failed or are not done
-     * have no rows, and a warning counts them.
+     * have no rows, and a warning counts them. For a sweep with other factors, it is {@link #tidy}.
      */
     public Table history() {
-        List<String> gaps = all().stream()
-                .filter(cell -> !cell.missingSeeds().isEmpty())
-                .map(cell -> cell + ": " + cell.missingSeeds())
-                .toList();
-        if (!gaps.isEmpty()) System.err.println("Only the runs that ended have rows. " + String.join("; ", gaps) + ".");
-        Map<String, History> runs = new LinkedHashMap<>();
-        List<List<String>> names = new ArrayList<>();
-        cells.forEach((setting, row) -> row.forEach((algorithm, cell) -> cell.curves.forEach((seed, history) -> {
-            runs.put("" + names.size(), history);
-            names.add(List.of(setting, algorithm, Long.toString(seed)));
-        })));
-        Table table = RunTables.withTime(
-                Tables.of(runs), all().stream().map(cell -> cell.rated().setup()));
-        List<String> keys = table.stringColumn("run").asList();
-        table.removeColumns("run");
-        List<String> columns = List.of("setting", "algorithm", "seed");
-        for (int k = 0; k < columns.size(); k++) {
-            int part = k;
-            Stream<String> column =
-                    keys.stream().map(key -> names.get(Integer.parseInt(key)).get(part));
-            for (var metric : table.columns())
-                if (metric.name().equalsIgnoreCase(columns.get(k)))
-                    metric.setName(ColumnNames.unique(metric.name(), table.columnNames()));
-            table.insertColumn(k, StringColumn.create(columns.get(k), column));
-        }
-        return table;
+        return sweep.hasOnlyNames() ? new TidyTable(pivot).named() : tidy();
     }
 
     /** Writes {@link #history()} to a CSV file, completely or not at all. */
@@ -619,7 +669,7 @@ public final class Results implements Drawable {
     /** Plots the main metric for each setting or, if there is only one, against the rounds. */
     @Override
     public Chart chart() {
-        return sweep.settings().size() == 1 ? chart(sweep.settings().get(0), headline(), "rounds") : chart(headline());
+        return pivot.rows().size() == 1 ? chart(pivot.rows().get(0), headline(), "rounds") : chart(headline());
     }
 
     /**
@@ -628,14 +678,14 @@ public final class Results implements Drawable {
      */
     public Chart chart(String metric) {
         requireMeasured(metric);
-        Chart chart = sweep.parts.pair().isEmpty() ? charts.scores(metric, Band.DEVIATION) : charts.grid(metric);
-        return chart.from(origin());
+        boolean grid = !pivot.across().name().equals(pivot.across().key());
+        return grid ? charts().heatMap(metric) : charts().scores(metric, Band.DEVIATION);
     }
 
     /** The same dots with other error bars, such as {@code Band.ERROR}, the standard error. */
     public Chart chart(String metric, Band band) {
         requireMeasured(metric);
-        return charts.scores(metric, Arguments.required("chart", band)).from(origin());
+        return charts().scores(metric, Arguments.required("chart", band));
     }
 
     /**
@@ -645,13 +695,13 @@ public final class Results implements Drawable {
      */
     public Chart chart(String metric, String axis) {
         requireMeasured(metric);
-        return charts.panels(metric, axis, null).from(origin());
+        return charts().curves(metric, axis, Optional.empty());
     }
 
     /** The same with another band, such as {@code Band.DEVIATION}, the standard deviation. */
     public Chart chart(String metric, String axis, Band band) {
         requireMeasured(metric);
-        return charts.panels(metric, axis, Arguments.required("chart", band)).from(origin());
+        return charts().curves(metric, axis, Optional.of(Arguments.required("chart", band)));
     }
 
     /**
@@ -663,42 +713,43 @@ public final class Results implements Drawable {
     public Chart chart(String setting, String metric, String axis) {
         requireSetting(setting);
         requireMeasured(metric);
-        return charts.curves(setting, metric, axis, null).from(origin());
+        return charts().row(setting).curves(metric, axis, Optional.empty());
     }
 
     /** The same with another band, such as {@code Band.DEVIATION}, the standard deviation. */
     public Chart chart(String setting, String metric, String axis, Band band) {
         requireSetting(setting);
         requireMeasured(metric);
-        return charts.curves(setting, metric, axis, Arguments.required("chart", band))
-                .from(origin());
+        return charts().row(setting).curves(metric, axis, Optional.of(Arguments.required("chart", band)));
     }
 
     /**
      * Draws the metric by which learning rates are chosen, by default the main one, with a row per algorithm and a column
-     * per setting. Darker cells are nearer to the best of their setting.
+     * per setting. All cells share one scale.
      */
     public Chart heatMap() {
+        return charts().heatMap(tunedMetric());
+    }
+
+    /** A heat map for settings whose scores cannot be compared: darker cells are nearer to the best of their setting. */
+    public Chart relativeHeatMap() {
+        return charts().relativeHeatMap(tunedMetric(), highestIsBest(tunedMetric()));
+    }
+
+    private String tunedMetric() {
         requireBegun();
-        Goal goal = sweep.goal(histories().findFirst().orElseThrow());
-        requireMeasured(goal.metric());
-        return charts.heatMap(goal.metric(), highestIsBest(goal.metric())).from(origin());
+        String metric = sweep.goal(histories().findFirst().orElseThrow()).metric();
+        requireMeasured(metric);
+        return metric;
     }
 
     /**
-     * Plots the main metric against settings whose names are numbers, with a line for each algorithm.
+     * Plots the metric by which rates are chosen against settings whose names are numbers, with a line for each algorithm.
      *
      * @param axis the name of these numbers, such as {@code alpha}
      */
     public Chart along(String axis) {
-        Arguments.required("along", axis);
-        for (String setting : sweep.settings())
-            Records.require(
-                    setting.matches(NUMBER),
-                    "along(axis) needs settings whose names are numbers, got "
-                            + (sweep.hasSettings() ? Quoted.of(setting) : "none"));
-        requireBegun();
-        return charts.along(headline(), axis).from(origin());
+        return charts().along(Arguments.required("along", axis), tunedMetric());
     }
 
     /** {@link #tuning(String)} for a sweep without settings, or with one. */
@@ -716,7 +767,7 @@ public final class Results implements Drawable {
         Records.require(
                 rates > 1, "tuning(setting) needs a sweep with at least two rates in rates(grid), got " + rates);
         requireBegun();
-        return charts.tuning(setting, sweep.goal(histories().findFirst().orElseThrow()))
+        return charts().tuning(setting, sweep.goal(histories().findFirst().orElseThrow()))
                 .from(origin());
     }
 
@@ -729,19 +780,19 @@ public final class Results implements Drawable {
     public Chart ranks(String paper, String setting, double... reported) {
         Arguments.required("ranks", paper);
         requireSetting(setting);
-        int algorithms = sweep.algorithms().size(), numbers = Arguments.required("ranks", reported).length;
+        int algorithms = pivot.columns().size(), numbers = Arguments.required("ranks", reported).length;
         if (numbers != algorithms)
             throw new IllegalArgumentException(
                     "ranks(paper, setting, reported) needs a number per algorithm, " + algorithms + ", got " + numbers);
         requireMeasured(headline());
-        return charts.ranks(paper, setting, headline(), highestIsBest(headline()), reported)
+        return charts().ranks(paper, setting, headline(), highestIsBest(headline()), reported)
                 .from(origin());
     }
 
     /** The same for a sweep without settings, or with one. */
     public Chart ranks(String paper, double... reported) {
         requireOneSetting("ranks(paper, reported)", "ranks(paper, setting, reported)");
-        return ranks(paper, sweep.settings().get(0), reported);
+        return ranks(paper, pivot.rows().get(0), reported);
     }
 
     /** The one setting, for a call that names none. */
@@ -749,22 +800,22 @@ public final class Results implements Drawable {
         requireOneSetting(
                 method + "(" + arguments + ")",
                 method + "(setting" + (arguments.isEmpty() ? "" : ", ") + arguments + ")");
-        return sweep.settings().get(0);
+        return pivot.rows().get(0);
     }
 
     private void requireOneSetting(String call, String instead) {
         Records.require(
-                sweep.settings().size() == 1,
-                call + " needs a sweep with at most one setting, got " + Quoted.of(String.join("; ", sweep.settings()))
+                pivot.rows().size() == 1,
+                call + " needs a sweep with at most one setting, got " + Quoted.of(String.join("; ", pivot.rows()))
                         + "; call " + instead);
     }
 
     private void requireSetting(String setting) {
         Records.require(
-                sweep.hasSettings() || "".equals(setting),
+                pivot.hasRows() || "".equals(setting),
                 "a sweep without settings needs no setting, got " + Quoted.of(setting)
                         + "; leave it out, as in chart(metric, axis) and mean(algorithm, metric)");
-        requireKnown("a setting", sweep.settings(), setting);
+        requireKnown("a setting", pivot.rows(), setting);
     }
 
     /** The main metric; empty before the first measurement. */
@@ -777,7 +828,7 @@ public final class Results implements Drawable {
     }
 
     private Stream<History> histories() {
-        return all().stream().flatMap(cell -> cell.runs.values().stream());
+        return pivot.histories();
     }
 
     private void requireBegun() {
@@ -790,14 +841,14 @@ public final class Results implements Drawable {
 
     private void requireMeasured(String metric) {
         requireBegun();
-        if (all().stream().noneMatch(cell -> cell.measured(metric)))
+        if (pivot.cells().stream().noneMatch(cell -> cell.measured(metric)))
             histories().findFirst().orElseThrow().require(metric);
     }
 
-    private Cell cell(String setting, String algorithm) {
+    private SeedRuns cell(String setting, String algorithm) {
         requireSetting(setting);
-        requireKnown("an algorithm", sweep.algorithms(), algorithm);
-        return cells.get(setting).get(algorithm);
+        requireKnown("an algorithm", pivot.columns(), algorithm);
+        return pivot.table().get(setting).get(algorithm);
     }
 
     private static void requireKnown(String what, List<String> known, String name) {

@@ -11,6 +11,7 @@ import grapevine.charts.Pictures;
 import grapevine.charts.Tables;
 import grapevine.charts.Trajectories;
 import grapevine.core.History;
+import grapevine.core.Measurement;
 import grapevine.core.Messages.Message;
 import grapevine.core.Metric;
 import grapevine.core.NotFinite;
@@ -34,6 +35,7 @@ import grapevine.internal.running.TestingHint;
 import grapevine.internal.saving.Checkpointer;
 import grapevine.internal.saving.RunLimit;
 import grapevine.internal.settings.DataFiles;
+import grapevine.internal.settings.ExperimentMetrics;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.warnings.UnusedExamples;
@@ -409,11 +411,19 @@ public final class Run implements AutoCloseable, Drawable {
 
     /**
      * The current mean of a metric over the clients that count, on the whole test set; {@code history().metrics()} lists
-     * the names.
+     * the names. It also takes {@code accuracy_min}, {@code spectralGap} or {@code "rounds until accuracy >= 0.8"}.
      */
     public synchronized double value(String metric) {
-        history().require(metric);
-        return (metric.equals(TestSample.SIZE) ? loop.latest() : loop.latestFull()).mean(metric);
+        History all = historyWith(metric);
+        all.require(metric);
+        if (metric.equals(TestSample.SIZE)) return loop.latest().mean(metric);
+        Measurement full = new ExperimentMetrics(runner.setup).with(loop.latestFull(), metric);
+        return (full.values().containsKey(metric) ? full : all.last()).mean(metric);
+    }
+
+    /** The history with metrics that are derived, such as {@code accuracy_min}. */
+    History historyWith(String... metrics) {
+        return new ExperimentMetrics(runner.setup).with(history(), metrics);
     }
 
     /** Measures a metric once, now, without adding it to the history: one row per client. */
@@ -526,7 +536,8 @@ public final class Run implements AutoCloseable, Drawable {
      * such as {@code log rounds}; or against another metric, with one dot per measured round.
      */
     public Chart chart(String metric, String axis) {
-        return Curves.of(Map.of(label(), history()), metric, axis).from(origin());
+        return Curves.of(Map.of(label(), historyWith(metric, axis)), metric, axis)
+                .from(origin());
     }
 
     /** Plots a metric against the rounds, with a line for each client and a dashed line for their mean. */

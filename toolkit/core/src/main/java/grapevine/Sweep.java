@@ -2,10 +2,13 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
+import grapevine.charts.internal.tidy.Factor;
+import grapevine.charts.internal.tidy.Level;
 import grapevine.core.Algorithm;
 import grapevine.core.History;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.core.internal.ClientStatistic;
 import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.MetricTable;
 import grapevine.data.Source;
@@ -16,12 +19,16 @@ import grapevine.internal.names.FileNames;
 import grapevine.internal.report.Goal;
 import grapevine.internal.saving.SweepParts;
 import grapevine.internal.settings.Saving;
+import grapevine.internal.sweeps.Design;
+import grapevine.internal.sweeps.FactorRules;
+import grapevine.internal.sweeps.Pivot;
+import grapevine.internal.sweeps.ValueLabels;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.DoubleFunction;
@@ -30,15 +37,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A table of experiments, with a row per setting and a column per algorithm. Each cell is run with several seeds and,
- * on request, with its learning rate tuned on a common grid. Immutable; {@link #run} runs all cells.
+ * Experiments for all combinations of some factors. Each such cell is run with several seeds and, on request, with its
+ * learning rate tuned on a common grid. Immutable; {@link #run} runs all cells.
  *
  * <pre>{@code
- *   var table = Sweep.of(Experiment.ring(8))
- *       .setting("alpha = 1", e -> e.dirichlet(1)).setting("alpha = 0.1", e -> e.dirichlet(0.1))
- *       .algorithm("gossip SGD", e -> e.gossipSgd()).algorithm("KL", e -> e.klAdam())
+ *   var results = Sweep.of(Experiment.ring(8))
+ *       .vary("alpha", Experiment::dirichlet, 0.1, 1.0)
+ *       .vary("algorithm", Experiment::algorithm, new GossipSgd(), new KlAdam())
  *       .rates(0.003, 0.01, 0.03, 0.1).seeds(0, 1, 2).run(300);
- *   table.table();
+ *   results.plot("alpha", "accuracy");
  * }</pre>
  *
  * <p>For the same setting and seed, all algorithms see the same data, batches and initial models. Learning rates are
@@ -49,6 +56,8 @@ import java.util.stream.Stream;
  */
 public final class Sweep {
 
+    private static final int MOST_RUNS = 100_000;
+
     final Parts parts;
 
     /**
@@ -57,7 +66,9 @@ public final class Sweep {
      * @param rates the grid of learning rates; empty: algorithms keep their own
      * @param goal the metric by which rates are chosen; null: the main metric
      * @param tuned the results whose learning rates are reused
-     * @param pair the two hyperparameters of a {@link Sweep#grid}; else empty
+     * @param latest the factor that was named last
+     * @param kept the derived metrics that are published
+     * @param listed the experiments of a picture, cell by cell; else empty
      * @param file where runs are saved; null: nowhere
      * @param cluster the machines that do the runs; null: this one
      * @param budgets the bytes that the runs of some settings may send
@@ -66,14 +77,16 @@ public final class Sweep {
      */
     record Parts(
             Experiment base,
-            Map<String, UnaryOperator<Experiment>> settings,
-            Map<String, UnaryOperator<Experiment>> algorithms,
+            Design<Experiment> design,
+            Design<Experiment> tunedFactors,
             double[] rates,
             long[] seeds,
             long tuningSeed,
             Goal goal,
             List<Results> tuned,
-            List<String> pair,
+            String latest,
+            List<String> kept,
+            List<Experiment> listed,
             Path file,
             Cluster cluster,
             Map<String, Long> budgets,
@@ -82,6 +95,27 @@ public final class Sweep {
 
     private Sweep(Parts parts) {
         this.parts = parts;
+        requireFew(runs());
+    }
+
+    private static void requireFew(double runs) {
+        if (runs > MOST_RUNS)
+            throw new IllegalArgumentException(String.format(
+                    Locale.ROOT,
+                    "a sweep needs at most %,d runs, got %,.0f; choose fewer values, rates or seeds",
+                    MOST_RUNS,
+                    runs));
+    }
+
+    /** The number of runs, if each tuned factor concerns all cells and no grid has to grow. */
+    double runs() {
+        return parts.design.size() * (parts.seeds.length + tuningRuns());
+    }
+
+    /** Those that tune one cell. */
+    double tuningRuns() {
+        double candidates = Math.max(1, parts.rates.length) * parts.tunedFactors.size();
+        return candidates > 1 ? candidates : 0;
     }
 
     /** A sweep over variants of one experiment, with seeds 0, 1, 2, and seed 1000 for tuning. */
@@ -89,12 +123,14 @@ public final class Sweep {
         Arguments.required("of", base);
         return new Sweep(new Parts(
                 base,
-                Map.of(),
-                Map.of(),
+                Design.of(List.of()),
+                Design.of(List.of()),
                 new double[0],
                 new long[] {0, 1, 2},
                 1000,
                 null,
+                List.of(),
+                "",
                 List.of(),
                 List.of(),
                 null,
@@ -110,9 +146,112 @@ public final class Sweep {
         return new Sweep(Records.rebuild(Parts.class, values));
     }
 
-    /** Adds a row: a change to the experiment, such as {@code e -> e.dirichlet(0.1)}. */
+    /**
+     * Adds a factor, whose values cross with those of all others. Factors change the experiment in the order in which they
+     * are added. Values label themselves; {@code null} is "none", and leaves the experiment as it is.
+     *
+     * <pre>{@code sweep.vary("alpha", Experiment::dirichlet, 0.1, 1.0).vary("drop", (e, q) -> e.channel(c -> c.drop(q)), 0.0, 0.2)}</pre>
+     *
+     * @param <E> is always {@code Experiment}
+     * @throws IllegalArgumentException if a value is refused or repeated, or the sweep gets more than 100,000 runs
+     */
+    @SafeVarargs
+    @SuppressWarnings("varargs") // the array is only read
+    public final <E extends Experiment & Cloneable, T> Sweep vary(
+            String name, BiFunction<? super E, T, Experiment> change, T... values) {
+        return vary(name, change, Arrays.asList(Arguments.required("vary", values)));
+    }
+
+    /** Adds a factor with the values of a list, such as graphs that a stream has made. */
+    public <E extends Experiment & Cloneable, T> Sweep vary(
+            String name, BiFunction<? super E, T, Experiment> change, List<T> values) {
+        return with("design", plus("vary", parts.design, parts.base, name, plain(change), values))
+                .with("latest", name);
+    }
+
+    /** Adds a factor that sets the hyperparameter of this name in each algorithm that has one: {@code vary("mu", 0.01, 0.1)}. */
+    public Sweep vary(String hyperparameter, double... values) {
+        return vary(hyperparameter, setter(hyperparameter), boxed("vary", values));
+    }
+
+    /**
+     * Adds a factor that is tuned instead of reported. Each cell takes its best value, together with its learning rate and
+     * in the same way, but never beyond these values. It applies after all other factors.
+     *
+     * <pre>{@code sweep.tune("batch", Experiment::batch, 16, 64)}</pre>
+     */
+    @SafeVarargs
+    @SuppressWarnings("varargs") // the array is only read
+    public final <E extends Experiment & Cloneable, T> Sweep tune(
+            String name, BiFunction<? super E, T, Experiment> change, T... values) {
+        return tuned(name, plain(change), Arrays.asList(Arguments.required("tune", values)));
+    }
+
+    /** Tunes the hyperparameter of this name in each algorithm that has one, such as FedProx's: {@code tune("mu", 0.01, 0.1, 1)}. */
+    public Sweep tune(String hyperparameter, double... values) {
+        return tuned(hyperparameter, setter(hyperparameter), boxed("tune", values));
+    }
+
+    private <T> Sweep tuned(String name, BiFunction<Experiment, T, Experiment> change, List<T> values) {
+        return with(
+                        "tunedFactors",
+                        plus("tune", parts.tunedFactors, parts.design.apply(parts.base, 0), name, change, values))
+                .with("latest", name);
+    }
+
+    /**
+     * The change for an experiment. Records of different classes have a type such as {@code Record & Consensus}, for which
+     * Java 17 compiles {@code Experiment::consensus} into a call that fails, unless the first parameter has an
+     * intersection type too. That is the only purpose of the bound of E, whose erasure is {@code Experiment}.
+     */
+    @SuppressWarnings("unchecked")
+    private static <T> BiFunction<Experiment, T, Experiment> plain(BiFunction<?, T, Experiment> change) {
+        return (BiFunction<Experiment, T, Experiment>) change;
+    }
+
+    private static List<Double> boxed(String call, double... values) {
+        return Arrays.stream(Arguments.required(call, values)).boxed().toList();
+    }
+
+    private static BiFunction<Experiment, Double, Experiment> setter(String hyperparameter) {
+        return (e, value) -> e.with(
+                "algorithm", FactorRules.withHyperparameter((Record) e.setup().algorithm(), hyperparameter, value));
+    }
+
+    private <T> Design<Experiment> plus(
+            String call,
+            Design<Experiment> design,
+            Experiment base,
+            String name,
+            BiFunction<Experiment, T, Experiment> change,
+            List<T> values) {
+        Stream.of(name, change, values).forEach(given -> Arguments.required(call, given));
+        requireFew(values.size() * (design.factor(name).isPresent() ? 1 : design.size()));
+        return FactorRules.plus(
+                call, design, call.equals("vary") ? parts.tunedFactors : parts.design, base, name, change, values);
+    }
+
+    /** Gives the values of the factor that was added last other labels, in their order. */
+    public Sweep labels(String... labels) {
+        boolean tuned = parts.tunedFactors.factor(parts.latest).isPresent();
+        return with(
+                tuned ? "tunedFactors" : "design",
+                FactorRules.relabelled(
+                        tuned ? parts.tunedFactors : parts.design, parts.latest, Arguments.required("labels", labels)));
+    }
+
+    /** Publishes these statistics over the clients beside the means, such as {@code accuracy_min}. Published runs without them are computed again. */
+    public Sweep keep(String... metrics) {
+        for (String metric : Arguments.required("keep", metrics))
+            require(
+                    ClientStatistic.of(metric).isPresent(),
+                    "keep(metrics) needs statistics over the clients, such as accuracy_min, got " + Quoted.of(metric));
+        return with("kept", List.of(metrics));
+    }
+
+    /** Adds a value to the factor "setting": a change to the experiment, such as {@code e -> e.dirichlet(0.1)}. */
     public Sweep setting(String name, UnaryOperator<Experiment> change) {
-        return with("pair", List.of()).with("settings", more("setting", parts.settings, name, change));
+        return more(Factor.SETTING, name, change);
     }
 
     /**
@@ -154,9 +293,9 @@ public final class Sweep {
         return untilBytes("", bytes);
     }
 
-    /** Adds a column: a change to the experiment, such as {@code e -> e.klAdam()}. */
+    /** Adds a value to the factor "algorithm", which applies after the setting: a change to the experiment, such as {@code e -> e.klAdam()}. */
     public Sweep algorithm(String name, UnaryOperator<Experiment> change) {
-        return with("pair", List.of()).with("algorithms", more("algorithm", parts.algorithms, name, change));
+        return more(Factor.ALGORITHM, name, change);
     }
 
     /**
@@ -185,8 +324,22 @@ public final class Sweep {
                                 + "; leave out setting(...)");
                 return e.algorithm(make.apply((Double) row, column));
             });
-        boolean all = parts.settings.isEmpty() && parts.algorithms.isEmpty();
-        return all ? sweep.with("pair", List.of(down, across)) : sweep;
+        if (parts.design.factor(Factor.SETTING).isPresent() || !algorithms().isEmpty()) return sweep;
+        return sweep.with(
+                "design",
+                sweep.parts
+                        .design
+                        .with(ofGrid(Factor.SETTING, down, rows))
+                        .with(ofGrid(Factor.ALGORITHM, across, columns)));
+    }
+
+    private static Factor ofGrid(String key, String name, double[] values) {
+        return new Factor(
+                key,
+                name,
+                Arrays.stream(values)
+                        .mapToObj(value -> new Level(name + " = " + value, "" + value, value))
+                        .toList());
     }
 
     /** The name of the component that takes these values. */
@@ -318,28 +471,35 @@ public final class Sweep {
     /** This sweep, if it can run. */
     Sweep checked(int rounds) {
         Arguments.requireRounds(rounds);
-        require(
-                !parts.algorithms.isEmpty(),
-                "run(rounds) needs at least one algorithm, got none; call algorithm(\"KL\", e -> e.klAdam())");
         for (long seed : parts.seeds)
             require(
-                    parts.rates.length < 2 || seed != parts.tuningSeed,
+                    tuningRuns() == 0 || seed != parts.tuningSeed,
                     "run(rounds) needs a tuning seed that is not reported, got " + seed + "; call tunedOn(1001)");
-        int runs = parts.seeds.length + (parts.rates.length > 1 ? parts.rates.length : 0); // per cell
+        int runs = parts.seeds.length + (int) tuningRuns(); // per cell
         require(
                 settings().containsAll(parts.budgets.keySet()),
                 "run(rounds) needs budgets for its settings, got one for the sweep without settings; call"
                         + " untilBytes(setting, bytes) after setting(name, change)");
-        Saving.requireOwnFiles("run(rounds)", settings().stream().flatMap(setting -> algorithms().stream()
-                .flatMap(algorithm ->
-                        Collections.nCopies(
-                                runs, experiment(setting, algorithm).setup().checkpointEvery())
-                                .stream())));
+        List<List<Experiment>> cells = IntStream.range(0, (int) parts.design.size())
+                .mapToObj(this::variants)
+                .toList();
+        Saving.requireOwnFiles(
+                "run(rounds)",
+                cells.stream()
+                        .flatMap(cell ->
+                                Collections.nCopies(runs, cell.get(0).setup().checkpointEvery()).stream()));
+        if (!hasOnlyNames())
+            FactorRules.requireEffect(parts.design, parts.tunedFactors, (cell, variant) -> {
+                Experiment seeded = cells.get(cell).get(variant).seed(0);
+                return (parts.rates.length > 0 || !Double.isNaN(tunedElsewhere(parts.design.levels(cell)))
+                                ? seeded.learningRate(1e-3)
+                                : seeded)
+                        .setup();
+            });
         return this;
     }
 
-    private Map<String, UnaryOperator<Experiment>> more(
-            String call, Map<String, UnaryOperator<Experiment>> before, String name, UnaryOperator<Experiment> change) {
+    private Sweep more(String call, String name, UnaryOperator<Experiment> change) {
         Arguments.required(call, name);
         Arguments.required(call, change);
         require(
@@ -347,29 +507,41 @@ public final class Sweep {
                 call + "(name, change) needs a name that does not begin or end with a space, got \"" + Quoted.of(name)
                         + '"');
         require(
-                change.apply(subject(call)) != null,
+                change.apply(parts.design.before(parts.base, call)) != null,
                 call + "(name, change) needs a change that gives an experiment, got null");
         require(
                 !ColumnNames.OF_SWEEPS.contains(name),
                 call + "(name, change) needs another name, got " + name
                         + ", which is reserved for a column of the results");
         require(
-                before.keySet().stream().noneMatch(name::equalsIgnoreCase),
+                parts.design.names(call).stream().noneMatch(name::equalsIgnoreCase),
                 call + "(name, change) needs a new name, got " + Quoted.of(name) + " again");
         if (call.equals("algorithm")) ColumnNames.check(call, name, ColumnNames.OF_SWEEPS);
-        Map<String, UnaryOperator<Experiment>> after = new LinkedHashMap<>(before);
-        after.put(name, change);
-        return after;
+        return with("design", parts.design.plus(call, List.of(Level.category(name)), List.of(change)))
+                .with("latest", call);
     }
 
-    /** The experiment on which a new change is tried at once; algorithms are tried on the first setting. */
-    private Experiment subject(String call) {
-        boolean set = call.equals("algorithm") && !parts.settings.isEmpty();
-        return set ? parts.settings.values().iterator().next().apply(parts.base) : parts.base;
+    /** Its factors, with one for the rows and one for the columns of a table. */
+    List<Factor> factors() {
+        return Pivot.completed(parts.design.factors(), () -> {
+            List<String> names = IntStream.range(0, (int) parts.design.size())
+                    .boxed()
+                    .flatMap(cell -> variants(cell).stream())
+                    .map(e -> ValueLabels.kind((Record) e.setup().algorithm()))
+                    .distinct()
+                    .toList();
+            return names.size() == 1 ? names.get(0) : "score";
+        });
+    }
+
+    /** Whether it has no factors but its settings and its algorithms. */
+    boolean hasOnlyNames() {
+        return parts.tunedFactors.factors().isEmpty()
+                && parts.design.factors().stream().allMatch(Factor::isSettingOrAlgorithm);
     }
 
     List<String> settings() {
-        return parts.settings.isEmpty() ? List.of("") : List.copyOf(parts.settings.keySet());
+        return parts.design.factor(Factor.SETTING).map(Factor::names).orElse(List.of(""));
     }
 
     /** False if its only row has no name. */
@@ -378,36 +550,31 @@ public final class Sweep {
     }
 
     List<String> algorithms() {
-        return List.copyOf(parts.algorithms.keySet());
+        return parts.design.names(Factor.ALGORITHM);
     }
 
     /**
      * Rebuilds the sweep.
      *
-     * @param cells the experiments, row by row
+     * @param cells the experiments of each cell in turn
      * @param revision that of the picture
      */
     static Sweep from(SweepParts saved, List<Experiment> cells, int revision) {
-        List<String> settings = saved.settings(), algorithms = saved.algorithms();
+
         Goal goal = saved.goal();
         Sweep sweep = Sweep.of(cells.get(0)).seeds(saved.seeds()).tunedOn(saved.tuningSeed());
         sweep = sweep.with("tunedByEarlierRule", saved.tunedByEarlierRule(revision));
         if (saved.rates().length > 0) sweep = sweep.rates(saved.rates());
         if (goal != null) sweep = goal.highest() ? sweep.highest(goal.metric()) : sweep.lowest(goal.metric());
-        Map<Experiment, Integer> rows = new IdentityHashMap<>(); // rows are identified by their first cell
-        for (int row = 0; row < settings.size(); row++) {
-            Experiment first = cells.get(row * algorithms.size());
-            rows.put(first, row);
-            if (!settings.equals(List.of(""))) sweep = sweep.setting(settings.get(row), base -> first);
-        }
+        sweep = sweep.with("design", Design.of(saved.reported()))
+                .with("tunedFactors", Design.of(saved.tunedOrNone()))
+                .with("listed", cells);
+        require(
+                cells.size() == sweep.parts.design.size() * sweep.parts.tunedFactors.size(),
+                "Results.from(path) needs an experiment for each cell of its sweep, got " + cells.size());
         if (saved.budgets() != null)
             for (Map.Entry<String, Long> budget : saved.budgets().entrySet())
                 sweep = sweep.untilBytes(budget.getKey(), (double) budget.getValue());
-        for (int column = 0; column < algorithms.size(); column++) {
-            int at = column;
-            sweep = sweep.algorithm(
-                    algorithms.get(column), first -> cells.get(rows.get(first) * algorithms.size() + at));
-        }
         return sweep;
     }
 
@@ -422,13 +589,17 @@ public final class Sweep {
                 parts.tuningSeed,
                 parts.goal,
                 budgets,
-                earlier.isEmpty() ? null : earlier);
+                earlier.isEmpty() ? null : earlier,
+                parts.design.factors().equals(SweepParts.factors(settings(), algorithms()))
+                        ? null
+                        : parts.design.factors(),
+                parts.tunedFactors.factors().isEmpty() ? null : parts.tunedFactors.factors());
     }
 
     /** The learning rate that another sweep chose for a cell; NaN if there is none. */
-    double tunedElsewhere(String setting, String algorithm) {
+    double tunedElsewhere(Map<String, Level> levels) {
         return parts.tuned.stream()
-                .mapToDouble(results -> results.rateOrNone(setting, algorithm))
+                .mapToDouble(results -> results.rateOrNone(levels))
                 .filter(rate -> !Double.isNaN(rate))
                 .findFirst()
                 .orElse(Double.NaN);
@@ -440,12 +611,17 @@ public final class Sweep {
         return Goal.of(MetricTable.mainMetric(history.metrics()));
     }
 
-    Experiment experiment(String setting, String algorithm) {
-        Experiment set = parts.settings.getOrDefault(setting, e -> e).apply(parts.base);
-        return parts.algorithms.get(algorithm).apply(set);
+    /** The experiments of a cell, one for each combination of the tuned factors. */
+    List<Experiment> variants(int cell) {
+        int count = (int) parts.tunedFactors.size();
+        if (!parts.listed.isEmpty()) return parts.listed.subList(cell * count, (cell + 1) * count);
+        Experiment made = parts.design.apply(parts.base, cell);
+        return IntStream.range(0, count)
+                .mapToObj(k -> parts.tunedFactors.apply(made, k))
+                .toList();
     }
 
-    /** The experiment, its settings, algorithms and seeds. */
+    /** The experiment, its factors and seeds. */
     @Override
     public String toString() {
         return shared(List.of()).describe(parts.base.toString());

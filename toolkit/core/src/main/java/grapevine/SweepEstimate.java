@@ -48,9 +48,7 @@ final class SweepEstimate {
         try {
             results = new Results(sweep, rounds);
         } catch (RuntimeException refused) {
-            int tuning = sweep.parts.rates().length > 1 ? sweep.parts.rates().length : 0;
-            int cells = sweep.settings().size() * sweep.algorithms().size();
-            plan.add(name, cells * (tuning + sweep.parts.seeds().length), rounds, refused.getMessage());
+            plan.add(name, (int) sweep.runs(), rounds, refused.getMessage());
             throw refused;
         }
         int runs = results.size() - results.done();

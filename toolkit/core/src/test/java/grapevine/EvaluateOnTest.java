@@ -199,7 +199,8 @@ class EvaluateOnTest {
             Results again = read.run(3);
             assertEquals(0, again.computed());
             assertArrayEquals(full.values("sgd", "loss"), again.values("sgd", "loss"));
-            assertEquals(full.all().get(0).tuning, again.all().get(0).tuning);
+            assertEquals(
+                    full.all().get(0).tuning.scores(), again.all().get(0).tuning.scores());
             assertEquals(full.latex(), again.latex());
             assertEquals(again.average("sgd").rows().size() > 1, says(again.chart(), NOTE));
             assertFalse(says(again.chart("accuracy"), NOTE));

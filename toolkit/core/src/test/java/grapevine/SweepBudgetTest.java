@@ -79,7 +79,7 @@ class SweepBudgetTest {
     }
 
     @Test
-    void aHeatMapShadesEachColumnByTheDistanceFromItsBest() {
+    void aRelativeHeatMapShadesEachColumnByTheDistanceFromItsBest() {
         double[][] cells = {{90, 10}, {89, 12}, {87, Double.NaN}, {20, 11}, {86, 12}};
         var down = new HeatMap.Parameter("", List.of("a", "b", "c", "d", "e"));
         var across = new HeatMap.Parameter("", List.of("one", "two"));
@@ -88,7 +88,7 @@ class SweepBudgetTest {
                 new Double[][] {{0.0, -2.0}, {-1.0, 0.0}, {-3.0, null}, {-4.0, -1.0}, {-4.0, 0.0}},
                 shades(HeatMap.byColumn(down, across, cells, "score", true, List.of())
                         .json()));
-        Double[][] errors = shades(SWEEP.run(10).heatMap().json());
+        Double[][] errors = shades(SWEEP.run(10).relativeHeatMap().json());
         assertTrue(errors[0][0] < errors[1][0], "the higher error of training alone is lighter");
     }
 

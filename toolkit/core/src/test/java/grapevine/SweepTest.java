@@ -146,9 +146,7 @@ class SweepTest {
         assertEquals(List.of("gamma = 0.1", "gamma = 0.3", "gamma = 0.5"), grid.algorithms());
         for (double p : new double[] {0.5, 1})
             for (double gamma : new double[] {0.1, 0.3, 0.5})
-                assertEquals(
-                        new NonlinearGossip(p, gamma),
-                        grid.experiment("p = " + p, "gamma = " + gamma).setup().algorithm());
+                assertEquals(new NonlinearGossip(p, gamma), algorithm(grid, "p = " + p + ", gamma = " + gamma));
         assertEquals(6, grid.run(1).done());
         double[] two = {1, 2};
         refused(
@@ -205,9 +203,6 @@ class SweepTest {
         refused("seeds(seeds) needs at least one seed, got none", sweep::seeds);
         refused("seeds(seeds) needs different seeds, got [1, 1]", () -> sweep.seeds(1, 1));
         refused("run(rounds) needs rounds >= 0, got -1", () -> sweep.run(-1));
-        refused(
-                "run(rounds) needs at least one algorithm, got none; call algorithm(\"KL\", e -> e.klAdam())",
-                () -> Sweep.of(bowl()).run(1));
         Results unknown = sweep.rates(0.1, 0.2).highest("dice").run(1);
         assertEquals("failed", unknown.table().get(0, 1));
         Results results = sweep.run(0);
@@ -260,9 +255,7 @@ class SweepTest {
     void aGridMakesEveryAlgorithmFromBothNumbers() {
         Sweep grid = Sweep.of(Experiment.ring(4).consensusOnly())
                 .grid(new double[] {0.1, 0.2}, new double[] {0.5, 0.6}, (eta, b) -> new EuclideanAdam(eta, b, b, 1e-8));
-        assertEquals(
-                new EuclideanAdam(0.2, 0.6, 0.6, 1e-8),
-                grid.experiment("learningRate = 0.2", "b1 = 0.6").setup().algorithm());
+        assertEquals(new EuclideanAdam(0.2, 0.6, 0.6, 1e-8), algorithm(grid, "learningRate = 0.2, b1 = 0.6"));
         refused(
                 "grid(rows, columns, make) needs to choose the algorithm of all rows, got new GossipSgd(); leave out"
                         + " setting(...)",
@@ -271,5 +264,16 @@ class SweepTest {
                         .grid(new double[] {0.5, 1}, new double[] {0.1, 0.3}, NonlinearGossip::new)
                         .seeds(0)
                         .run(1));
+    }
+
+    private static Object algorithm(Sweep sweep, String cell) {
+        return new Results(sweep, 0)
+                .all().stream()
+                        .filter(one -> one.toString().equals(cell))
+                        .findFirst()
+                        .orElseThrow()
+                        .rated()
+                        .setup()
+                        .algorithm();
     }
 }

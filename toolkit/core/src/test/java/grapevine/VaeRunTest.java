@@ -61,7 +61,7 @@ class VaeRunTest {
                 .rates(1e-6, 0.01)
                 .seeds(0)
                 .run(4);
-        assertEquals(0.01, results.rateOrNone("", "Adam"));
+        assertEquals(0.01, results.rate("Adam"));
     }
 
     @Test

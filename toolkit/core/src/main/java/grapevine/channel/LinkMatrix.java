@@ -10,7 +10,6 @@ import grapevine.channel.internal.NumberList;
 import grapevine.channel.internal.RowSample;
 import grapevine.core.Quoted;
 import grapevine.graph.internal.GraphFile;
-import grapevine.internal.code.Text;
 import grapevine.internal.names.FileLabels;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.stored.Added;
@@ -126,7 +125,7 @@ public record LinkMatrix(String label, List<String> names, List<List<Double>> va
     public LinkMatrix serverAt(String name) {
         require(name != null, "serverAt(name) needs the name of a row, got null");
         return new LinkMatrix(
-                FileLabels.then(label, ".serverAt(" + Text.of(name) + ")"),
+                FileLabels.then(label, ".serverAt(" + FileLabels.literal(name) + ")"),
                 ClientOrder.orNumbers(names, values.size()),
                 values,
                 name);

@@ -40,7 +40,7 @@ final class Against {
      * @param metric the metric on the vertical axis, which all runs measured
      * @param other the metric on the horizontal axis
      */
-    static Chart of(Map<String, History> runs, String metric, String other) {
+    static Chart of(Map<String, History> runs, String metric, String other, Map<String, Look> looks) {
         Map<String, List<Measurement>> rows = new LinkedHashMap<>();
         MissingSeeds.shown(runs).forEach((name, history) -> {
             if (!history.metrics().contains(other))
@@ -56,7 +56,7 @@ final class Against {
         Plot plot = new Plot(up + " against " + below, runs.values(), Theme.HEIGHT);
         width.write(plot.axis("x", below));
         height.write(plot.axis("y", up));
-        Map<String, Look> looks = Look.byName(runs);
+
         boolean grows = MetricTable.of(other).scale() == MetricInfo.Scale.CUMULATIVE;
         rows.forEach((name, measured) -> {
             Look look = looks.get(name);

@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
 import java.util.Arrays;
 import java.util.Collection;
@@ -17,7 +18,9 @@ public enum Band {
     /** No band, but a thin line for each number. */
     LINES("mean and each"),
     /** No band, but thin lines along the lowest and the highest number. */
-    EDGES("mean and range");
+    EDGES("mean and range"),
+    /** The 95 % confidence interval of the mean, from Student's t distribution. */
+    CONFIDENCE("mean and 95 % confidence interval");
 
     private static final int FEW_CURVES = 3;
     private static final int FEW_LINES = 10; // per curve
@@ -43,6 +46,10 @@ public enum Band {
     double[] around(double... numbers) {
         double mean = Arrays.stream(numbers).average().orElse(Double.NaN);
         if (numbers.length < 2) return new double[] {mean, mean};
+        if (this == CONFIDENCE) {
+            ConfidenceInterval interval = ConfidenceInterval.of(numbers);
+            return new double[] {interval.low(), interval.high()};
+        }
         if (this != DEVIATION && this != ERROR)
             return new double[] {
                 Arrays.stream(numbers).min().getAsDouble(),

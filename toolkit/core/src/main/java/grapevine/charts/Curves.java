@@ -11,7 +11,9 @@ import grapevine.charts.internal.figure.Words;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.evaluation.DerivedMetrics;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
@@ -44,13 +46,20 @@ public final class Curves {
 
     /** The same with a band of your choice; null chooses one that suits the number of curves. Dots have none. */
     public static Chart of(Map<String, History> runs, String metric, String axis, Band band) {
+        Map<String, History> derived = new LinkedHashMap<>(runs);
+        derived.replaceAll((name, run) -> DerivedMetrics.with(run, metric, false));
+        return of(derived, metric, axis, band, Look.byName(runs));
+    }
+
+    /** The same with a look for each name. */
+    static Chart of(Map<String, History> runs, String metric, String axis, Band band, Map<String, Look> looks) {
         if (runs.isEmpty()) throw new IllegalArgumentException("curves need at least one run, got none");
         for (History history : MissingSeeds.shown(runs).values()) history.require(metric);
         if (axis == null) throw new IllegalArgumentException("chart(metric, axis) needs an axis, got null");
         boolean log = axis.startsWith(LOG);
         String below = log ? axis.substring(LOG.length()) : axis;
-        if (!Quantity.AXES.contains(below)) return Against.of(runs, metric, axis);
-        return chart(runs, metric, below, log, band, 0);
+        if (!Quantity.AXES.contains(below)) return Against.of(runs, metric, axis, looks);
+        return chart(runs, metric, below, log, band, 0, looks);
     }
 
     /**
@@ -61,18 +70,24 @@ public final class Curves {
      * @param until the last round that is expected, or 0
      */
     public static Chart growing(Map<String, History> runs, String metric, int until) {
-        return chart(runs, metric, "rounds", false, null, until);
+        return chart(runs, metric, "rounds", false, null, until, Look.byName(runs));
     }
 
     private static Chart chart(
-            Map<String, History> all, String metric, String axis, boolean log, Band chosen, int until) {
+            Map<String, History> all,
+            String metric,
+            String axis,
+            boolean log,
+            Band chosen,
+            int until,
+            Map<String, Look> looks) {
         Map<String, History> runs = MissingSeeds.shown(all);
         double last = runs.values().stream()
                 .mapToDouble(history -> history.last().on(axis))
                 .max()
                 .orElse(0);
         Quantity.Unit unit = Quantity.unit(axis, last);
-        Map<String, Look> looks = Look.byName(all);
+
         List<Series> curves = new ArrayList<>();
         Branches.ownRows(runs, metric)
                 .forEach((name, rows) -> curves.add(new Series(

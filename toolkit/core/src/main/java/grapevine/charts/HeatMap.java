@@ -7,6 +7,7 @@ import grapevine.charts.internal.figure.AxisNames;
 import grapevine.charts.internal.figure.MissingSeeds;
 import grapevine.charts.internal.figure.Plot;
 import grapevine.charts.internal.figure.Quantity;
+import grapevine.charts.internal.figure.Range;
 import grapevine.charts.internal.figure.Theme;
 import grapevine.charts.internal.figure.Words;
 import grapevine.charts.internal.render.StillAxis;
@@ -52,15 +53,34 @@ public final class HeatMap {
      */
     public static Chart of(
             Parameter down, Parameter across, double[][] cells, String metric, Collection<History> runs) {
-        double[][] read = Arrays.stream(cells)
+        return of(down, across, cells, metric, runs, cells);
+    }
+
+    /** One of several maps, whose shades span the numbers of all. */
+    static Chart of(
+            Parameter down,
+            Parameter across,
+            double[][] cells,
+            String metric,
+            Collection<History> runs,
+            double[][] all) {
+        double[][] read = Arrays.stream(all)
                 .map(row -> Arrays.stream(row).map(HeatMap::brief).toArray())
                 .toArray(double[][]::new); // equal texts have equal shades
         boolean log = Quantity.spreads(metric)
                 && Arrays.stream(read).flatMapToDouble(Arrays::stream).noneMatch(number -> number <= 0);
         String words = Quantity.words(metric);
         Plot plot = plot(Words.title(words, runs), down, across, 34, (log ? "log₁₀ of " : "") + words);
-        DoubleFunction<String> text = log ? Quantity::number : format(read);
-        for (double[] row : read) cells(plot, row, k -> log ? Math.log10(row[k]) : row[k], text);
+        DoubleFunction<String> text = log ? HeatMap::briefText : format(read);
+        DoubleUnaryOperator shade = number -> log ? Math.log10(brief(number)) : brief(number);
+        for (double[] row : cells) cells(plot, row, k -> shade.applyAsDouble(row[k]), text);
+        Range scale = Range.exactly(
+                Arrays.stream(all).flatMapToDouble(Arrays::stream).map(shade).toArray());
+        ((ObjectNode) plot.figure.at("/data/0")).put("zmin", scale.low()).put("zmax", scale.high());
+        plot.layout.put(
+                "width", Math.max(Theme.WIDTH, 300 + 46 * across.values().size()));
+        AxisNames.allowFormulas(plot.figure, down.values());
+        AxisNames.allowFormulas(plot.figure, across.values());
         note(plot, metric, runs);
         return Chart.of(plot.figure);
     }
@@ -98,10 +118,7 @@ public final class HeatMap {
         plot.layout.put("width", Math.max(Theme.WIDTH, 300 + 46 * best.length));
         plot.layout.put("height", Math.max(300, 250 + 26 * cells.length));
         DoubleFunction<String> text = format(cells);
-        for (double[] row : cells) {
-            double[] numbers = Arrays.stream(row).map(HeatMap::brief).toArray();
-            cells(plot, numbers, k -> Math.max(-farthest, sign * row[k] - best[k]), text);
-        }
+        for (double[] row : cells) cells(plot, row, k -> Math.max(-farthest, sign * row[k] - best[k]), text);
         AxisNames.allowFormulas(plot.figure, down.values());
         AxisNames.allowFormulas(plot.figure, across.values());
         if (clipped) markClipped(plot.figure.at("/data/0").withObject("/colorbar"), farthest);
@@ -168,7 +185,11 @@ public final class HeatMap {
                 .filter(Double::isFinite)
                 .summaryStatistics();
         boolean shares = all.getMin() >= 0 && all.getMax() >= 0.1 && all.getMax() <= 1;
-        return shares ? share -> String.format(Locale.ROOT, "%.3f", share) : Quantity::number;
+        return shares ? share -> String.format(Locale.ROOT, "%.3f", share) : HeatMap::briefText;
+    }
+
+    private static String briefText(double number) {
+        return Quantity.number(brief(number));
     }
 
     /** Adds a row of cells, without their numbers if the format is null. */
@@ -178,7 +199,10 @@ public final class HeatMap {
         for (double number : numbers) {
             if (format != null)
                 plot.note(
-                        row.size(), rows.size() - 1, Double.isNaN(number) ? EMPTY : format.apply(number), Theme.PIXELS);
+                        row.size(),
+                        rows.size() - 1,
+                        !Double.isFinite(number) ? EMPTY : format.apply(number),
+                        Theme.PIXELS);
             row.add(Plot.number(shadeOfColumn.applyAsDouble(row.size())));
         }
     }
@@ -204,6 +228,6 @@ public final class HeatMap {
     /** With three significant digits; NaN if it is not finite. */
     private static double brief(double number) {
         if (!Double.isFinite(number)) return Double.NaN;
-        return new BigDecimal(number).round(new MathContext(3)).doubleValue();
+        return BigDecimal.valueOf(number).round(new MathContext(3)).doubleValue();
     }
 }

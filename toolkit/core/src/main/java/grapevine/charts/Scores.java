@@ -16,13 +16,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.DoubleStream;
 
 /** The last scores of several algorithms: their means over seeds, and bars that show how much the seeds differ. */
 public final class Scores {
     private static final double ROOM = 0.7; // of a setting, shared by its algorithms
     private static final double APART = 0.14; // at most
-    private static final double FAR = 50; // the highest number of a logarithmic axis, in units of the lowest
+    static final double FAR = 50; // the highest number of a logarithmic axis, in units of the lowest
 
     private static final double ROW = 0.09; // of the vertical axis, for a row of crosses
 
@@ -47,7 +48,7 @@ public final class Scores {
         shown.values().removeIf(Map::isEmpty);
         List<Series> scores = new ArrayList<>();
         shown.forEach((name, row) -> {
-            double place = (scores.size() - (shown.size() - 1) / 2.0) * Math.min(APART, ROOM / shown.size());
+            double place = offset(scores.size(), shown.size());
             List<Series.Point> points = new ArrayList<>();
             row.forEach((setting, history) -> points.add(new Series.Point(
                     settings.indexOf(setting) + place, history.last().counted(metric))));
@@ -92,7 +93,7 @@ public final class Scores {
                                 .toList()));
         Plot plot = new Plot(Quantity.words(metric) + " against " + across, runs.values(), Theme.height(runs.size()));
         Range height = draw(plot, runs.values(), metric, lines, Band.DEVIATION, false, Plot.BOTH);
-        markFailures(plot, lines, height, failuresAbove(metric, lines));
+        markFailures(plot, lines, height, failuresAbove(metric, lines), "diverged or failed");
         scores.forEach((name, tried) -> {
             if (!runs.containsKey(name) && !tried.isEmpty()) Words.addToSubtitle(plot.layout, name + " has no score");
         });
@@ -103,6 +104,11 @@ public final class Scores {
         boolean log = places.length > 0 && places[0] > 0 && places[places.length - 1] >= FAR * places[0];
         (log ? Range.logarithmic(places) : Range.around(places)).write(plot.axis("x", across));
         return Chart.of(plot.figure);
+    }
+
+    /** How far the k-th of so many dots stands beside its setting. */
+    static double offset(int k, int dots) {
+        return (k - (dots - 1) / 2.0) * Math.min(APART, ROOM / dots);
     }
 
     /** Whether the worst scores are the highest. */
@@ -116,11 +122,13 @@ public final class Scores {
     }
 
     /** Puts a cross beyond the worst score wherever one is missing, with a row for each algorithm that needs one. */
-    private static void markFailures(Plot plot, List<Series> lines, Range height, boolean above) {
-        double step = (above ? ROW : -ROW) * (height.high() - height.low());
-        double edge = above ? height.high() : height.low(), row = edge;
+    static void markFailures(Plot plot, List<Series> lines, Range height, boolean above, String why) {
+        DoubleUnaryOperator beyond = rows -> above
+                ? height.widened(rows * ROW).high()
+                : height.widened(rows * ROW).low();
+        int row = 0;
         for (Series line : lines) {
-            double y = row + step / 2;
+            double y = beyond.applyAsDouble(row + 0.5);
             List<double[]> crosses = line.points().stream()
                     .filter(point -> !Double.isFinite(point.mean()))
                     .map(point -> new double[] {point.x(), y})
@@ -133,12 +141,14 @@ public final class Scores {
                     .put("showlegend", false)
                     .put("legendgroup", line.name())
                     .put("cliponaxis", false)
-                    .put("hovertemplate", "%{x}: diverged or failed<extra></extra>");
-            row += step;
+                    .put("hovertemplate", "%{x}: " + why + "<extra></extra>");
+            row++;
         }
-        if (row == edge) return;
-        new Range(Math.min(row, height.low()), Math.max(row, height.high())).write(plot.layout.withObject("/yaxis"));
-        Words.addToSubtitle(plot.layout, "×: diverged or failed, so it has no score");
+        if (row == 0) return;
+        double edge = beyond.applyAsDouble(row);
+        new Range(Math.min(edge, height.low()), Math.max(edge, height.high()), height.log())
+                .write(plot.layout.withObject("/yaxis"));
+        Words.addToSubtitle(plot.layout, "×: " + why + ", so it has no score");
     }
 
     private static List<Series.Point> points(List<Series> all) {

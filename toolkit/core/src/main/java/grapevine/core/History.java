@@ -1,6 +1,7 @@
 package grapevine.core;
 
 import grapevine.core.internal.AppendOnlyList;
+import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.NumberText;
 import java.util.List;
 import java.util.Set;
@@ -37,8 +38,8 @@ public record History(List<Measurement> rows, Subject subject) {
     /** Rejects a metric that was not measured. */
     public void require(String metric) {
         if (!metrics().contains(metric))
-            throw new IllegalArgumentException(
-                    "a metric needs to be one of " + String.join(", ", metrics()) + ", got " + Quoted.of(metric));
+            throw new IllegalArgumentException("a metric needs to be one of " + String.join(", ", metrics()) + ", got "
+                    + Quoted.of(metric) + MetricTable.obstacle(metric, metrics()));
     }
 
     /** What was run, the number of measurements, and the last one. */

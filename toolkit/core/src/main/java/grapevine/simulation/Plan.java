@@ -8,6 +8,7 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Subject;
 import grapevine.core.Task;
 import grapevine.graph.MixingMatrix;
+import grapevine.simulation.internal.cost.Durations;
 import grapevine.simulation.internal.legacy.EarlierChannelRules;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.Timeline;
@@ -77,7 +78,7 @@ public record Plan(
     RunPlan forRun() {
         return new RunPlan(
                 algorithm,
-                mixing.schedule().with(Timeline.of(mixing.schedule(), channel, timing)),
+                mixing.schedule().with(Timeline.of(mixing.schedule(), timing, Durations.chosen(timing, channel))),
                 task,
                 channel,
                 timing,

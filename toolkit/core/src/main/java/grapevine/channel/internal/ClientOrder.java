@@ -3,7 +3,6 @@ package grapevine.channel.internal;
 import static grapevine.core.Records.require;
 
 import grapevine.core.Quoted;
-import grapevine.internal.code.Text;
 import grapevine.internal.names.FileLabels;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +58,8 @@ public final class ClientOrder {
                 "rename(clients) needs " + rows + " different names, got "
                         + Set.copyOf(names).size() + " in a list of " + names.size()
                         + (names.size() < rows ? "; sample(clients, seed) chooses fewer rows" : ""));
-        String call = ".rename(" + Text.of(List.copyOf(names)) + ")";
+        String call =
+                names.stream().map(FileLabels::literal).collect(Collectors.joining(", ", ".rename(List.of(", "))"));
         return FileLabels.then(label, rows <= LISTED ? call : ".rename(clients)", call);
     }
 

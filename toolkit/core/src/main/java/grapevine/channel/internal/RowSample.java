@@ -2,7 +2,6 @@ package grapevine.channel.internal;
 
 import static grapevine.core.Records.require;
 
-import grapevine.internal.code.Text;
 import grapevine.internal.names.FileLabels;
 import grapevine.internal.names.NaturalOrder;
 import java.util.ArrayList;
@@ -29,7 +28,7 @@ public record RowSample(String label, List<String> names, List<Integer> rows) {
                 .sorted(NaturalOrder.comparator())
                 .toList();
         return new RowSample(
-                FileLabels.then(label, ".sample(" + clients + ", " + Text.of(seed) + ")"),
+                FileLabels.then(label, ".sample(" + clients + ", " + seed + (seed == (int) seed ? "" : "L") + ")"),
                 chosen,
                 chosen.stream().map(ClientOrder.places(all)::get).toList());
     }

@@ -120,9 +120,14 @@ public final class MetricTable {
             entry("attackersSong", LOWER, LINEAR),
             entry("objective", NEITHER, LINEAR));
 
-    private static final Pattern WITHOUT_TEST_SET = Pattern.compile("(validation|own|messages|bytes).*|trainingLoss"
-            + "|consensusDistance|V|E_t|gradientAlignment|clientAlignment|adjustedRandIndex|epsilon|maxEpsilon"
-            + "|stateBytes|busyTime|maxClientBytes|averagedModels|viewSize");
+    private static final Map<String, MetricInfo> OF_EXPERIMENTS = Map.ofEntries(
+            entry("spectralGap", NEITHER, LINEAR, "spectral gap"),
+            entry("learningRate", NEITHER, LINEAR, "learning rate"));
+
+    private static final Pattern WITHOUT_TEST_SET = Pattern.compile(
+            "(validation|own|messages|bytes).*|trainingLoss"
+                    + "|consensusDistance|V|E_t|gradientAlignment|clientAlignment|adjustedRandIndex|epsilon|maxEpsilon"
+                    + "|stateBytes|busyTime|maxClientBytes|averagedModels|viewSize|uploads|missedUploads|spectralGap|learningRate");
     private static final Set<String> OF_ALL_CLIENTS = Set.of("maxEpsilon", "maxClientBytes");
 
     private static final Pattern SOUNDS_HIGHER = Pattern.compile("(?i).*(accuracy|dice|iou)|f1|auc|precision|recall");
@@ -142,6 +147,11 @@ public final class MetricTable {
     /** A metric's entry. One that has none keeps its name as its label, and its direction is guessed from that. */
     public static MetricInfo of(String metric) {
         return Optional.ofNullable(OF_RUNS.getOrDefault(metric, OF_STUDIES.get(metric)))
+                .or(() -> Optional.ofNullable(OF_EXPERIMENTS.get(metric)))
+                .or(() -> TargetCost.of(metric).map(target -> target.info(of(target.metric()))))
+                .or(() -> ClientStatistic.of(metric)
+                        .map(statistic -> statistic.info(of(statistic.metric())))
+                        .filter(MetricInfo::declared))
                 .or(() -> prefixed(metric, "meanModel", "", " of the mean model"))
                 .or(() -> prefixed(metric, "validation", "validation ", "").filter(MetricInfo::declared))
                 .or(() -> prefixed(metric, "own", "", " on own test rows").filter(MetricInfo::declared))
@@ -182,7 +192,15 @@ public final class MetricTable {
 
     /** Whether a metric of a run on data may read the common test set, as any of a user's may. */
     public static boolean readsTestSet(String metric) {
-        return !WITHOUT_TEST_SET.matcher(metric).matches() || !of(metric).declared();
+        return !WITHOUT_TEST_SET.matcher(ClientStatistic.base(metric)).matches()
+                || !of(metric).declared();
+    }
+
+    /** Whether a metric scores each client's model on examples like its own. */
+    public static boolean isPersonal(String metric) {
+        String base = ClientStatistic.base(
+                TargetCost.of(metric).map(TargetCost::metric).orElse(metric));
+        return of(base).declared() && (base.startsWith("personal") || base.startsWith("own"));
     }
 
     /** Whether it is known to. */
@@ -200,5 +218,20 @@ public final class MetricTable {
         return Stream.concat(OF_RUNS.keySet().stream(), Stream.of("validationAccuracy", "validationLoss"))
                 .sorted()
                 .toList();
+    }
+
+    /** The end of an error that says why a metric does not follow from these; empty if it is simply unknown. */
+    public static String obstacle(String metric, Set<String> measured) {
+        if (metric == null) return "";
+        if (metric.equals("spectralGap")) return "; it needs the same graph in all rounds";
+        if (measured.contains(ClientStatistic.base(metric)))
+            return "; there is no number for each client. Published runs have only means, unless their sweep says keep(\""
+                    + metric + "\")";
+        if (TargetCost.of(metric)
+                .filter(target -> measured.contains(ClientStatistic.base(target.metric())))
+                .isPresent()) return "; it needs the whole curve, which published runs have after publishCurves(path)";
+        return metric.matches("(?is)(rounds|bytes|time).*(until|to).*")
+                ? "; a target reads \"rounds until accuracy >= 0.8\""
+                : "";
     }
 }

@@ -98,8 +98,7 @@ public final class GraphFile {
     }
 
     private static String literal(Path file) {
-        String path = file.toString().replace(File.separatorChar, '/');
-        return "\"" + path.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
+        return FileLabels.literal(file.toString().replace(File.separatorChar, '/'));
     }
 
     private static byte[] bytes(Path file) {

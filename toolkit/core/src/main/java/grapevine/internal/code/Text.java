@@ -4,6 +4,7 @@ import grapevine.core.OnUpdates;
 import grapevine.core.Records;
 import grapevine.core.ScheduledAttack;
 import grapevine.graph.MixingMatrix;
+import grapevine.internal.names.FileLabels;
 import grapevine.internal.names.StoredPaths;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
@@ -60,11 +61,11 @@ public final class Text {
 
     /** Such as {@code new KlAdam(0.01).geometry(Geometry.REVERSE_KL)}, {@code 0.1} or {@code "mnist"}. */
     public static String of(Object value) {
-        if (value instanceof String text) return quoted(text);
+        if (value instanceof String text) return FileLabels.literal(text);
         if (value instanceof Long number) return number + (number == number.intValue() ? "" : "L");
         if (value instanceof Float number) return number + "f";
         if (value instanceof Character letter) return "'" + letter + "'";
-        if (value instanceof Path path) return "Path.of(" + quoted(StoredPaths.text(path)) + ")";
+        if (value instanceof Path path) return "Path.of(" + FileLabels.literal(StoredPaths.text(path)) + ")";
         if (value instanceof Optional<?> perhaps)
             return perhaps.map(part -> "Optional.of(" + of(part) + ")").orElse("Optional.empty()");
         if (value instanceof Enum<?> constant) return name(constant.getDeclaringClass()) + "." + constant.name();
@@ -93,10 +94,6 @@ public final class Text {
     /** Whether its class has no name in source code. */
     public static boolean isLambda(Object value) {
         return value != null && (value.getClass().isHidden() || value.getClass().isSynthetic());
-    }
-
-    private static String quoted(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 
     private static String numbers(Object array) {

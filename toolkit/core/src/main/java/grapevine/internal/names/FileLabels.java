@@ -65,4 +65,9 @@ public final class FileLabels {
         for (Entry entry : ENTRIES) if (entry.label().refersTo(label)) return entry.code();
         return label;
     }
+
+    /** A text as Java code. */
+    public static String literal(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+    }
 }

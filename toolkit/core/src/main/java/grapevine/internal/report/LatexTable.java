@@ -4,6 +4,7 @@ import grapevine.charts.internal.figure.Quantity;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.TargetCost;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -52,8 +53,9 @@ public record LatexTable(
      * The table. A wide one needs graphicx, with which LaTeX shrinks it if it is wider than the line.
      *
      * @param label for references; empty for none
+     * @param tunedBy the metrics by which the cells were tuned
      */
-    public String text(int rounds, boolean budgets, int seeds, String label) {
+    public String text(int rounds, boolean budgets, int seeds, String label, List<String> tunedBy) {
         Records.require(
                 LABEL.matcher(label).matches(),
                 "latex(metric, label) needs a label of letters, digits and : . _ -, got " + Quoted.of(label)
@@ -67,8 +69,17 @@ public record LatexTable(
                 "% needs \\usepackage{booktabs" + (shrinks ? ",graphicx}" : "}"),
                 "\\begin{" + table + "}",
                 "\\centering",
-                "\\caption{" + caption(rounds, budgets, seeds) + "}" + (label.isEmpty() ? "" : "\\label{" + label + "}")
-                        + "\\smallskip",
+                "\\caption{" + caption(rounds, budgets, seeds)
+                        + (tunedBy.isEmpty()
+                                ? ""
+                                : " Tuned by "
+                                        + LatexText.escape(String.join(
+                                                " or ",
+                                                tunedBy.stream()
+                                                        .map(Quantity::words)
+                                                        .toList()))
+                                        + ".")
+                        + "}" + (label.isEmpty() ? "" : "\\label{" + label + "}") + "\\smallskip",
                 (shrinks ? SHRINK + "{" : "") + "\\begin{tabular}{" + columns + "}",
                 "\\toprule"));
         for (int i = 0; i < rows.size(); i++) {
@@ -116,7 +127,8 @@ public record LatexTable(
     }
 
     private String caption(int rounds, boolean budgets, int seeds) {
-        return "Mean " + LatexText.escape(Quantity.words(metric)) + " after " + (budgets ? "at most " : "") + rounds
+        return "Mean " + LatexText.escape(Quantity.words(metric))
+                + (TargetCost.of(metric).isPresent() ? " within " : " after ") + (budgets ? "at most " : "") + rounds
                 + (rounds == 1 ? " round" : " rounds")
                 + (seeds == 1 ? ", one seed" : " $\\pm$ standard deviation over " + seeds + " seeds")
                 + (best().isEmpty() ? "." : "; the " + best() + " of each row in bold.");

@@ -8,6 +8,7 @@ import grapevine.core.StoppingRule;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.internal.code.Text;
 import grapevine.internal.notes.UserNotes;
+import grapevine.internal.settings.ExperimentMetrics;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.Simulation;
@@ -39,7 +40,7 @@ public final class Stopping implements AutoCloseable {
     public void watch(StoppingRule next) {
         History history = loop.history();
         String metric = String.valueOf(next.metric());
-        if (!history.metrics().contains(metric))
+        if (!new ExperimentMetrics(setup).with(history.last(), metric).values().containsKey(metric))
             throw new IllegalArgumentException("until(rule) needs a metric that the run measures, one of "
                     + String.join(", ", history.metrics()) + ", got " + Quoted.of(metric) + remedy(metric));
         rule = next;
@@ -54,7 +55,7 @@ public final class Stopping implements AutoCloseable {
 
     private void review(History history) {
         best = null;
-        for (Measurement row : history.rows())
+        for (Measurement row : history.rows().stream().map(this::watched).toList())
             if (row.round() >= lineage.lastRound() && !loop.outdated(row) && rule.improves(row, best)) best = row;
     }
 
@@ -79,14 +80,21 @@ public final class Stopping implements AutoCloseable {
     }
 
     /** The measurements that a call shows its rule before a round. */
-    private static List<Measurement> between(Measurement first, List<Measurement> rows, int round) {
+    private List<Measurement> between(Measurement first, List<Measurement> rows, int round) {
         return Stream.concat(
                         Stream.of(first),
                         rows.stream().filter(row -> row.round() > first.round() && row.round() < round))
+                .map(this::watched)
                 .toList();
     }
 
-    private boolean stops(Measurement now) {
+    /** With the rule's metric, which may be a statistic such as {@code accuracy_min}. */
+    private Measurement watched(Measurement row) {
+        return new ExperimentMetrics(setup).with(row, rule.metric());
+    }
+
+    private boolean stops(Measurement measured) {
+        Measurement now = watched(measured);
         last = now;
         if (rule.improves(now, best)) best = now;
         if (best != null && best.round() == now.round()) {

@@ -1,5 +1,6 @@
 package grapevine.internal.saving;
 
+import grapevine.charts.internal.tidy.Factor;
 import grapevine.internal.RateSearch;
 import grapevine.internal.report.Goal;
 import grapevine.internal.stored.Added;
@@ -7,6 +8,8 @@ import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A {@code Sweep} as saved in a picture: without the changes that make its cells, since these are code. */
 @Persistent(value = "pictures", name = "grapevine.SweepParts")
@@ -18,7 +21,33 @@ public record SweepParts(
         long tuningSeed,
         Goal goal,
         @Added Map<String, Long> budgets,
-        @Added List<String> tunedByEarlierRule) {
+        @Added List<String> tunedByEarlierRule,
+        @Added List<Factor> factors,
+        @Added List<Factor> tuned) {
+    /** The factors of a sweep that has only these names, which then need not be saved. */
+    public static List<Factor> factors(List<String> settings, List<String> algorithms) {
+        return Stream.of(
+                        Factor.of(Factor.SETTING, settings.equals(List.of("")) ? List.of() : settings),
+                        Factor.of(Factor.ALGORITHM, algorithms))
+                .filter(factor -> !factor.levels().isEmpty())
+                .toList();
+    }
+
+    public List<Factor> reported() {
+        return factors == null ? factors(settings, algorithms) : factors;
+    }
+
+    public List<Factor> tunedOrNone() {
+        return tuned == null ? List.of() : tuned;
+    }
+
+    private static String listed(String start, List<Factor> some) {
+        return some.isEmpty()
+                ? ""
+                : some.stream()
+                        .map(factor -> String.join("; ", factor.names()))
+                        .collect(Collectors.joining(" and ", start, ""));
+    }
 
     /** The names of the cells that were tuned by the earlier rule of {@link RateSearch}, in a picture of this revision. */
     public List<String> tunedByEarlierRule(int revision) {
@@ -28,13 +57,12 @@ public record SweepParts(
                 .toList();
     }
 
-    public static String cellName(String setting, String algorithm) {
+    private static String cellName(String setting, String algorithm) {
         return setting.isEmpty() ? algorithm : setting + ", " + algorithm;
     }
 
     public String describe(String base) {
-        String rows = settings.equals(List.of("")) ? "" : String.join("; ", settings) + " and ";
-        return base + " by " + rows + String.join("; ", algorithms) + ", seeds " + Arrays.toString(seeds)
-                + (budgets == null ? "" : ", bytes at most " + budgets);
+        return base + listed(" by ", reported()) + listed(", the best of ", tunedOrNone()) + ", seeds "
+                + Arrays.toString(seeds) + (budgets == null ? "" : ", bytes at most " + budgets);
     }
 }

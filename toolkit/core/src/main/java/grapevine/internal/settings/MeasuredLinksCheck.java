@@ -6,7 +6,7 @@ import grapevine.graph.OnePeerExponential;
 import grapevine.graph.SamplingProtocol;
 import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
-import grapevine.simulation.internal.OnlineTimes;
+import grapevine.simulation.internal.plan.OnlineTimes;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -16,7 +16,7 @@ import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
 import grapevine.simulation.Mixing;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
-import grapevine.simulation.internal.OnlineTimes;
+import grapevine.simulation.internal.plan.OnlineTimes;
 import grapevine.simulation.internal.plan.Timeline;
 import java.util.Objects;
 import java.util.Set;

@@ -26,7 +26,7 @@ import grapevine.simulation.Mixing;
 import grapevine.simulation.Training;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
-import grapevine.simulation.internal.OnlineTimes;
+import grapevine.simulation.internal.plan.OnlineTimes;
 import grapevine.tasks.Agreement;
 import java.util.ArrayList;
 import java.util.BitSet;

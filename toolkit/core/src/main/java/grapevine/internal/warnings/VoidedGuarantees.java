@@ -10,7 +10,7 @@ import grapevine.internal.code.Text;
 import grapevine.internal.settings.OwnTask;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
-import grapevine.simulation.internal.OnlineTimes;
+import grapevine.simulation.internal.plan.OnlineTimes;
 import grapevine.tasks.Agreement;
 import java.util.Collections;
 import java.util.List;

@@ -134,8 +134,8 @@ public final class Still {
         }
         if (scale * Theme.PIXELS < SMALLEST) return;
         for (JsonNode note : notes) {
-            double x = layout.axis("x").position(plot, note.path("x").asDouble()),
-                    y = layout.axis("y").position(plot, note.path("y").asDouble());
+            double x = layout.axis("x").position(plot, PointLabels.value(note, "x")),
+                    y = layout.axis("y").position(plot, PointLabels.value(note, "y"));
             if (!plot.contains(x, y)) continue;
             double size = scale * note.at("/font/size").asInt(Theme.PIXELS);
             JsonNode color = note.at("/font/color");

@@ -65,7 +65,7 @@ public final class TestSample {
         Map<String, double[]> values = new LinkedHashMap<>(last.values());
         for (String metric : full.values().keySet())
             if (MetricTable.readsTestSet(metric) || Double.compare(full.mean(metric), last.mean(metric)) != 0)
-                values.put(metric + FULL, new double[] {full.mean(metric)});
+                values.put(metric + FULL, full.counted(metric));
         return endingWith(history, Records.with(last, "values", values));
     }
 
@@ -74,8 +74,7 @@ public final class TestSample {
         if (!usedIn(last)) return last;
         Map<String, double[]> means = new LinkedHashMap<>();
         for (String metric : last.values().keySet())
-            means.put(metric, new double[] {last.mean(last.values().containsKey(metric + FULL) ? metric + FULL : metric)
-            });
+            means.put(metric, last.counted(last.values().containsKey(metric + FULL) ? metric + FULL : metric));
         last.values().keySet().forEach(metric -> means.remove(metric + FULL));
         means.remove(SIZE);
         Measurement full = Records.with(last, "values", means);
@@ -87,6 +86,15 @@ public final class TestSample {
     /** The history with {@link #finalScores(Measurement)} as its last row. */
     public static History finalScores(History history) {
         return usedIn(history.last()) ? endingWith(history, finalScores(history.last())) : history;
+    }
+
+    /** A history whose last row also has these of its final scores, if it was measured on a sample. */
+    public static History withFinal(History history, Measurement full, String... metrics) {
+        if (!usedIn(history.last())) return history;
+        Map<String, double[]> values = new LinkedHashMap<>(history.last().values());
+        for (String metric : metrics)
+            if (values.containsKey(metric)) values.put(metric + FULL, new double[] {full.mean(metric)});
+        return endingWith(history, Records.with(history.last(), "values", values));
     }
 
     private static History endingWith(History history, Measurement last) {

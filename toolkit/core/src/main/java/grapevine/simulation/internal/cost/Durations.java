@@ -1,5 +1,6 @@
 package grapevine.simulation.internal.cost;
 
+import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.RandomStreams;
 import grapevine.simulation.internal.plan.RunPlan;
@@ -32,9 +33,11 @@ public final class Durations {
     }
 
     public static boolean chosen(RunPlan plan) {
-        return plan.timing().compute() != null
-                || plan.timing().link() != null
-                || new LinkSpeeds(plan.channel()).limited();
+        return chosen(plan.timing(), plan.channel());
+    }
+
+    public static boolean chosen(Timing timing, Channel channel) {
+        return timing.compute() != null || timing.link() != null || new LinkSpeeds(channel).limited();
     }
 
     /** Tells apart the calls of an exchange when their durations are drawn. */

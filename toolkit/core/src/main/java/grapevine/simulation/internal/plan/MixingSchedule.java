@@ -12,7 +12,6 @@ import grapevine.graph.ServerWeights;
 import grapevine.graph.Topology;
 import grapevine.graph.Weights;
 import grapevine.graph.internal.DrawsOnline;
-import grapevine.simulation.internal.OnlineTimes;
 import grapevine.simulation.internal.ShareWeights;
 import java.util.Arrays;
 import java.util.BitSet;

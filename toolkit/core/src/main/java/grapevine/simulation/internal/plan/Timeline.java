@@ -1,11 +1,9 @@
 package grapevine.simulation.internal.plan;
 
 import grapevine.channel.Availability;
-import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.checkpoint.internal.SavedTimeline.TimedRound;
 import grapevine.graph.Topology;
-import grapevine.simulation.internal.cost.LinkSpeeds;
 import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -21,10 +19,9 @@ public record Timeline(boolean selects, NavigableMap<Integer, TimedRound> rounds
     /** That of settings without a run. */
     public static final Timeline NONE = new Timeline(false, Collections.emptyNavigableMap());
 
-    /** The timeline of a new run. */
-    public static Timeline of(MixingSchedule mixing, Channel channel, Timing timing) {
+    /** The timeline of a new run, in which clients take time or not. */
+    public static Timeline of(MixingSchedule mixing, Timing timing, boolean durations) {
         Topology graph = mixing.usual().topology();
-        boolean durations = timing.compute() != null || timing.link() != null || new LinkSpeeds(channel).limited();
         boolean selects = graph.participants() > 0
                 && durations
                 && (endsEarly(timing) || timed(mixing.availability()))

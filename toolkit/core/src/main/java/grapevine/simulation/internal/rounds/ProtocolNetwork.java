@@ -2,7 +2,7 @@ package grapevine.simulation.internal.rounds;
 
 import grapevine.graph.SamplingProtocol;
 import grapevine.graph.Topology;
-import grapevine.simulation.internal.OnlineTimes;
+import grapevine.simulation.internal.plan.OnlineTimes;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.random.RandomGenerator;
 

@@ -3,8 +3,8 @@ package grapevine.simulation.internal.rounds;
 import grapevine.channel.Availability;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.internal.Intervals;
-import grapevine.simulation.internal.OnlineTimes;
 import grapevine.simulation.internal.cost.Durations;
+import grapevine.simulation.internal.plan.OnlineTimes;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.Timeline;
 

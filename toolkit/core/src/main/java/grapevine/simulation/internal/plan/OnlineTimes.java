@@ -1,9 +1,8 @@
-package grapevine.simulation.internal;
+package grapevine.simulation.internal.plan;
 
 import grapevine.channel.Availability;
 import grapevine.channel.internal.Intervals;
 import grapevine.graph.Topology;
-import grapevine.simulation.internal.plan.Timeline;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,0 +1,86 @@
+package grapevine.charts;
+
+import grapevine.charts.internal.figure.Look;
+import grapevine.charts.internal.figure.Quantity;
+import grapevine.charts.internal.figure.Words;
+import grapevine.charts.internal.tidy.Mark;
+import grapevine.charts.internal.tidy.PlotMapping;
+import grapevine.charts.internal.tidy.PlotRoles;
+import grapevine.core.History;
+import grapevine.core.internal.evaluation.DerivedMetrics;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Draws the panels of a sweep's plot: curves, dots or heat maps.
+ *
+ * @param band empty for the usual one
+ */
+record SweepPanels(PlotMapping mapping, Optional<Band> band) {
+    private static final int MOST_COLUMNS = 3;
+
+    Chart chart() {
+        Map<String, Look> looks = mapping.looks();
+        if (mapping.panels.isEmpty()) return panel(mapping.marks, looks);
+        Chart[] panels = mapping.byPanel().entrySet().stream()
+                .map(one -> panel(one.getValue(), looks).title(one.getKey()))
+                .toArray(Chart[]::new);
+        int rows = mapping.panels.size() > 1
+                ? mapping.categories(mapping.panels.get(0)).size()
+                : (panels.length + MOST_COLUMNS - 1) / MOST_COLUMNS;
+        String shown = mapping.roles.curves() || mapping.roles.isMap(mapping.data)
+                ? Quantity.words(mapping.quantity(mapping.marks))
+                : DotPanel.title(mapping, mapping.marks);
+        return Chart.grid((panels.length + rows - 1) / rows, panels).title(Words.title(shown, runs(mapping.marks)));
+    }
+
+    private static List<History> runs(List<Mark> marks) {
+        return marks.stream().map(Mark::numbers).toList();
+    }
+
+    private Chart panel(List<Mark> marks, Map<String, Look> looks) {
+        if (mapping.roles.isMap(mapping.data)) return heatMap(marks);
+        if (!mapping.roles.curves()) return new DotPanel(mapping, marks, band.orElse(Band.DEVIATION)).chart(looks);
+        String quantity = mapping.quantity(marks), x = mapping.roles.x();
+        Map<String, History> curves = new LinkedHashMap<>();
+        for (Mark mark : marks)
+            curves.put(
+                    mapping.entry(mark),
+                    DerivedMetrics.mapped(
+                            mark.numbers(),
+                            row -> row.values().containsKey(mark.metric())
+                                    ? DerivedMetrics.plus(row, quantity, row.counted(mark.metric()))
+                                    : row));
+        return Curves.of(curves, quantity, x.equals("round") ? "rounds" : x, band.orElse(null), looks);
+    }
+
+    private Chart heatMap(List<Mark> marks) {
+        String x = mapping.roles.x(), y = mapping.roles.ys().get(0);
+        List<String> columns = mapping.categories(x), rows = mapping.categories(y);
+        double[][] means = new double[rows.size()][columns.size()];
+        for (double[] row : means) Arrays.fill(row, Double.NaN);
+        for (Mark mark : marks)
+            means[rows.indexOf(mark.level(y).label())][
+                    columns.indexOf(mark.level(x).label())] = mean(mark);
+        double[][] all = {mapping.marks.stream().mapToDouble(SweepPanels::mean).toArray()};
+        return HeatMap.of(
+                new HeatMap.Parameter(title(y), rows),
+                new HeatMap.Parameter(title(x), columns),
+                means,
+                mapping.quantity(marks),
+                runs(marks),
+                all);
+    }
+
+    /** The names of settings and algorithms speak for themselves. */
+    private static String title(String factor) {
+        return List.of("setting", PlotRoles.ALGORITHM).contains(factor) ? "" : factor;
+    }
+
+    private static double mean(Mark mark) {
+        return Arrays.stream(mark.values(mark.metric())).average().orElse(Double.NaN);
+    }
+}

@@ -1,0 +1,174 @@
+package grapevine.charts.internal.tidy;
+
+import static grapevine.core.Records.require;
+
+import grapevine.charts.internal.figure.Look;
+import grapevine.charts.internal.figure.Quantity;
+import grapevine.core.History;
+import grapevine.core.internal.ClientStatistic;
+import grapevine.core.internal.MetricTable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Gives a part to each column that varies, so that no plot averages over anything but seeds. What the user has not placed
+ * gets the colour, then the panels, and then the dashes and symbols.
+ */
+public final class PlotMapping {
+    public final PlotData data;
+    public final PlotRoles roles;
+    public final List<Mark> marks;
+    public final List<String> legend, panels, labels;
+
+    /** The column whose numbers order the dots of a line; empty if they are not joined. */
+    public final Optional<String> line;
+
+    public PlotMapping(PlotData data, PlotRoles roles) {
+        this.data = data;
+        this.roles = roles;
+        marks = Mark.all(data, roles);
+        require(
+                !marks.isEmpty(),
+                "a plot needs runs that have its metric" + (roles.baseline().isEmpty() ? "" : " beside the baseline")
+                        + ", got none");
+        boolean map = roles.isMap(data);
+        legend = new ArrayList<>(map ? List.of() : roles.colours());
+        panels = new ArrayList<>(roles.panels());
+        labels = new ArrayList<>(roles.curves() || map ? List.of() : roles.labels());
+        if (roles.curves())
+            roles.labels().stream().filter(column -> !legend.contains(column)).forEach(legend::add);
+        List<String> free = free();
+        Optional<String> along = along(free);
+        along.filter(free::remove)
+                .filter(factor -> !isNumeric(factor) && labels.isEmpty())
+                .ifPresent(labels::add);
+        for (String column : free)
+            (map || (!legend.isEmpty() && panels.isEmpty() && !column.equals(PlotData.METRIC)) ? panels : legend)
+                    .add(column);
+        line = along.filter(this::isNumeric)
+                .filter(column -> isNumeric(roles.x())
+                        && !data.factors().contains(roles.ys().get(0)))
+                .filter(column -> distinct(Stream.of(legend, panels, List.of(column))
+                                .flatMap(List::stream)
+                                .toList())
+                        == marks.size());
+    }
+
+    /** The columns that vary and have no part, unless a coloured number already tells their values apart. */
+    private List<String> free() {
+        List<String> all = new ArrayList<>(data.factors());
+        all.sort(Comparator.comparing(factor -> !factor.equals(PlotRoles.ALGORITHM)));
+        if (roles.rounds().size() > 1 && !roles.columns().contains("rounds")) all.add("round");
+        all.add(PlotData.METRIC);
+        List<String> shown = Stream.concat(legend.stream(), panels.stream()).toList();
+        all.removeIf(column -> roles.columns().contains(column)
+                || distinct(shown)
+                        == distinct(
+                                Stream.concat(shown.stream(), Stream.of(column)).toList()));
+        return all;
+    }
+
+    private long distinct(List<String> columns) {
+        return marks.stream().map(mark -> mark.name(columns)).distinct().count();
+    }
+
+    /** The factor that moves a dot along x: x itself or, if that is measured, the first that changes it. */
+    private Optional<String> along(List<String> free) {
+        if (roles.curves()
+                || roles.isMap(data)
+                || data.factors().contains(roles.ys().get(0))) return Optional.empty();
+        if (data.factors().contains(roles.x())) return Optional.of(roles.x());
+        return Stream.concat(labels.stream(), free.stream().filter(factor -> !factor.equals(PlotRoles.ALGORITHM)))
+                .filter(data.factors()::contains)
+                .filter(this::movesX)
+                .findFirst();
+    }
+
+    private boolean movesX(String factor) {
+        List<String> others =
+                data.factors().stream().filter(other -> !other.equals(factor)).toList();
+        return distinct(Stream.concat(others.stream(), Stream.of(roles.x())).toList()) > distinct(others);
+    }
+
+    /** Whether a column has a place on a scale, and not only an order. */
+    public boolean isNumeric(String column) {
+        return data.isMeasure(column)
+                || (!data.levels(column).isEmpty()
+                        && data.levels(column).stream().allMatch(level -> level.number() != null));
+    }
+
+    /** The labels of a column, in their order. */
+    public List<String> categories(String column) {
+        if (data.factors().contains(column))
+            return data.levels(column).stream()
+                    .filter(level -> !roles.baseline().equals(List.of(column, level.name())))
+                    .map(Level::label)
+                    .toList();
+        return marks.stream().map(mark -> mark.level(column).label()).distinct().toList();
+    }
+
+    /** The marks of each panel, by its title. */
+    public Map<String, List<Mark>> byPanel() {
+        Comparator<Mark> order = (one, other) -> 0;
+        for (String column : panels) {
+            List<String> values = categories(column);
+            order = order.thenComparingInt(
+                    mark -> values.indexOf(mark.level(column).label()));
+        }
+        return grouped(marks.stream().sorted(order).toList(), mark -> mark.name(panels));
+    }
+
+    public static Map<String, List<Mark>> grouped(List<Mark> some, Function<Mark, String> name) {
+        return some.stream().collect(Collectors.groupingBy(name, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** A mark's entry in the legend. Statistics of one metric do not repeat it, since the axis names it. */
+    public String entry(Mark mark) {
+        boolean statistics =
+                roles.ys().stream().map(ClientStatistic::base).distinct().count() == 1;
+        return legend.stream()
+                .map(column -> statistics && column.equals(PlotData.METRIC)
+                        ? ClientStatistic.of(mark.metric())
+                                .map(statistic -> statistic.words(MetricTable.of(statistic.metric())))
+                                .orElse("mean client")
+                        : mark.level(column).name())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The look of each entry in the legend, which is the same in all panels. */
+    public Map<String, Look> looks() {
+        List<String> first = legend.stream().limit(1).toList(),
+                others = legend.stream().skip(1).toList();
+        Map<String, History> examples = new LinkedHashMap<>();
+        marks.forEach(mark -> examples.putIfAbsent(mark.name(first), mark.numbers()));
+        Map<String, Look> hues = Look.byName(examples), looks = new HashMap<>();
+        List<String> styles =
+                marks.stream().map(mark -> mark.name(others)).distinct().toList();
+        for (Mark mark : marks) {
+            Look hue = hues.get(mark.name(first)),
+                    style = others.isEmpty() ? hue : Look.inOrder(styles.indexOf(mark.name(others)));
+            looks.put(entry(mark), new Look(hue.color(), style.dash(), style.symbol()));
+        }
+        return looks;
+    }
+
+    /** The metric that stands for those of some marks on their axis, or words for several. */
+    public String quantity(List<Mark> some) {
+        List<String> metrics = some.stream().map(Mark::metric).distinct().toList();
+        List<String> named = metrics.size() == 1
+                ? metrics
+                : metrics.stream().map(ClientStatistic::base).distinct().toList();
+        String words = named.stream().map(Quantity::words).collect(Collectors.joining(", "));
+        if (!roles.baseline().isEmpty())
+            return "difference in " + words + " from " + roles.baseline().get(1);
+        return named.size() == 1 ? named.get(0) : words;
+    }
+}

@@ -1,0 +1,29 @@
+package grapevine.charts.internal.tidy;
+
+import grapevine.core.History;
+import java.util.List;
+import java.util.OptionalDouble;
+
+/** The runs of one combination of a sweep's factors, with a run for each seed. */
+public interface SeedAverages {
+    /** A number that its settings give even without a run, such as the spectral gap. */
+    OptionalDouble number(String column);
+
+    /** Whether a run has or implies a metric. */
+    boolean measured(String metric);
+
+    /** The seeds whose runs have ended, in the order of the numbers in an average. */
+    List<Long> seeds();
+
+    /** The curves with a number for each of these seeds, also of some derived metrics. */
+    History averageCurves(String... metrics);
+
+    /** The same with the final scores at its end. */
+    History average(String... metrics);
+
+    /** Says which seeds have no finite score; empty if all have one. */
+    String missingSeeds(String metric);
+
+    /** Whether further runs may still give it a score. */
+    boolean pending();
+}

@@ -1,0 +1,152 @@
+package grapevine.internal.sweeps;
+
+import static grapevine.core.Records.require;
+
+import grapevine.charts.internal.tidy.Factor;
+import grapevine.charts.internal.tidy.Level;
+import grapevine.charts.internal.tidy.PlotData;
+import grapevine.core.Quoted;
+import grapevine.core.Records;
+import grapevine.core.internal.evaluation.DerivedMetrics;
+import grapevine.internal.code.Text;
+import grapevine.internal.settings.Setup;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What the factors of a sweep need, checked where they are typed. */
+public final class FactorRules {
+    private static final List<String> RESERVED = Stream.concat(
+                    Stream.of(PlotData.SEED, PlotData.METRIC), DerivedMetrics.AXES.stream())
+            .toList();
+
+    private FactorRules() {}
+
+    /** The design with these values of a factor, each of which is tried at once. No factor of {@code other} has its name. */
+    public static <E, T> Design<E> plus(
+            String method,
+            Design<E> design,
+            Design<E> other,
+            E base,
+            String name,
+            BiFunction<E, T, E> change,
+            List<T> values) {
+        String call = method + "(name, change, values)";
+        requireText(call, name);
+        boolean taken = Stream.of(
+                        RESERVED.stream(),
+                        other.factors().stream().map(Factor::name),
+                        design.factors().stream()
+                                .filter(factor -> !factor.key().equals(name))
+                                .map(Factor::name),
+                        Stream.of(Factor.SETTING, Factor.ALGORITHM).filter(key -> method.equals("tune")))
+                .flatMap(names -> names)
+                .anyMatch(name::equalsIgnoreCase);
+        require(
+                !taken,
+                call + " needs a name that no other column of the results has, got " + Quoted.of(name)
+                        + (name.equals(PlotData.SEED) ? "; seeds(0, 1, 2) chooses the seeds" : ""));
+        require(!values.isEmpty(), call + " needs at least one value, got none");
+        E subject = design.before(base, name);
+        Set<T> seen = new HashSet<>();
+        for (T value : values) {
+            if (!seen.add(value))
+                throw new IllegalArgumentException(
+                        call + " needs different values, got " + Quoted.of(Text.of(value)) + " twice");
+            require(
+                    value == null || change.apply(subject, value) != null,
+                    call + " needs a change that gives an experiment, got null");
+        }
+        Design<E> more = design.plus(
+                name,
+                ValueLabels.of(name, values),
+                values.stream()
+                        .<UnaryOperator<E>>map(value -> e -> value == null ? e : change.apply(e, value))
+                        .toList());
+        requireLabels(
+                call,
+                more.factor(name).orElseThrow().levels().stream()
+                        .map(Level::label)
+                        .toList());
+        return more;
+    }
+
+    /** The design with other labels for the values of a factor. */
+    public static <E> Design<E> relabelled(Design<E> design, String key, String... labels) {
+        String call = "labels(labels)";
+        Factor factor = design.factor(key)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        call + " needs a factor, got none; call vary(name, change, values) first"));
+        require(
+                labels.length == factor.levels().size(),
+                call + " needs one for each of " + Quoted.of(String.join("; ", factor.names())) + ", got "
+                        + labels.length);
+        requireLabels(call, Arrays.asList(labels));
+        return design.with(new Factor(
+                key,
+                factor.name(),
+                IntStream.range(0, labels.length)
+                        .mapToObj(k -> Level.category(labels[k]))
+                        .toList()));
+    }
+
+    private static void requireLabels(String call, List<String> labels) {
+        Set<String> seen = new HashSet<>();
+        for (String label : labels) {
+            requireText(call, label);
+            require(seen.add(label), call + " needs different labels, got " + Quoted.of(label) + " twice");
+        }
+    }
+
+    private static void requireText(String call, String text) {
+        require(
+                text != null && !text.isEmpty() && text.trim().equals(text),
+                call + " needs a text that does not begin or end with a space, got "
+                        + (text == null ? null : '"' + Quoted.of(text) + '"'));
+    }
+
+    /** The algorithm with another value of a hyperparameter; as it is, if it has no number of that name. */
+    public static Record withHyperparameter(Record algorithm, String name, double value) {
+        Object now = Records.components(algorithm).get(name);
+        if (now instanceof Double) return Records.with(algorithm, name, value);
+        if (!(now instanceof Integer)) return algorithm;
+        require(
+                value == (int) value,
+                Text.name(algorithm.getClass()) + " needs a whole number as its " + name + ", got " + value);
+        return Records.with(algorithm, name, (int) value);
+    }
+
+    /** Rejects a factor whose values all end in the same runs, given the settings of each cell and variant. */
+    public static void requireEffect(Design<?> design, Design<?> tuned, BiFunction<Integer, Integer, Setup> setup) {
+        Stream.concat(
+                        design
+                                .withoutEffect(cell -> IntStream.range(0, (int) tuned.size())
+                                        .mapToObj(variant -> setup.apply(cell, variant))
+                                        .toList())
+                                .stream(),
+                        tuned
+                                .withoutEffect(variant -> IntStream.range(0, (int) design.size())
+                                        .mapToObj(cell -> setup.apply(cell, variant))
+                                        .toList())
+                                .stream())
+                .findFirst()
+                .ifPresent(factor -> {
+                    Set<String> known = new TreeSet<>();
+                    for (int cell = 0; cell < design.size(); cell++)
+                        known.addAll(
+                                Records.components((Record) setup.apply(cell, 0).algorithm())
+                                        .keySet());
+                    throw new IllegalArgumentException(
+                            "run(rounds) needs factors that change the experiment, got the same runs for all values of "
+                                    + Quoted.of(factor.name())
+                                    + "; a later factor, rates(grid) or the seeds may replace them. The algorithms' hyperparameters are "
+                                    + String.join(", ", known));
+                });
+    }
+}

@@ -1,0 +1,105 @@
+package grapevine.internal.sweeps;
+
+import grapevine.charts.Tables;
+import grapevine.charts.internal.csv.NumberFormats;
+import grapevine.charts.internal.tidy.Factor;
+import grapevine.charts.internal.tidy.Level;
+import grapevine.core.History;
+import grapevine.core.internal.ColumnNames;
+import grapevine.internal.running.RunTables;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import tech.tablesaw.api.DoubleColumn;
+import tech.tablesaw.api.LongColumn;
+import tech.tablesaw.api.StringColumn;
+import tech.tablesaw.api.Table;
+import tech.tablesaw.columns.Column;
+
+/** All measurements of a sweep, with a row for each cell, seed and measured round. */
+public final class TidyTable {
+    private final Pivot pivot;
+    private final Table table;
+    private final List<SeedRuns> cells = new ArrayList<>(); // of each row
+    private final List<Long> seeds = new ArrayList<>();
+    private int keys; // the columns before the measurements
+
+    /** With these derived metrics too. It warns of the runs that have no rows. */
+    public TidyTable(Pivot pivot, String... metrics) {
+        this.pivot = pivot;
+        List<String> gaps = pivot.ordered().stream()
+                .filter(cell -> !cell.missingSeeds().isEmpty())
+                .map(cell -> cell + ": " + cell.missingSeeds())
+                .toList();
+        if (!gaps.isEmpty()) System.err.println("Only the runs that ended have rows. " + String.join("; ", gaps) + ".");
+        table = measurements();
+        for (SeedRuns cell : pivot.ordered())
+            cell.curves.forEach((seed, run) -> {
+                cells.addAll(Collections.nCopies(run.rows().size(), cell));
+                seeds.addAll(Collections.nCopies(run.rows().size(), seed));
+            });
+        for (String metric : metrics)
+            if (!table.containsColumn(metric))
+                table.addColumns(DoubleColumn.create(
+                        metric,
+                        pivot.ordered().stream()
+                                .flatMap(cell -> cell.with(cell.curves, metric).stream())
+                                .flatMap(run -> run.rows().stream())
+                                .mapToDouble(row -> row.mean(metric))));
+    }
+
+    private Table measurements() {
+        Map<String, History> runs = new LinkedHashMap<>();
+        for (SeedRuns cell : pivot.ordered()) cell.curves.values().forEach(run -> runs.put("" + runs.size(), run));
+        return RunTables.withTime(Tables.of(runs), pivot.cells().stream().map(cell -> cell.setup.get()))
+                .removeColumns("run");
+    }
+
+    /** With a column for each factor, for what was tuned, and for the seed; those of numbers hold numbers. */
+    public Table typed() {
+        for (Factor factor : pivot.factors())
+            if (!factor.names().equals(List.of(""))) add(factor.name(), cell -> cell.level(factor.key()));
+        for (String factor : pivot.tuned()) add(factor, cell -> cell.level(factor));
+        if (!table.containsColumn("learningRate")
+                && pivot.cells().stream().anyMatch(cell -> !Double.isNaN(cell.tuning.rate())))
+            add("learningRate", cell -> cell.number("learningRate").stream()
+                    .mapToObj(rate -> Level.of("", rate))
+                    .findAny());
+        insert(LongColumn.create("seed", seeds.stream().mapToLong(seed -> seed)));
+        return NumberFormats.plain(table);
+    }
+
+    /** With the names of the setting, the algorithm and the seed as texts. */
+    public Table named() {
+        for (String key : List.of(Factor.SETTING, Factor.ALGORITHM))
+            insert(StringColumn.create(
+                    key, cells.stream().map(cell -> cell.levels.get(key).name())));
+        insert(StringColumn.create("seed", seeds.stream().map(String::valueOf)));
+        return table;
+    }
+
+    private void add(String name, Function<SeedRuns, Optional<Level>> value) {
+        Map<SeedRuns, Optional<Level>> levels = pivot.cells().stream().collect(Collectors.toMap(cell -> cell, value));
+        insert(
+                levels.values().stream().flatMap(Optional::stream).allMatch(level -> level.number() != null)
+                        ? DoubleColumn.create(name, cells.stream().mapToDouble(cell -> levels.get(cell)
+                                .map(Level::number)
+                                .orElse(Double.NaN)))
+                        : StringColumn.create(name, cells.stream().map(cell -> levels.get(cell)
+                                .map(Level::label)
+                                .orElse(""))));
+    }
+
+    /** A metric of the same name gets a number. */
+    private void insert(Column<?> key) {
+        for (Column<?> metric : table.columns())
+            if (metric.name().equalsIgnoreCase(key.name()))
+                metric.setName(ColumnNames.unique(metric.name(), table.columnNames()));
+        table.insertColumn(keys++, key);
+    }
+}

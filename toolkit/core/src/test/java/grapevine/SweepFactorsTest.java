@@ -1,0 +1,169 @@
+package grapevine;
+
+import static grapevine.fixtures.Refusals.refusal;
+import static grapevine.fixtures.Refusals.refused;
+import static grapevine.fixtures.StandardError.warningsOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import grapevine.algorithms.FedAvg;
+import grapevine.algorithms.FedProx;
+import grapevine.algorithms.Scaffold;
+import grapevine.consensus.CoordinateMedian;
+import grapevine.consensus.Krum;
+import grapevine.data.Digits;
+import grapevine.graph.Topology;
+import grapevine.metrics.PersonalAccuracy;
+import grapevine.tasks.Quadratic;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tech.tablesaw.api.Table;
+
+/** Sweeps over typed factors. On the bowls, the error after t steps of the rate eta is (1 - eta)^(2 t). */
+class SweepFactorsTest {
+    static final Experiment BOWLS = Experiment.complete(2)
+            .task(new Quadratic(new double[][] {{1}, {1}}, new double[][] {{1}, {1}}, null))
+            .evaluateEvery(1);
+    static final Sweep CROSSED = Sweep.of(BOWLS)
+            .vary("steps", Experiment::localSteps, 1, 2, 3)
+            .vary("eta", Experiment::learningRate, 0.1, 0.5)
+            .seeds(0, 1);
+    static final Experiment DIGITS =
+            Experiment.ring(4).data(new Digits(80, 40, 0)).model("softmax").dirichlet(0.3);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void factorsCrossIntoOneTypedTable() {
+        Table all = CROSSED.run(2).tidy("spectralGap");
+        assertEquals(3 * 2 * 2 * 3, all.rowCount());
+        assertEquals(List.of("steps", "eta", "seed", "round"), all.columnNames().subList(0, 4));
+        all.forEach(row -> {
+            assertEquals(
+                    Math.pow(1 - row.getDouble("eta"), 2 * row.getDouble("steps") * row.getInt("round")),
+                    row.getDouble("error"),
+                    1e-12);
+            assertEquals(1, row.getDouble("spectralGap"), 1e-12);
+        });
+        assertEquals(Set.of(0L, 1L), Set.copyOf(all.longColumn("seed").asList()));
+    }
+
+    @Test
+    void aSweepOverSeedsAloneEqualsItsRuns() {
+        try (Run run = DIGITS.seed(2).run(2)) {
+            assertEquals(run.value("loss"), Sweep.of(DIGITS).run(2).values("Gossip SGD", "loss")[2]);
+        }
+    }
+
+    @Test
+    void valuesOfDifferentClassesLabelThemselves() {
+        Sweep sweep = Sweep.of(Experiment.ring(9).consensusOnly())
+                .vary("graph", Experiment::topology, Topology.ring(9), Topology.ring(12), Topology.twoHopRing(9))
+                .vary("defence", Experiment::consensus, null, new CoordinateMedian(), new Krum(1))
+                .vary("algorithm", Experiment::algorithm, new FedAvg(0.1), new FedAvg(1), new Scaffold())
+                .vary("batch", Experiment::batch, List.of(8, 64))
+                .labels("small", "large");
+        assertEquals(
+                List.of(
+                        "[ring(9), ring(12), two hop ring]",
+                        "[no defence, Coordinate Median, Krum]",
+                        "[FedAvg (learningRate = 0.1), FedAvg (learningRate = 1), SCAFFOLD]",
+                        "[small, large]"),
+                sweep.factors().stream()
+                        .map(factor -> factor.names().toString())
+                        .toList());
+    }
+
+    @Test
+    void anyTwoFactorsMakeATableAndAnyValueABaseline() {
+        Results results = CROSSED.run(1), turned = results.by("eta", "steps").where("steps", 2, 1);
+        assertEquals(List.of("eta", "steps = 2", "steps = 1"), turned.table().columnNames());
+        assertEquals(0.0625, turned.mean("eta = 0.5", "steps = 2", "error"), 1e-12);
+        assertTrue(turned.latex().contains("eta = 0.5 & $\\mathbf{0.063"), turned.latex());
+        assertTrue(results.against("steps = 1").getString(0, "steps = 2").startsWith("-0.154")); // 0.9^4 - 0.9^2
+    }
+
+    private static Sweep rivals() {
+        return Sweep.of(BOWLS.topology(Topology.federated(2, 2)).localSteps(2))
+                .vary("algorithm", Experiment::algorithm, new FedAvg(), new FedProx())
+                .seeds(0);
+    }
+
+    @Test
+    void aHyperparameterIsTunedWithTheRateOnlyWhereItExists() { // two steps leave (1 - eta)^2 + mu eta^2 of the way
+        Results results = rivals().tune("mu", 3, 1).rates(0.25, 0.5, 1, 2).run(1);
+        assertEquals(
+                List.of("1.0", "0.5, mu = 1 (lowest)"),
+                List.of(results.rates().getString(0, 0), results.rates().getString(0, 1)));
+        assertEquals(0.25, results.mean("FedProx", "error"), 1e-12);
+        assertEquals(5 + 9 + 1, results.done()); // mu = 3 is best at an end of the grid
+        assertEquals("error, tuned by error", results.table().name());
+    }
+
+    @Test
+    void aTunedSweepIsSavedPublishedSentAndRepeatedFromItsPicture() {
+        Sweep sweep = rivals().vary("eta", Experiment::learningRate, 0.2, 0.4)
+                .tune("steps", Experiment::localSteps, 2, 4, 3)
+                .tune("mu", 2, 0.5);
+        Path saved = folder.resolve("saved.json"), published = folder.resolve("published.csv");
+        Results first = sweep.saveTo(saved).run(2).publish(published);
+        assertEquals("steps = 4 (highest), mu = 0.5 (lowest)", first.rates().getString(0, "FedProx"));
+        List<Results> read =
+                List.of(sweep.saveTo(saved).run(2), sweep.reuse(published).run(2));
+        read.forEach(again -> assertEquals(0, again.computed()));
+        Results sent = sweep.on((ready, done) -> {
+                    for (List<byte[]> jobs = ready.get(); !jobs.isEmpty(); jobs = ready.get())
+                        for (int k = jobs.size() - 1; k >= 0; k--) done.accept(k, Cluster.answer(jobs.get(k)));
+                })
+                .run(2);
+        for (Results again : List.of(
+                read.get(0), read.get(1), sent, Results.from(first.plot("eta").save(folder.resolve("plot.svg")))))
+            assertEquals(first.table().toString() + first.rates(), again.table().toString() + again.rates());
+    }
+
+    @Test
+    void factorsFindTheRunsThatSettingsAndAlgorithmsSaved() {
+        Sweep saving = Sweep.of(BOWLS).saveTo(folder.resolve("saved.json")).rates(0.5, 1, 2);
+        saving.algorithm("SGD", e -> e)
+                .setting("one", e -> e)
+                .setting("two", e -> e.localSteps(2))
+                .run(1);
+        assertEquals(
+                0, saving.vary("steps", Experiment::localSteps, 1, 2).run(1).computed());
+    }
+
+    @Test
+    void aTableWarnsOfPersonalModelsThatWereTunedByAnotherMetric() {
+        Sweep sweep = Sweep.of(DIGITS.metric(new PersonalAccuracy())).seeds(0).tune("batch", Experiment::batch, 4, 8);
+        Results usual = sweep.run(1),
+                personal = sweep.highest("personalAccuracy").run(1);
+        assertEquals(
+                List.of(
+                        "warning: personalAccuracy scores personal models, but the sweep was tuned by accuracy; highest(\"personalAccuracy\") on the sweep tunes for them."),
+                warningsOf(() -> usual.table("personalAccuracy")));
+        assertEquals(List.of(), warningsOf(() -> personal.table("personalAccuracy")));
+    }
+
+    @Test
+    void factorsThatCannotWorkAreRefused() {
+        List<Integer> thousand = IntStream.rangeClosed(1, 1000).boxed().toList();
+        refused(
+                "a sweep needs at most 100,000 runs, got 1,000,000; choose fewer values, rates or seeds",
+                () -> Sweep.of(BOWLS)
+                        .vary("a", Experiment::batch, thousand)
+                        .vary("b", Experiment::localSteps, thousand));
+        refused(
+                "vary(name, change, values) needs different values, got 8 twice",
+                () -> CROSSED.vary("batch", Experiment::batch, 8, 8));
+        assertTrue(refusal(() -> CROSSED.vary("seed", Experiment::seed, 1L, 2L))
+                .endsWith("seeds(0, 1, 2) chooses the seeds"));
+        for (Sweep lost :
+                List.of(CROSSED.rates(0.1), CROSSED.algorithm("KL", e -> e.klAdam()), CROSSED.tune("nu", 1, 2)))
+            assertTrue(refusal(() -> lost.run(1)).startsWith("run(rounds) needs factors that change the experiment"));
+    }
+}
