@@ -92,10 +92,10 @@ class ClientNamesTest {
     /** One world of sites, whose names and order come from {@code look}; the bytes, time and model of each site in it. */
     private double[] outcome(long world, Random look) throws IOException {
         Random facts = new Random(world);
-        int n = 3 + facts.nextInt(3), m = n + 1 + facts.nextInt(3), style = look.nextInt(3);
+        int n = 3 + facts.nextInt(3), m = n + 1 + facts.nextInt(3), style = look.nextInt(5);
         List<String> names = Stream.concat(
                         shuffled(n, look).stream(), IntStream.range(n, m).boxed())
-                .map(k -> List.of("" + k, "" + (90 - 7 * k), "site" + (char) ('z' - k))
+                .map(k -> List.of("" + k, "00" + k, k + ".5", "" + (90 - 7 * k), "site" + (char) ('z' - k))
                         .get(style))
                 .toList();
         double[][] values =

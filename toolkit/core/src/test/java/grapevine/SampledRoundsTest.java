@@ -163,7 +163,7 @@ class SampledRoundsTest {
                 () -> powers(4, 2).graphs(ONE.aggregators(5)).run(1));
         refused(
                 "graphs(new Buffered(0.4, 1).timed(true)) needs to say itself how long clients compute, got compute(new"
-                        + " ConstantTime(1.0)); leave out one of the two",
+                        + " ConstantTime(1.0)); leave out one of the two, or call timing(t -> t.buffer(1)) instead of graphs(schedule)",
                 () -> powers(2, 2)
                         .graphs(new Buffered(0.4, 1).timed(true))
                         .timing(t -> t.compute(new ConstantTime(1)))

@@ -307,6 +307,9 @@ class VirtualTimeTest {
                                 .run(1)));
             }));
         }
+        refused("serverAt(name) needs the same name in all matrices, got a, b", () -> server(3, 3, 1)
+                .timing(t -> t.link(links.serverAt("a")))
+                .channel(c -> c.bandwidth(links.serverAt("b"))));
         refused("serverAt(name) needs one of a, b, c, got d", () -> links.serverAt("d"));
         assertTrue(links.serverAt("b").sample(1, 0).names().contains("b"));
     }
@@ -367,5 +370,22 @@ class VirtualTimeTest {
                 .startsWith("deadline(time) needs clients that take time"));
         assertTrue(refusal(() -> THREE.graphs(new Buffered(0.2, 2).timed(true)))
                 .endsWith("call timing(t -> t.buffer(2)) instead of graphs(schedule)"));
+    }
+
+    @Test
+    void aForkGetsNoMoreWorkForTheTimeOfLess() {
+        try (Run run = THREE.timing(t -> t.buffer(1)).run(1)) {
+            assertEquals(
+                    List.of(1.0, 201.0), times(run.fork(e -> e.localSteps(200)).run(1)));
+        }
+    }
+
+    @Test
+    void oneStepOfFedProxInABufferIsFedBuff() {
+        Experiment buffered = THREE.timing(t -> t.buffer(1));
+        try (Run plain = buffered.run(12);
+                Run pulled = buffered.algorithm(new FedProx(0.5, 1)).run(12)) {
+            assertArrayEquals(plain.models()[0], pulled.models()[0], 1e-12);
+        }
     }
 }

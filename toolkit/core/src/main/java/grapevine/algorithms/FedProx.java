@@ -77,12 +77,14 @@ public record FedProx(double learningRate, double mu, @Added("false") boolean le
     public State step(State state, Round round) {
         Local local = round.local();
         double eta = round.scheduled(learningRate);
-        NDArray X = state.models();
-        NDArray Y = local.iterate(X, local.steps(), (y, k) -> {
-            NDArray pull = y.sub(X).mul(mu);
+        NDArray X = state.models(), S = round.messages().staleModels(X);
+        NDArray Y = local.iterate(S, local.steps(), (y, k) -> {
+            NDArray pull = y.sub(S).mul(mu);
             NDArray G = legacy ? local.gradients(y, k).add(pull) : local.gradients(y, k, pull);
             return y.sub(G.mul(eta)); // (1)
         });
-        return new State(round.messages().relativeTo(LAST_EXCHANGE).mix(Y)); // (2)
+        return new State(round.messages()
+                .relativeTo(LAST_EXCHANGE)
+                .mix(S == X ? Y : Y.sub(S).add(X))); // (2)
     }
 }

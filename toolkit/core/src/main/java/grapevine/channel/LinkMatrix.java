@@ -10,6 +10,7 @@ import grapevine.channel.internal.NumberList;
 import grapevine.channel.internal.RowSample;
 import grapevine.core.Quoted;
 import grapevine.graph.internal.GraphFile;
+import grapevine.graph.internal.NamedGraph;
 import grapevine.internal.names.FileLabels;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.stored.Added;
@@ -93,9 +94,10 @@ public record LinkMatrix(String label, List<String> names, List<List<Double>> va
                 "read(file, column) needs the name of a column, got " + (column == null ? "null" : "an empty string")
                         + "; read(file) takes the only one");
         ClientRows read = LinkMatrixReader.read(file, column);
-        String literal = column.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
         return new LinkMatrix(
-                GraphFile.label("LinkMatrix.read(", file, ", \"" + literal + "\")"), read.names(), read.rows());
+                GraphFile.label("LinkMatrix.read(", file, ", " + FileLabels.literal(column) + ")"),
+                read.names(),
+                read.rows());
     }
 
     /** One column of a list of links or a table of clients, by the file's name: {@code read("devices.csv", "upload")}. */
@@ -128,7 +130,7 @@ public record LinkMatrix(String label, List<String> names, List<List<Double>> va
                 FileLabels.then(label, ".serverAt(" + FileLabels.literal(name) + ")"),
                 ClientOrder.orNumbers(names, values.size()),
                 values,
-                name);
+                names.contains(name) ? name : NamedGraph.name(name));
     }
 
     /**

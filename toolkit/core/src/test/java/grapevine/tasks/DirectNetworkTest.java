@@ -23,10 +23,13 @@ import ai.djl.nn.norm.Dropout;
 import ai.djl.nn.pooling.Pool;
 import ai.djl.nn.recurrent.LSTM;
 import com.sun.jna.Platform;
+import grapevine.Experiment;
+import grapevine.Run;
 import grapevine.core.Batch;
 import grapevine.core.Engines;
 import grapevine.core.Task;
 import grapevine.data.Dataset;
+import grapevine.data.Digits;
 import grapevine.data.Samples;
 import grapevine.data.Sine;
 import grapevine.machine.RawMemory;
@@ -503,7 +506,13 @@ class DirectNetworkTest {
         try (Network network =
                 Networks.of(manager, cifar, new Shape(1, 3, 32, 32), new Shape(1, 100), "", Classification.LOSS, 0)) {
             assertEquals(229_924, network.layout().size());
-            assertTrue(network.program() != null);
+        }
+        try (Run run = Experiment.ring(3)
+                .data(new Digits(30, 10, 0))
+                .model("groupNormCnn")
+                .batch(2)
+                .run(1)) {
+            assertEquals("computed directly", run.gradientPath());
         }
     }
 

@@ -75,7 +75,11 @@ public final class LinkMatrixReader {
                 .toList();
         // Empty lines are clients without any value, if they complete the square.
         List<Row> nameless = lines.size() == first.cells().size() ? lines : all;
-        if (hasFraction(first.cells()) && hasFraction(firstCells(all)))
+        boolean numbersAsNames = (first.cell(0).isEmpty() || ColumnNames.isClient(first.cell(0)))
+                && !wordsLeft
+                && !wordsAbove
+                && hasNumbersAsHeader(false);
+        if (hasFraction(first.cells()) && hasFraction(firstCells(all)) && !numbersAsNames)
             return square(nameless, 0, List.of(), List.of());
         List<Row> below = rest.size() == width ? rest : lines.subList(lines.indexOf(first) + 1, lines.size());
         boolean onlyHeader = below.size() == width

@@ -8,6 +8,7 @@ import grapevine.data.Dataset;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
 import grapevine.graph.Topology;
+import grapevine.graph.internal.NamedGraph;
 import grapevine.internal.code.CellCode;
 import grapevine.internal.code.Constants;
 import grapevine.internal.code.Fields;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Values on their way to another machine, written by Java's serialization: records by their components, and along with
@@ -79,7 +81,10 @@ public final class Parcel {
                     && data.metadata().labelSpace() == null
                     && data.metadata().targetScale().equals(Scaling.NONE)) parts.put("metadata", null);
             if (made instanceof Topology graph
-                    && !Set.copyOf(graph.names()).equals(Set.copyOf(ClientOrder.numbers(graph.clients()))))
+                    && !graph.names().stream()
+                            .map(NamedGraph::name)
+                            .collect(Collectors.toSet())
+                            .equals(Set.copyOf(ClientOrder.numbers(graph.clients()))))
                 parts.put("names", List.of()); // numbers in another order stay, since no names would mean 0, 1, 2, ...
             return StoredComponents.withoutDefaults(made.getClass(), parts);
         }

@@ -192,8 +192,10 @@ public final class ClientNames {
     }
 
     private static List<String> missing(NamedRows part, List<String> clients) {
-        Set<String> own = Set.copyOf(part.names());
-        return clients.stream().filter(name -> !own.contains(name)).toList();
+        Set<String> own = Set.copyOf(NamedRows.plain(part.names()));
+        return clients.stream()
+                .filter(name -> !own.contains(NamedGraph.name(name)))
+                .toList();
     }
 
     private static String described(NamedRows part) {
@@ -226,7 +228,8 @@ public final class ClientNames {
         List<String> sites = sites(setup), nodes = ClientOrder.orNumbers(graph.names(), graph.clients());
         List<Integer> order = NamedRows.of(graph).find(sites).orElse(List.of());
         if (order.size() != graph.clients() || inOrder(order)) return graph;
-        Map<String, Integer> clients = ClientOrder.places(sites);
+        Map<String, Integer> clients =
+                ClientOrder.places(order.stream().map(nodes::get).toList());
         return new Topology(
                 graph.name(),
                 order.stream()

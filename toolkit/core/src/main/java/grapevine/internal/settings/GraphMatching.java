@@ -53,7 +53,7 @@ record GraphMatching(ClientNames names, boolean served) {
                         synchronous && !timed ? new Intervals(own).inRounds().bounds() : own)
                 .toList();
         return availability.trace(
-                new AvailabilityTrace(trace.label(), List.of(), changes, synchronous && timed ? true : null));
+                new AvailabilityTrace(trace.label(), List.of(), changes, (synchronous && timed) ? true : null));
     }
 
     private Times times(Times times) {
@@ -117,8 +117,8 @@ record GraphMatching(ClientNames names, boolean served) {
         links.get().forEach(link -> {
             int from = rows.get(link[0]), to = server < 0 ? rows.get(link[1]) : server;
             if (from == server) return;
-            if (!values.has(from, to)) throw values.gap(from, to);
-            if (to == server && !values.has(to, from)) throw values.gap(to, from);
+            if (!values.has(from, to)) throw server < 0 ? values.gap(from, to) : values.serverGap(from, to);
+            if (to == server && !values.has(to, from)) throw values.serverGap(to, from);
         });
     }
 

@@ -4,9 +4,12 @@ import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
 import grapevine.channel.internal.ClientOrder;
 import grapevine.graph.Topology;
+import grapevine.graph.internal.NamedGraph;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -56,8 +59,21 @@ record NamedRows(String label, List<String> names, int size, Optional<String> se
     /** The row of each of these clients, if all have one. Rows without names answer only to 0, 1, 2, ... in this order. */
     Optional<List<Integer>> find(List<String> clients) {
         if (names.isEmpty() && !clients.equals(ClientOrder.numbers(clients.size()))) return Optional.empty();
-        Map<String, Integer> places = ClientOrder.places(ClientOrder.orNumbers(names, size));
-        return places.keySet().containsAll(clients)
+        List<String> own = ClientOrder.orNumbers(names, size);
+        return places(own, clients).or(() -> places(plain(own), plain(clients)));
+    }
+
+    /** Files of networks read 001 as 1, while tables keep it. */
+    static List<String> plain(List<String> names) {
+        return names.stream().map(NamedGraph::name).toList();
+    }
+
+    private static Optional<List<Integer>> places(List<String> rows, List<String> clients) {
+        Map<String, Integer> places = ClientOrder.places(rows);
+        Set<String> wanted = new HashSet<>(clients);
+        return places.size() == rows.size()
+                        && wanted.size() == clients.size()
+                        && places.keySet().containsAll(wanted)
                 ? Optional.of(clients.stream().map(places::get).toList())
                 : Optional.empty();
     }

@@ -3,7 +3,10 @@ package grapevine.internal.settings;
 import static grapevine.core.Records.require;
 
 import grapevine.channel.AvailabilityTrace;
+import grapevine.channel.LinkMatrix;
 import grapevine.channel.Timing;
+import grapevine.channel.internal.ClientOrder;
+import grapevine.core.ClientAlgorithm;
 import grapevine.graph.Buffered;
 import grapevine.graph.FixedInterval;
 import grapevine.graph.SamplingProtocol;
@@ -13,6 +16,7 @@ import grapevine.simulation.internal.cost.LinkSpeeds;
 import grapevine.simulation.internal.plan.Timeline;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** What a server that does not wait for all needs, and a trace that goes by virtual time. */
 public record VirtualTimeRules(Setup setup) {
@@ -37,6 +41,14 @@ public record VirtualTimeRules(Setup setup) {
             throw new IllegalArgumentException(graphs() + " needs to say itself how long clients compute, got compute("
                     + Text.of(timing.compute()) + ")" + ONE + withComputeTimes());
         if (Timeline.endsEarly(timing)) checkStragglers(timing);
+        List<String> servers = GraphMatching.matrices(setup)
+                .map(LinkMatrix::server)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        require(
+                servers.size() < 2 || !setup.served(),
+                "serverAt(name) needs the same name in all matrices, got " + ClientOrder.listed(servers));
     }
 
     private String withComputeTimes() {
@@ -60,6 +72,10 @@ public record VirtualTimeRules(Setup setup) {
         require(
                 timing.compute() != null || setup.messagesTakeTime(),
                 needs + "clients that take time, got none; call timing(t -> t.compute(new ExponentialTime(1)))");
+        require(
+                timing.buffer() == 0 || !(setup.algorithm() instanceof ClientAlgorithm),
+                needs
+                        + "an algorithm in the matrix form, got a ClientAlgorithm, whose phases all lie in one round; deadline(time) and waitFor(uploads) work with it");
         boolean draws = setup.graphs() == null || setup.graphs() instanceof DrawsOnline;
         require(
                 !draws || timing.waitFor() <= drawn,

@@ -107,7 +107,7 @@ public record Pivot(List<Factor> down, Factor across, List<SeedRuns> cells) {
 
     /** The cells, row by row. */
     List<SeedRuns> ordered() {
-        Comparator<SeedRuns> order = (one, other) -> 0;
+        Comparator<SeedRuns> order = Comparator.comparingInt(cell -> 0);
         for (Factor factor : factors()) {
             List<String> names = factor.names();
             order = order.thenComparingInt(

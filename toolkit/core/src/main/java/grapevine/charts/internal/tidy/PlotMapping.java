@@ -117,7 +117,7 @@ public final class PlotMapping {
 
     /** The marks of each panel, by its title. */
     public Map<String, List<Mark>> byPanel() {
-        Comparator<Mark> order = (one, other) -> 0;
+        Comparator<Mark> order = Comparator.comparingInt(mark -> 0);
         for (String column : panels) {
             List<String> values = categories(column);
             order = order.thenComparingInt(

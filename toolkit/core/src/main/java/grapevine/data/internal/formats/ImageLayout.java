@@ -26,7 +26,8 @@ public final class ImageLayout {
     /** Reorders the features of all examples in place, and tells if their shape changes. */
     static void arrange(List<Integer> stored, float[] features, Consumer<String> notes) {
         if (stored.size() >= 2 && !shape(stored).equals(stored))
-            notes.accept("examples of shape " + stored + " are read as images " + shape(stored) + ", channels first");
+            notes.accept("examples of shape " + stored + " are read as images " + shape(stored)
+                    + ", channels first, unless the model takes the file's axes");
         if (!channelsLast(stored)) return;
         int width = RawExamples.width(stored), channels = stored.get(2), plane = width / channels;
         for (int start = 0; start < features.length; start += width) {

@@ -5,6 +5,7 @@ import grapevine.channel.internal.Intervals;
 import grapevine.graph.Topology;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 public final class OnlineTimes {
     private final Topology graph;
     private final List<Intervals> clients;
-    private Intervals anyClient, anyLink; // null until needed
+    private Optional<Intervals> anyClient = Optional.empty(), anyLink = Optional.empty(); // until needed
 
     /** For an availability whose trace, if it has one, is matched to the graph. */
     public OnlineTimes(Availability availability, Topology graph) {
@@ -54,16 +55,17 @@ public final class OnlineTimes {
     }
 
     public Intervals anyClient() {
-        if (anyClient == null) anyClient = Intervals.union(clients.stream());
-        return anyClient;
+        if (anyClient.isEmpty()) anyClient = Optional.of(Intervals.union(clients.stream()));
+        return anyClient.get();
     }
 
     /** When two neighbours are online, or a client of a server. */
     public Intervals anyLink() {
         if (graph.participants() > 0) return anyClient();
-        if (anyLink == null)
-            anyLink = Intervals.union(IntStream.range(0, graph.clients()).mapToObj(this::withNeighbour));
-        return anyLink;
+        if (anyLink.isEmpty())
+            anyLink = Optional.of(
+                    Intervals.union(IntStream.range(0, graph.clients()).mapToObj(this::withNeighbour)));
+        return anyLink.get();
     }
 
     private Intervals withNeighbour(int client) {

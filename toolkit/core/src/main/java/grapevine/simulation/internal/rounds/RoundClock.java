@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -138,8 +139,13 @@ public final class RoundClock {
     NDArray staleModels(int[] clients, NDArray X, NDManager owner) {
         askedForStale = true;
         return NDArrays.concat(new NDList(Arrays.stream(staleness(clients))
-                .mapToObj(age ->
-                        Rows.window(age == 0 ? X : models.get(round - age).head(), 0, owner))
+                .mapToObj(age -> Rows.window(
+                        age == 0
+                                ? X
+                                : Objects.requireNonNull(models.get(round - age))
+                                        .head(),
+                        0,
+                        owner))
                 .toList()));
     }
 
@@ -186,5 +192,33 @@ public final class RoundClock {
             timeline.rounds().putAll(past.rounds());
             past.models().forEach((sent, model) -> models.put(sent, Rows.copies(model, manager)));
         });
+    }
+
+    /**
+     * Goes on from another run. Unfinished jobs end now if they would take another time here, which the result says.
+     *
+     * @param sameMessages whether the algorithms send the same
+     */
+    Optional<String> continueFrom(Execution<?> other, boolean sameMessages) {
+        restore(other.clock.save(other.round));
+        if (unfinished.isEmpty()
+                || (sameMessages
+                        && plan.timing().buffer() > 0
+                        && durations(plan).equals(durations(other.plan)))) return Optional.empty();
+        unfinished = unfinished.stream()
+                .map(job -> new ClientJob(job.client(), job.round(), job.start(), other.time(), false, job.downloads()))
+                .toList();
+        return Optional.of("The clients that were still working for the buffer give up, since their work has changed.");
+    }
+
+    /** The settings on which the ends of the unfinished jobs depend. */
+    private List<Object> durations(RunPlan of) {
+        return Arrays.asList(
+                of.timing().compute(),
+                of.timing().link(),
+                of.channel().drop(0),
+                of.mixing().availability().trace(),
+                of.training().localParameters(),
+                unfinished.stream().map(job -> of.steps(job.client())).toList());
     }
 }

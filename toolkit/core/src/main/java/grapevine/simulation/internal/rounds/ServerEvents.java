@@ -56,7 +56,7 @@ final class ServerEvents {
                         plan.streams().of("tie", job.client(), job.round()).nextLong()));
         IntPredicate crashed = mixing.crashed(round);
         for (ClientJob job : unfinished)
-            if (buffered && !crashed.test(job.client())) working.add(job);
+            if (buffered && (job.finishes() || job.end() > now) && !crashed.test(job.client())) working.add(job);
             else miss(job);
         begin();
         collect();

@@ -4,7 +4,6 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import grapevine.checkpoint.RunState;
-import grapevine.checkpoint.internal.SavedTimeline;
 import grapevine.core.Algorithm;
 import grapevine.core.NotFinite;
 import grapevine.core.Records;
@@ -385,11 +384,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     void continueFrom(Execution<?> other, boolean messages, Consumer<String> notes) {
         writable.clear();
         time = other.time();
-        Optional<SavedTimeline> past = other.clock.save(round);
-        clock.restore(past);
-        if (plan.timing().buffer() == 0
-                && past.filter(before -> !before.working().isEmpty()).isPresent())
-            notes.accept("The clients that were still working for the buffer give up.");
+        clock.continueFrom(other, messages).ifPresent(notes);
         int lost = memory.continueFrom(((SynchronousRounds<?>) other).memory, round, messages);
         if (lost > 0)
             notes.accept("The messages of " + (lost == 1 ? "one round" : lost + " rounds") + " are lost in transit"

@@ -7,6 +7,7 @@ import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.Timeline;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -32,7 +33,9 @@ public final class Turnout {
                 || (mixing.availability().full() && !selects)) return;
         long there = IntStream.range(0, taking.length).filter(i -> taking[i]).count();
         long drawn = selects
-                ? there + mixing.timeline().rounds().get(round).missed()
+                ? there
+                        + Objects.requireNonNull(mixing.timeline().rounds().get(round))
+                                .missed()
                 : mixing.drawn(plan.streams(), round, mixing.inTrace(round)).length;
         expected += Math.min(drawn, ServerEvents.wanted(plan.timing()));
         came += there;
