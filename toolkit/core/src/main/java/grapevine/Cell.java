@@ -146,7 +146,13 @@ final class Cell {
         if (reused > 0 && ready().isEmpty() && !ownFiles) return;
         if (experiment.setup().learning() instanceof FromData from)
             Records.require(from.data().load() != null, name + " needs a source that loads a data set, got null");
-        candidates.forEach(one -> one.setup().check());
+        try {
+            candidates.forEach(one -> one.setup().check());
+        } catch (IllegalArgumentException refused) {
+            throw sweep.parts.varied()
+                    ? new IllegalArgumentException(name + ": " + refused.getMessage(), refused)
+                    : refused;
+        }
         String here = DataIdentity.of(experiment.setup().learning());
         for (Cell other : published)
             if (!DataIdentity.matches(other.data, here)

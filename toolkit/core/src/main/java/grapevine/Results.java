@@ -7,6 +7,7 @@ import grapevine.charts.Drawable;
 import grapevine.charts.Live;
 import grapevine.charts.SweepPlot;
 import grapevine.charts.Tables;
+import grapevine.charts.internal.figure.Quantity;
 import grapevine.charts.internal.tidy.Factor;
 import grapevine.charts.internal.tidy.Level;
 import grapevine.core.ConfidenceInterval;
@@ -177,7 +178,9 @@ public final class Results implements Drawable {
     /** The title of a table that shows a metric. */
     private String title(String shown, String metric) {
         warnOfTuning(metric);
-        return shown + (tunedBy().isEmpty() ? "" : ", tuned by " + String.join(" or ", tunedBy()));
+        return shown
+                + pivot.sample(metric).map(words -> " (" + words + ")").orElse("")
+                + (tunedBy().isEmpty() ? "" : ", tuned by " + String.join(" or ", tunedBy()));
     }
 
     private void warnOfTuning(String metric) {
@@ -242,6 +245,14 @@ public final class Results implements Drawable {
         }
         if (Thread.currentThread().isInterrupted()) return this;
         all().forEach(cell -> cell.warning().ifPresent(System.err::println));
+        List<String> missed = all().stream()
+                .filter(cell -> cell.tuning.missedTarget())
+                .map(Cell::toString)
+                .toList();
+        if (!missed.isEmpty())
+            System.err.println(
+                    "warning: no run for tuning has reached the target in " + Quoted.of(String.join("; ", missed))
+                            + ", so the one that ended nearest was taken; choose more rounds or an easier target.");
         if (sweep.parts.goal() == null && sweep.tuningRuns() > 0)
             histories().map(History::metrics).map(MetricTable::mainMetric).forEach(this::warnOfGuess);
         return this;
@@ -542,7 +553,20 @@ public final class Results implements Drawable {
         requireMeasured(metric);
         warnOfTuning(metric);
         return tables().latex(metric, sweep.parts.goal(), format)
-                .text(rounds, !sweep.parts.budgets().isEmpty(), sweep.parts.seeds().length, label, tunedBy());
+                .text(rounds, !sweep.parts.budgets().isEmpty(), sweep.parts.seeds().length, label, remarks(metric));
+    }
+
+    /** What a caption says besides. */
+    private String remarks(String metric) {
+        return pivot.sample(metric)
+                        .map(words -> " Measured on a " + words + ".")
+                        .orElse("")
+                + (tunedBy().isEmpty()
+                        ? ""
+                        : " Tuned by "
+                                + String.join(
+                                        " or ",
+                                        tunedBy().stream().map(Quantity::words).toList()) + ".");
     }
 
     /**

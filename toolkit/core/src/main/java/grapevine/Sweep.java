@@ -67,6 +67,7 @@ public final class Sweep {
      * @param goal the metric by which rates are chosen; null: the main metric
      * @param tuned the results whose learning rates are reused
      * @param latest the factor that was named last
+     * @param varied whether {@code vary} or {@code tune} has added one
      * @param kept the derived metrics that are published
      * @param listed the experiments of a picture, cell by cell; else empty
      * @param file where runs are saved; null: nowhere
@@ -85,6 +86,7 @@ public final class Sweep {
             Goal goal,
             List<Results> tuned,
             String latest,
+            boolean varied,
             List<String> kept,
             List<Experiment> listed,
             Path file,
@@ -131,6 +133,7 @@ public final class Sweep {
                 null,
                 List.of(),
                 "",
+                false,
                 List.of(),
                 List.of(),
                 null,
@@ -166,7 +169,8 @@ public final class Sweep {
     public <E extends Experiment & Cloneable, T> Sweep vary(
             String name, BiFunction<? super E, T, Experiment> change, List<T> values) {
         return with("design", plus("vary", parts.design, parts.base, name, plain(change), values))
-                .with("latest", name);
+                .with("latest", name)
+                .with("varied", true);
     }
 
     /** Adds a factor that sets the hyperparameter of this name in each algorithm that has one: {@code vary("mu", 0.01, 0.1)}. */
@@ -196,7 +200,8 @@ public final class Sweep {
         return with(
                         "tunedFactors",
                         plus("tune", parts.tunedFactors, parts.design.apply(parts.base, 0), name, change, values))
-                .with("latest", name);
+                .with("latest", name)
+                .with("varied", true);
     }
 
     /**
@@ -228,7 +233,14 @@ public final class Sweep {
         Stream.of(name, change, values).forEach(given -> Arguments.required(call, given));
         requireFew(values.size() * (design.factor(name).isPresent() ? 1 : design.size()));
         return FactorRules.plus(
-                call, design, call.equals("vary") ? parts.tunedFactors : parts.design, base, name, change, values);
+                call,
+                design,
+                call.equals("vary") ? parts.tunedFactors : parts.design,
+                base,
+                name,
+                change,
+                values,
+                Experiment::setup);
     }
 
     /** Gives the values of the factor that was added last other labels, in their order. */
@@ -387,6 +399,14 @@ public final class Sweep {
         List<Results> all = Stream.concat(Stream.of(first), Stream.of(Arguments.required("ratesOf", more)))
                 .map(results -> Arguments.required("ratesOf", results))
                 .toList();
+        all.stream()
+                .flatMap(results -> results.pivot().tuned().stream())
+                .distinct()
+                .filter(factor -> parts.tunedFactors.factor(factor).isEmpty())
+                .forEach(
+                        factor -> System.err.println(
+                                "warning: ratesOf(results) takes the rates, but not the tuned " + Quoted.of(factor)
+                                        + "; call tune for it before ratesOf, or give the algorithm the value in results.rates()."));
         return with("tuned", all).with("rates", new double[0]);
     }
 
@@ -488,8 +508,8 @@ public final class Sweep {
                 cells.stream()
                         .flatMap(cell ->
                                 Collections.nCopies(runs, cell.get(0).setup().checkpointEvery()).stream()));
-        if (!hasOnlyNames())
-            FactorRules.requireEffect(parts.design, parts.tunedFactors, (cell, variant) -> {
+        if (parts.varied)
+            FactorRules.checkEffects(parts.design, parts.tunedFactors, parts.base, (cell, variant) -> {
                 Experiment seeded = cells.get(cell).get(variant).seed(0);
                 return (parts.rates.length > 0 || !Double.isNaN(tunedElsewhere(parts.design.levels(cell)))
                                 ? seeded.learningRate(1e-3)

@@ -80,7 +80,7 @@ class DerivedMetricsTest {
                 .seeds(0)
                 .run(6)
                 .table(TARGET);
-        assertEquals(List.of("not reached", "4"), rounds.stringColumn(1).asList());
+        assertEquals(List.of("target missed", "4"), rounds.stringColumn(1).asList());
         Sweep tuned = Sweep.of(BOWLS).rates(0.125, 0.25).lowest(TARGET).seeds(0);
         assertEquals(1, tuned.run(3).publish(folder.resolve("runs.csv")).rate("Gossip SGD"));
         assertEquals(0, tuned.reuse(folder.resolve("runs.csv")).run(3).computed());
@@ -96,6 +96,12 @@ class DerivedMetricsTest {
                 IllegalArgumentException.class,
                 () -> Curves.of(Map.of("", computed.average("Gossip SGD")), "loss_max", "rounds"));
         assertEquals(2, keeping.reuse(means).run(3).publishCurves(kept).computed());
+        assertEquals(
+                "rounds until loss < 9 (test sample of 10)",
+                computed.table("rounds until loss < 9").name());
+        assertEquals(
+                "not in the stored runs",
+                sweep.reuse(means).seeds(0, 2).run(3).table("loss_max").getString(0, 0));
         Results read = keeping.reuse(kept).run(3);
         assertEquals(0, read.computed());
         try (Run whole = DIGITS.run(3)) {

@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.FedProx;
+import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.Scaffold;
+import grapevine.channel.Quantized;
+import grapevine.channel.TopK;
 import grapevine.consensus.CoordinateMedian;
 import grapevine.consensus.Krum;
 import grapevine.data.Digits;
@@ -165,5 +168,45 @@ class SweepFactorsTest {
         for (Sweep lost :
                 List.of(CROSSED.rates(0.1), CROSSED.algorithm("KL", e -> e.klAdam()), CROSSED.tune("nu", 1, 2)))
             assertTrue(refusal(() -> lost.run(1)).startsWith("run(rounds) needs factors that change the experiment"));
+    }
+
+    @Test
+    void noLabelNamesAValueThatNeverRan() {
+        Sweep partly = Sweep.of(BOWLS)
+                .seeds(0)
+                .vary("steps", Experiment::localSteps, 1, 2)
+                .algorithm("own", e -> e)
+                .algorithm("three", e -> e.localSteps(3));
+        assertEquals(
+                List.of(
+                        "warning: \"steps = 1, three\" and \"steps = 2, three\" are the same runs, since a later factor or the tuning replaces what steps has set."),
+                warningsOf(() -> partly.run(1)));
+        assertEquals(List.of(), warningsOf(() -> rivals().vary("mu", 1, 2).run(1)));
+        assertTrue(refusal(() -> Sweep.of(BOWLS)
+                        .vary("algorithm", Experiment::algorithm, new GossipSgd(0.1), new GossipSgd(0.2))
+                        .rates(0.5)
+                        .run(1))
+                .contains("the same runs for all values of algorithm"));
+        for (boolean chosen : List.of(false, true))
+            assertEquals(
+                    List.of(chosen ? "code as given" : "no code", "Quantized(4)"),
+                    Sweep.of(BOWLS.channel(c -> c.drop(0.1).compress(chosen ? new TopK(0.5) : null)))
+                            .vary("code", (e, code) -> e.channel(c -> c.compress(code)), null, new Quantized(4))
+                            .factors()
+                            .get(0)
+                            .names());
+    }
+
+    @Test
+    void tuningSaysWhatItHasNotDone() {
+        Results tuned = rivals().tune("mu", 1, 2).run(1);
+        assertTrue(warningsOf(() -> rivals().ratesOf(tuned)).get(0).contains("but not the tuned mu"));
+        assertTrue(warningsOf(() -> rivals().tune("mu", 1, 2)
+                        .lowest("rounds until error < 0")
+                        .run(1))
+                .get(0)
+                .contains("no run for tuning has reached the target in FedProx"));
+        String plot = tuned.plot("error", "mu").chart().json();
+        assertTrue(plot.contains("FedAvg: not shown, no mu") && !plot.contains("diverged"), plot);
     }
 }

@@ -167,4 +167,16 @@ class SweepPlotTest {
         assertTrue(refusal(() -> ERRORS.plot("steps").colour("etta"))
                 .startsWith("colour(columns) needs one of steps, eta, seed,"));
     }
+
+    @Test
+    void chosenRoundsAndValuesAreNamed() {
+        SweepPlot plot = ERRORS.where("eta", 0.5).plot("steps").at(1, 2);
+        assertEquals(0.25, curve(plot, "round = 1").at("/y/0").asDouble(), 1e-12);
+        assertTrue(Words.subtitle(json(plot).path("layout")).endsWith("eta = 0.5"));
+        assertEquals(
+                2,
+                json(ERRORS.plot("steps", "eta").colour("error").at(1, 2))
+                        .findValues("zmin")
+                        .size());
+    }
 }

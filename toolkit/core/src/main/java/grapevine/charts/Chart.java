@@ -255,7 +255,7 @@ public final class Chart implements Drawable {
         return grid != null ? grid.figures() : List.of(film != null ? film.lines() : layout.figure);
     }
 
-    private Chart changeEach(Consumer<ObjectNode> change) {
+    Chart changeEach(Consumer<ObjectNode> change) {
         return change(figures -> figures.forEach(change));
     }
 

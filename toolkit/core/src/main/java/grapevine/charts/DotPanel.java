@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 final class DotPanel {
     private static final double FOR_LABELS = 0.07; // of an axis, on each side
 
+    private static final int FEW_UNITS = 6; // of an axis, whose ticks would then lie between whole numbers
+
     private final PlotMapping mapping;
     private final List<Mark> marks;
     private final Map<String, List<Mark>> entries;
@@ -110,7 +112,7 @@ final class DotPanel {
                 .filter(mark -> mark.shown()
                         || (!sideways
                                 && mapping.isNumeric(x)
-                                && !mark.of().runs().pending()
+                                && mark.of().runs().failed(mark.metric())
                                 && across(mark).length > 0))
                 .sorted(Comparator.comparingDouble(mark ->
                         mapping.line.map(column -> mark.level(column).number()).orElse(0.0)))
@@ -182,6 +184,12 @@ final class DotPanel {
                 Quantity.Unit.title(axis, metric ? Quantity.words(quantity) : words(mapping, column))
                         .replaceFirst("^bytes(?=.*\\([kMG]B\\)$)", "data sent"));
         range.write(axis);
+        boolean whole = !mapping.data.isMeasure(column)
+                && marks.stream()
+                        .map(numbers)
+                        .flatMapToDouble(Arrays::stream)
+                        .allMatch(value -> value == Math.rint(value));
+        if (whole && !range.log() && range.high() - range.low() < FEW_UNITS) axis.put("dtick", 1);
         return range;
     }
 
@@ -225,9 +233,6 @@ final class DotPanel {
                 .filter(point -> point.numbers().length > 1)
                 .toList();
         if (!seeds.isEmpty()) Words.subtitle(plot.layout, band.describe(runs, seeds));
-        if (mapping.roles.rounds().size() == 1)
-            Words.addToSubtitle(
-                    plot.layout, "after round " + mapping.roles.rounds().get(0));
         if (!MetricTable.coversCrashed(quantity)) Words.noteCrashes(plot.layout, runs);
         Map<String, History> examples = new LinkedHashMap<>();
         marks.stream().filter(Mark::shown).forEach(mark -> examples.putIfAbsent(mapping.entry(mark), mark.numbers()));

@@ -42,6 +42,14 @@ record SweepPanels(PlotMapping mapping, Optional<Band> band) {
     }
 
     private Chart panel(List<Mark> marks, Map<String, Look> looks) {
+        Chart chart = drawn(marks, looks);
+        return mapping.fixed().isEmpty()
+                ? chart
+                : chart.changeEach(figure ->
+                        Words.addToSubtitle(figure.withObject("/layout"), String.join(", ", mapping.fixed())));
+    }
+
+    private Chart drawn(List<Mark> marks, Map<String, Look> looks) {
         if (mapping.roles.isMap(mapping.data)) return heatMap(marks);
         if (!mapping.roles.curves()) return new DotPanel(mapping, marks, band.orElse(Band.DEVIATION)).chart(looks);
         String quantity = mapping.quantity(marks), x = mapping.roles.x();

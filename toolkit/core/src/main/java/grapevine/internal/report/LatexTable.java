@@ -53,9 +53,9 @@ public record LatexTable(
      * The table. A wide one needs graphicx, with which LaTeX shrinks it if it is wider than the line.
      *
      * @param label for references; empty for none
-     * @param tunedBy the metrics by which the cells were tuned
+     * @param remarks the end of the caption
      */
-    public String text(int rounds, boolean budgets, int seeds, String label, List<String> tunedBy) {
+    public String text(int rounds, boolean budgets, int seeds, String label, String remarks) {
         Records.require(
                 LABEL.matcher(label).matches(),
                 "latex(metric, label) needs a label of letters, digits and : . _ -, got " + Quoted.of(label)
@@ -70,15 +70,7 @@ public record LatexTable(
                 "\\begin{" + table + "}",
                 "\\centering",
                 "\\caption{" + caption(rounds, budgets, seeds)
-                        + (tunedBy.isEmpty()
-                                ? ""
-                                : " Tuned by "
-                                        + LatexText.escape(String.join(
-                                                " or ",
-                                                tunedBy.stream()
-                                                        .map(Quantity::words)
-                                                        .toList()))
-                                        + ".")
+                        + LatexText.escape(remarks)
                         + "}" + (label.isEmpty() ? "" : "\\label{" + label + "}") + "\\smallskip",
                 (shrinks ? SHRINK + "{" : "") + "\\begin{tabular}{" + columns + "}",
                 "\\toprule"));

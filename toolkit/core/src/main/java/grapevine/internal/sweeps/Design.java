@@ -113,4 +113,17 @@ public record Design<E>(List<Factor> factors, Map<String, List<UnaryOperator<E>>
                 .mapToObj(factors::get)
                 .toList();
     }
+
+    /** The first two combinations that a factor makes different, but that have the same outcome. */
+    Optional<List<Integer>> replaced(Factor factor, E base, IntFunction<?> outcome) {
+        int k = factors.indexOf(factor);
+        Design<E> upTo = new Design<>(factors.subList(0, k + 1), changes);
+        Map<List<?>, Integer> first = new HashMap<>();
+        for (int c = 0; c < size(); c++) {
+            Integer same = first.putIfAbsent(List.of(c - index(c, k) * stride(k), outcome.apply(c)), c);
+            if (same != null && !upTo.apply(base, same / stride(k)).equals(upTo.apply(base, c / stride(k))))
+                return Optional.of(List.of(same, c));
+        }
+        return Optional.empty();
+    }
 }

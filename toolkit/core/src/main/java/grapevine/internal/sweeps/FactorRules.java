@@ -10,13 +10,17 @@ import grapevine.core.Records;
 import grapevine.core.internal.evaluation.DerivedMetrics;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Setup;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,7 +40,8 @@ public final class FactorRules {
             E base,
             String name,
             BiFunction<E, T, E> change,
-            List<T> values) {
+            List<T> values,
+            Function<E, Setup> setup) {
         String call = method + "(name, change, values)";
         requireText(call, name);
         boolean taken = Stream.of(
@@ -63,9 +68,16 @@ public final class FactorRules {
                     value == null || change.apply(subject, value) != null,
                     call + " needs a change that gives an experiment, got null");
         }
+        List<Level> levels = new ArrayList<>(ValueLabels.of(name, values));
+        Setup before = setup.apply(subject);
+        if (seen.remove(null)
+                && seen.stream()
+                        .anyMatch(value -> replacesChoice(
+                                Setup.on(before.topology()), before, setup.apply(change.apply(subject, value)))))
+            levels.set(values.indexOf(null), new Level(name + " as given", "as given", null));
         Design<E> more = design.plus(
                 name,
-                ValueLabels.of(name, values),
+                levels,
                 values.stream()
                         .<UnaryOperator<E>>map(value -> e -> value == null ? e : change.apply(e, value))
                         .toList());
@@ -75,6 +87,20 @@ public final class FactorRules {
                         .map(Level::label)
                         .toList());
         return more;
+    }
+
+    /** Whether a change replaces something that was chosen before, which is then more than "none". */
+    private static boolean replacesChoice(Object usual, Object before, Object after) {
+        if (Objects.equals(before, after) || Objects.equals(before, usual)) return false;
+        if (before instanceof List<?> old && after instanceof List<?> now) return !now.containsAll(old);
+        if (!(before instanceof Record chosen
+                && chosen.getClass().isInstance(usual)
+                && chosen.getClass().isInstance(after))) return true;
+        return Records.components(chosen).entrySet().stream()
+                .anyMatch(part -> replacesChoice(
+                        Records.components((Record) usual).get(part.getKey()),
+                        part.getValue(),
+                        Records.components((Record) after).get(part.getKey())));
     }
 
     /** The design with other labels for the values of a factor. */
@@ -122,8 +148,23 @@ public final class FactorRules {
         return Records.with(algorithm, name, (int) value);
     }
 
-    /** Rejects a factor whose values all end in the same runs, given the settings of each cell and variant. */
-    public static void requireEffect(Design<?> design, Design<?> tuned, BiFunction<Integer, Integer, Setup> setup) {
+    /** Rejects a factor without any effect, and warns of values that are replaced, given the settings of each cell and variant. */
+    public static <E> void checkEffects(
+            Design<E> design, Design<E> tuned, E base, BiFunction<Integer, Integer, Setup> setup) {
+        requireEffect(design, tuned, setup);
+        for (Factor factor : design.factors())
+            design.replaced(factor, base, cell -> setup.apply(cell, 0))
+                    .ifPresent(cells -> System.err.println("warning: "
+                            + cells.stream()
+                                    .map(cell -> '"'
+                                            + SeedRuns.name(design.levels(cell).values())
+                                            + '"')
+                                    .collect(Collectors.joining(" and "))
+                            + " are the same runs, since a later factor or the tuning replaces what "
+                            + Quoted.of(factor.name()) + " has set."));
+    }
+
+    private static void requireEffect(Design<?> design, Design<?> tuned, BiFunction<Integer, Integer, Setup> setup) {
         Stream.concat(
                         design
                                 .withoutEffect(cell -> IntStream.range(0, (int) tuned.size())

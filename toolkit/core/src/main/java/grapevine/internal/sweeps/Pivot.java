@@ -4,11 +4,14 @@ import grapevine.charts.internal.tidy.Factor;
 import grapevine.charts.internal.tidy.Level;
 import grapevine.core.History;
 import grapevine.core.Quoted;
+import grapevine.core.internal.TargetCost;
+import grapevine.core.internal.evaluation.TestSample;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -142,10 +145,19 @@ public record Pivot(List<Factor> down, Factor across, List<SeedRuns> cells) {
     }
 
     /** The factors that some cell has tuned. */
-    List<String> tuned() {
+    public List<String> tuned() {
         return cells.stream()
                 .flatMap(cell -> cell.tuning.chosen().keySet().stream())
                 .distinct()
                 .toList();
+    }
+
+    /** The sample of the test set on which a target was watched; final scores have none. */
+    public Optional<String> sample(String metric) {
+        return TargetCost.of(metric).flatMap(target -> cells.stream()
+                .flatMap(cell -> cell.curves.values().stream())
+                .map(run -> TestSample.words(run.last().mean(TestSample.SIZE), target.metric()))
+                .filter(words -> !words.isEmpty())
+                .findFirst());
     }
 }

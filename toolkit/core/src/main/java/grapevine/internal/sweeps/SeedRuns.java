@@ -6,6 +6,7 @@ import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Subject;
+import grapevine.core.internal.ClientStatistic;
 import grapevine.core.internal.SeedCount;
 import grapevine.core.internal.TargetCost;
 import grapevine.core.internal.evaluation.TestSample;
@@ -35,7 +36,9 @@ import org.apache.commons.math3.stat.StatUtils;
 public final class SeedRuns implements LatexTable.Entry, SeedAverages {
     public static final DoubleFunction<String> THREE_DECIMALS = number -> String.format(Locale.ROOT, "%.3f", number);
 
-    static final DoubleFunction<String> COUNT = number -> String.format(Locale.ROOT, "%,.0f", number);
+    static final DoubleFunction<String> COUNT = number ->
+            String.format(Locale.ROOT, (number < 100 && number != Math.rint(number)) ? "%.1f" : "%,.0f", number);
+    private static final String UNPUBLISHED = "not in the stored runs";
 
     /** Its value of each factor, by the factor's key. */
     public final Map<String, Level> levels;
@@ -87,8 +90,12 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
     }
 
     @Override
-    public boolean pending() {
-        return failures.isEmpty() && runs.size() < planned.size();
+    public boolean failed(String metric) {
+        return !failures.isEmpty()
+                || (runs.size() == planned.size()
+                        && measured(metric)
+                        && !unpublished(metric)
+                        && !Double.isFinite(mean(metric)));
     }
 
     /** Some of its runs, with these derived metrics too. */
@@ -99,6 +106,11 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
                                 seed -> new ExperimentMetrics(setup.get().with("seed", seed)))
                         .with(run.getValue(), metrics))
                 .toList();
+    }
+
+    /** The runs that end with a metric's score. A target is watched on the curve. */
+    private List<History> scored(String metric) {
+        return with(TargetCost.of(metric).isPresent() ? curves : runs, metric);
     }
 
     /** The last value for each seed; all NaN if one has none. */
@@ -115,14 +127,14 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
 
     @Override
     public boolean measured(String metric) {
-        return with(runs, metric).stream().anyMatch(history -> history.metrics().contains(metric));
+        return scored(metric).stream().anyMatch(history -> history.metrics().contains(metric));
     }
 
     /** One number per seed; empty unless all seeds were run and measured the metric. */
     double[] scores(String metric) {
         return runs.size() < planned.size() || !measured(metric)
                 ? new double[0]
-                : with(runs, metric).stream()
+                : scored(metric).stream()
                         .mapToDouble(h -> h.last().mean(metric))
                         .toArray();
     }
@@ -150,6 +162,14 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
         return text(metric, tiny ? number -> String.format(Locale.ROOT, "%.1e", number) : THREE_DECIMALS);
     }
 
+    /** Whether a run lacks the curve or the clients' numbers from which a metric follows. */
+    private boolean unpublished(String metric) {
+        String base = ClientStatistic.base(
+                TargetCost.of(metric).map(TargetCost::metric).orElse(metric));
+        return scored(metric).stream()
+                .anyMatch(run -> run.metrics().contains(base) && !run.metrics().contains(metric));
+    }
+
     /** Whether a metric counts rounds, messages or bytes. */
     static boolean isCount(String metric) {
         return List.of("round", "rounds", "messages", "bytes")
@@ -159,6 +179,7 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
     /** The same with this text for the mean and for the deviation. */
     String text(String metric, DoubleFunction<String> format) {
         if (!failures.isEmpty()) return outcome;
+        if (unpublished(metric)) return UNPUBLISHED;
         if (!measured(metric)) return "";
         double[] scores = scores(metric);
         boolean none = scores.length > 0 && Arrays.stream(scores).noneMatch(Double::isFinite); // such as infinity
@@ -174,7 +195,7 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
         if (!other.failures.isEmpty()) return "baseline " + other.outcome;
         if (!Double.isFinite(mean(metric))) return text(metric);
         if (!Double.isFinite(other.mean(metric))) return other.measured(metric) ? "baseline " + other.text(metric) : "";
-        return ConfidenceInterval.paired(scores(metric), other.scores(metric)).format(isCount(metric) ? 0 : 3);
+        return ConfidenceInterval.paired(scores(metric), other.scores(metric)).format(isCount(metric) ? 1 : 3);
     }
 
     /** The errors of its runs, with their seeds if other seeds ended. */
@@ -192,13 +213,16 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
     /** Counts the seeds that have a finite score; empty if all have one. */
     @Override
     public String missingSeeds(String metric) {
+        if (unpublished(metric)) return UNPUBLISHED;
         int lost = !measured(metric)
                 ? 0
-                : (int) with(runs, metric).stream()
+                : (int) scored(metric).stream()
                         .filter(run -> !Double.isFinite(run.last().mean(metric)))
                         .count();
         if (lost == 0 || runs.size() < planned.size() || TargetCost.of(metric).isEmpty()) return missingSeeds(lost);
-        return lost == runs.size() ? "not reached" : "reached with " + SeedCount.of(runs.size() - lost, runs.size());
+        return lost == runs.size()
+                ? "target missed"
+                : "target reached with " + SeedCount.of(runs.size() - lost, runs.size());
     }
 
     private String missingSeeds(int notFinite) {

@@ -121,6 +121,12 @@ public final class Tuning {
                 && scores.stream().anyMatch(tried -> Set.copyOf(tried.values()).size() < tried.size());
     }
 
+    /** Whether it has tuned for a target that nothing has reached. */
+    public boolean missedTarget() {
+        return goal.flatMap(by -> TargetCost.of(by.metric())).isPresent()
+                && best().filter(one -> score(one) <= -UNREACHED).isPresent();
+    }
+
     /** The metric by which it has scored; empty if nothing has a score. */
     public Optional<Goal> goal() {
         return goal;

@@ -1,9 +1,11 @@
 package grapevine.internal.sweeps;
 
 import grapevine.charts.internal.tidy.Level;
+import grapevine.core.Compression;
 import grapevine.core.OnUpdates;
 import grapevine.core.Records;
 import grapevine.core.ScheduledAttack;
+import grapevine.data.Partition;
 import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
 /** Names the values of a factor as a paper would: "ring" or "Trimmed Mean", with arguments only where these tell them apart. */
@@ -42,6 +45,10 @@ public final class ValueLabels {
         if (value instanceof Path file) return Level.category(String.valueOf(file.getFileName()));
         if (!(value instanceof Record made))
             return Level.category(value.getClass().isArray() ? Text.of(value) : value.toString());
+        if (made instanceof Compression || made instanceof Partition) // their arguments say how much
+        return Level.category(argument(made)
+                .replaceFirst("^\\w+", Matcher.quoteReplacement(kind(made)))
+                .replace("()", ""));
         List<Record> alike = all.stream()
                 .filter(other -> made.getClass().isInstance(other))
                 .map(Record.class::cast)

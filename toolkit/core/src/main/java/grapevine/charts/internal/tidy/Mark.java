@@ -5,6 +5,7 @@ import grapevine.charts.internal.figure.Quantity;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Quoted;
+import grapevine.core.internal.TargetCost;
 import grapevine.core.internal.evaluation.DerivedMetrics;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -35,7 +36,8 @@ public record Mark(Combination of, String metric, Optional<Long> seed, History n
             for (String metric : roles.metrics(data)) {
                 if (data.isMeasure(metric)
                         && !one.runs().measured(metric)
-                        && !one.runs().seeds().isEmpty()) continue;
+                        && !one.runs().seeds().isEmpty()
+                        && (roles.curves() || one.runs().missingSeeds(metric).isEmpty())) continue;
                 Mark whole = averaged(data, roles, one, metric);
                 (roles.baseline().isEmpty() ? Stream.of(whole) : whole.minusBaseline(data, roles))
                         .flatMap(mark -> roles.curves() ? Stream.of(mark) : mark.at(roles.rounds()))
@@ -47,13 +49,26 @@ public record Mark(Combination of, String metric, Optional<Long> seed, History n
 
     /** A curve shows the runs that ended. A mean of only some final scores would flatter, and is left out. */
     private static Mark averaged(PlotData data, PlotRoles roles, Combination one, String metric) {
-        String[] measures = roles.columns().stream().filter(data::isMeasure).toArray(String[]::new);
-        History all = roles.curves() || !roles.rounds().isEmpty()
+        String[] measures = Stream.concat(
+                        roles.columns().stream(),
+                        roles.rounds().stream().limit(1).map(round -> "round"))
+                .filter(data::isMeasure)
+                .toArray(String[]::new);
+        History all = roles.curves()
+                        || !roles.rounds().isEmpty()
+                        || Stream.of(measures)
+                                .anyMatch(column -> TargetCost.of(column).isPresent())
                 ? one.runs().averageCurves(measures)
                 : one.runs().average(measures);
         Mark mark = new Mark(one, metric, Optional.empty(), all);
+        for (String column : List.of(roles.x(), roles.ys().get(0)))
+            if (data.tuned().contains(column)
+                    && one.level(column).isEmpty()
+                    && !one.runs().seeds().isEmpty()) return mark.leftOut("no " + column);
         boolean partial = !one.runs().seeds().isEmpty()
-                && (roles.curves() || roles.columns().contains(PlotData.SEED));
+                && (roles.curves()
+                        || (roles.columns().contains(PlotData.SEED)
+                                && one.runs().measured(metric)));
         if (partial) return mark;
         if (!one.runs().missingSeeds(metric).isEmpty())
             return mark.leftOut(one.runs().missingSeeds(metric));

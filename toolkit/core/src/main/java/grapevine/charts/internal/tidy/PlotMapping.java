@@ -171,4 +171,20 @@ public final class PlotMapping {
             return "difference in " + words + " from " + roles.baseline().get(1);
         return named.size() == 1 ? named.get(0) : words;
     }
+
+    /** What all marks share although the sweep varies it, such as the only value that was selected. */
+    public List<String> fixed() {
+        Stream<String> factors = data.factors().stream()
+                .filter(factor ->
+                        categories(factor).size() == 1 && !roles.columns().contains(factor))
+                .filter(factor -> roles.baseline().contains(factor)
+                        || !List.of(Factor.SETTING, Factor.ALGORITHM).contains(factor))
+                .map(factor -> marks.get(0).level(factor).name());
+        return Stream.concat(
+                        factors,
+                        roles.rounds().size() == 1
+                                ? Stream.of("after round " + roles.rounds().get(0))
+                                : Stream.empty())
+                .toList();
+    }
 }

@@ -24,6 +24,6 @@ public interface SeedAverages {
     /** Says which seeds have no finite score; empty if all have one. */
     String missingSeeds(String metric);
 
-    /** Whether further runs may still give it a score. */
-    boolean pending();
+    /** Whether a run diverged or failed, or ended without a finite score. */
+    boolean failed(String metric);
 }
