@@ -83,6 +83,7 @@ find_frontend() { # sets frontend
 
 find_tests() { installed tests; } # what drives kernels and JupyterLab in ./lab test --all
 find_linters() { installed linters; }
+find_tensorboard() { installed tensorboard; }
 find_site() { installed site; }
 find_shellcheck() { has shellcheck; }
 
@@ -128,6 +129,7 @@ from_pip() {
     case $tool in
       tests) load tests "what only the tests need" ;;
       linters) load linters "ruff and mypy" ;;
+      tensorboard) load tensorboard TensorBoard ;;
       site) load site Sphinx ;;
       shellcheck) ! has apt-get || load shellcheck ShellCheck ;;
       browser) load browser Chromium ;;
@@ -163,6 +165,7 @@ load_jupyter() { # it joins nbconvert, which may be running a notebook
 }
 load_tests() { load_packages tests; }
 load_linters() { load_packages linters; }
+load_tensorboard() { load_packages tensorboard; }
 load_site() { load_packages site; }
 load_shellcheck() (cd "$tmp" && apt-get download shellcheck && dpkg-deb -x shellcheck_*.deb "$build/shellcheck") # needs no root
 load_browser() { PLAYWRIGHT_BROWSERS_PATH=$build/browser "$build/python/bin/playwright" install chromium; }
@@ -217,7 +220,7 @@ debian_packages() {
       maven | shellcheck) echo "$tool" ;;
       browser) echo chromium ;;
       interpreter) echo python3 ;;
-      site) echo python3-venv ;;
+      site | tensorboard) echo python3-venv ;;
       *) [ -z "$pip_tried" ] && echo python3-venv || echo jupyter-notebook jupyter-nbconvert python3-nbclient jupyter-client ;;
     esac
   done

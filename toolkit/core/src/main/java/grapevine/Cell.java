@@ -30,11 +30,14 @@ import grapevine.internal.settings.Learning;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.sweeps.SeedRuns;
 import grapevine.internal.sweeps.Tuning;
+import grapevine.internal.tensorboard.EventWriter;
+import grapevine.internal.tensorboard.RunFolder;
 import grapevine.internal.verify.Verification;
 import grapevine.internal.warnings.OptionWarnings;
 import grapevine.internal.warnings.WarningLog;
 import grapevine.simulation.internal.AlgorithmUsage;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,6 +68,7 @@ final class Cell {
     private final ReuseCheck reuse;
     private String data; // their DataIdentity, from the data or from a published run
     private final Map<String, Finished> finished = new LinkedHashMap<>(); // by the name of the job
+    private final Map<Object, RunFolder> folders = new HashMap<>(); // for TensorBoard, by a job's name and experiment
     final Set<String> notes = new LinkedHashSet<>(); // about published runs
     int reused; // published runs
     final Tuning tuning;
@@ -264,7 +268,7 @@ final class Cell {
                 && TargetCost.of(sweep.parts.goal().metric()).isPresent();
         Experiment tried = curve ? held : held.evaluateEvery(Math.max(1, rounds));
         return new Ready(
-                new Job(name + tuning.name(one), tried, data, rounds, budget),
+                job(name + tuning.name(one), tried, one.variant(), true),
                 history -> {
                     History full = TestSample.finalScores(history);
                     Goal goal = sweep.goal(full);
@@ -273,13 +277,31 @@ final class Cell {
                 failure -> tuning.fail(one));
     }
 
+    /** Its folder is named on first use, when the data are known, and stays if the run changes what its code reads. */
+    private Job job(String title, Experiment run, int variant, boolean tunes) {
+        Path root = experiment.tensorBoard != null ? experiment.tensorBoard : sweep.parts.base().tensorBoard;
+        if (root == null) return new Job(title, run, data, rounds, budget);
+        Function<Object, RunFolder> folder = key -> {
+            List<Factor> factors = new ArrayList<>(sweep.parts.design().factors());
+            factors.addAll(sweep.parts.tunedFactors().factors());
+            Map<String, Level> levels = new HashMap<>(scores.levels);
+            levels.putAll(tunedLevels(candidates.get(variant)));
+            return RunFolder.ofSweep(root, factors, levels, tunes, run.setup(), data + " " + rounds + " " + budget);
+        };
+        return new Job(title, run, data, rounds, budget, () -> folders.computeIfAbsent(List.of(title, run), folder));
+    }
+
     private static Experiment withRate(Experiment experiment, double rate) {
         return Double.isNaN(rate) ? experiment : experiment.learningRate(rate);
     }
 
     private Ready report(long seed) {
         return new Ready(
-                new Job(name + ", seed " + seed, rated().seed(seed), data, rounds, budget),
+                job(
+                        name + ", seed " + seed,
+                        rated().seed(seed),
+                        tuning.best().orElseThrow().variant(),
+                        false),
                 history -> {
                     scores.curves.put(seed, history);
                     scores.runs.put(seed, TestSample.finalScores(history));
@@ -315,6 +337,7 @@ final class Cell {
                 finished.put(run.job().name(), new Finished(run.job(), whole, key(run.job(), before)));
             if (whole.failed() == null && tuning.done() < tuning.planned())
                 tuning.earlierRule |= RateSearch.earlierRuleIn(whole.revision());
+            if (whole.failed() == null) new EventWriter(run.job().folder().get()).finishIfMissing(whole.history());
             seconds += whole.seconds();
             if (optionWarnings != null && whole.usage() != null && examined.add(whole.usage()))
                 optionWarnings.print(OptionWarnings.find(experiment.setup(), whole.usage()));

@@ -49,6 +49,7 @@ import grapevine.internal.settings.OwnTask;
 import grapevine.internal.settings.Saving;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.StartingWeights;
+import grapevine.internal.tensorboard.RunFolder;
 import grapevine.simulation.Attackers;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Architectures;
@@ -83,19 +84,26 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     private final Setup setup;
     private final ChosenLearningRate chosenRate; // only for a warning; null unless learningRate(eta) set the rate
     private final boolean partitionChosen; // then other data do not replace it, even if it equals the default
+    final Path tensorBoard; // null: none; outside the setup, so that no key, file or picture has it
 
     private Experiment(Setup setup) {
-        this(setup, null, false);
+        this(setup, null, false, null);
     }
 
-    private Experiment(Setup setup, ChosenLearningRate chosenRate, boolean partitionChosen) {
+    private Experiment(Setup setup, ChosenLearningRate chosenRate, boolean partitionChosen, Path tensorBoard) {
         this.setup = setup;
         this.chosenRate = chosenRate;
         this.partitionChosen = partitionChosen;
+        this.tensorBoard = tensorBoard;
     }
 
     static Experiment of(Setup setup) {
         return new Experiment(setup);
+    }
+
+    /** An experiment with other settings, and this one's folder for TensorBoard. */
+    Experiment withSetup(Setup other) {
+        return new Experiment(other, null, false, tensorBoard);
     }
 
     @Override
@@ -104,11 +112,11 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
         boolean chosen = axis.equals("partition") || (partitionChosen && next.learning() instanceof FromData);
         if (chosen && axis.equals("data"))
             next = next.with("partition", setup.data("data(source)").partition());
-        return new Experiment(next, chosenRate, chosen);
+        return new Experiment(next, chosenRate, chosen, tensorBoard);
     }
 
     private Experiment withoutChosenRate() {
-        return new Experiment(setup, null, partitionChosen);
+        return new Experiment(setup, null, partitionChosen, tensorBoard);
     }
 
     /** n clients in a circle; see {@link Topology#ring}. */
@@ -407,7 +415,8 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
      * replaces this one without a warning.
      */
     public Experiment learningRate(double eta) {
-        return new Experiment(setup.hyperparameter("learningRate", eta), new ChosenLearningRate(eta), partitionChosen);
+        return new Experiment(
+                setup.hyperparameter("learningRate", eta), new ChosenLearningRate(eta), partitionChosen, tensorBoard);
     }
 
     /**
@@ -516,6 +525,22 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     /** As {@link #checkpointEvery(int, Path)}, by the file's name: {@code checkpointEvery(10, "long.run")}. */
     public Experiment checkpointEvery(int rounds, String path) {
         return checkpointEvery(rounds, FileNames.path("checkpointEvery(rounds, path)", path));
+    }
+
+    /**
+     * Writes the metrics and settings of each run to a subfolder of this folder while it runs, for {@code tensorboard
+     * --logdir FOLDER}. Its forks, comparisons and sweeps write there too. The folder changes no number, and is no part of
+     * the experiment's text, of {@code equals}, or of saved runs and pictures.
+     *
+     * @throws IllegalArgumentException if the folder cannot be written; a later error only gives a warning
+     */
+    public Experiment tensorBoard(Path folder) {
+        return new Experiment(setup, chosenRate, partitionChosen, RunFolder.root(folder));
+    }
+
+    /** As {@link #tensorBoard(Path)}, by the folder's name: {@code tensorBoard("logs")}. */
+    public Experiment tensorBoard(String folder) {
+        return tensorBoard(FileNames.path("tensorBoard(folder)", folder));
     }
 
     /**

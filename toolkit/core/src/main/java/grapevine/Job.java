@@ -16,6 +16,8 @@ import grapevine.internal.saving.StoredKey;
 import grapevine.internal.saving.StoredRun;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.Setup;
+import grapevine.internal.tensorboard.EventWriter;
+import grapevine.internal.tensorboard.RunFolder;
 import grapevine.internal.warnings.WarningLog;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.rounds.Execution;
@@ -23,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * A run that a {@link Sweep} needs.
@@ -30,11 +33,17 @@ import java.util.function.BiConsumer;
  * @param name what it is called where progress is shown
  * @param data the {@link DataIdentity} of the data that the sweep is about
  * @param budget the bytes that all clients together may send
+ * @param folder gives its folder for TensorBoard, or null
  */
-record Job(String name, Experiment experiment, String data, int rounds, long budget) implements StoredRun {
+record Job(String name, Experiment experiment, String data, int rounds, long budget, Supplier<RunFolder> folder)
+        implements StoredRun {
     static final long UNLIMITED = Long.MAX_VALUE;
 
     private static final WarningLog NOTES = new WarningLog(); // each once, however many jobs there are
+
+    Job(String name, Experiment experiment, String data, int rounds, long budget) {
+        this(name, experiment, data, rounds, budget, () -> null);
+    }
 
     /** A job of any kind that a cluster can do. */
     interface Portable extends ReuseCheck.Repeatable {
@@ -87,12 +96,18 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
         String diverged = null;
         AlgorithmUsage[] usage = {null};
         var first = new FirstRounds.Recorder(experiment.setup());
-        try (Run run = Run.of(experiment, rounds > 0)) {
-            run.run(rounds, budget, round -> {
-                first.afterRound(run.simulation());
-                if (usage[0] == null) usage[0] = run.simulation().usage().soFar(); // in case it diverges
-                afterRound.accept(round, run);
-            });
+        var events = new EventWriter(folder.get());
+        try (Run run = Run.of(Experiment.of(experiment.setup()), rounds > 0)) {
+            try {
+                run.run(rounds, budget, round -> {
+                    first.afterRound(run.simulation());
+                    if (usage[0] == null) usage[0] = run.simulation().usage().soFar(); // in case it diverges
+                    events.update(round, run.recorded());
+                    afterRound.accept(round, run);
+                });
+            } finally {
+                events.update(run.rounds(), run.recorded()); // in case its first round diverges
+            }
             if (run.rounds() < rounds
                     && (budget == UNLIMITED || Thread.currentThread().isInterrupted())) return null;
             Execution.of(run.simulation()).absentTime.note().ifPresent(NOTES::note);
@@ -105,6 +120,7 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
         } catch (NotFinite divergence) {
             diverged = divergence.getMessage();
         }
+        events.finish(history);
         return new SavedRuns.Whole(
                         DataFiles.withoutFolders(experiment.toString(), experiment.setup()),
                         Math.max(
@@ -123,6 +139,7 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
         Setup sent = setup.with("engine", setup.runsOn());
         String checksum = setup.learning().checksum();
         var files = RunIdentity.files(setup, null);
+        if (folder.get() != null) return JobParcel.pack(key(), files, sent, checksum, rounds, budget, folder.get());
         return budget == UNLIMITED
                 ? JobParcel.pack(key(), files, sent, checksum, rounds)
                 : JobParcel.pack(key(), files, sent, checksum, rounds, budget);
@@ -151,7 +168,8 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
         Setup setup = EarlierReaders.matching((Setup) parts[0], data);
         requireData(setup, data);
         long budget = parts.length > 3 ? (Long) parts[3] : UNLIMITED;
-        return new Sent(new Job("", Experiment.of(setup), data, (Integer) parts[2], budget));
+        RunFolder folder = parts.length > 4 ? (RunFolder) parts[4] : null;
+        return new Sent(new Job("", Experiment.of(setup), data, (Integer) parts[2], budget, () -> folder));
     }
 
     /** Rejects data that differ from those on the machine that sent a job. */

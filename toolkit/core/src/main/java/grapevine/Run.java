@@ -38,6 +38,7 @@ import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.ExperimentMetrics;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
+import grapevine.internal.tensorboard.RunEvents;
 import grapevine.internal.warnings.UnusedExamples;
 import grapevine.internal.warnings.WarningLog;
 import grapevine.machine.internal.gpu.Devices;
@@ -84,6 +85,7 @@ public final class Run implements AutoCloseable, Drawable {
     private final Runner runner;
     private final Simulation<?> loop;
     private final RunViews views;
+    final RunEvents events;
     private Live lastShown = Live.open("", 0); // at first it shows nothing, and only tells where this was made
 
     private Run(Experiment experiment, Runner runner) {
@@ -91,6 +93,7 @@ public final class Run implements AutoCloseable, Drawable {
         this.runner = runner;
         loop = runner.loop;
         views = new RunViews(runner, experiment);
+        events = new RunEvents(experiment.tensorBoard, runner);
     }
 
     private Run(Runner runner) {
@@ -190,7 +193,7 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** The same, with places for what it has to say. */
     synchronized Run fork(UnaryOperator<Experiment> change, Consumer<String> notes, Consumer<String> warnings) {
-        Experiment next = Arguments.required("fork", change).apply(Experiment.of(runner.setup.unsaved()));
+        Experiment next = Arguments.required("fork", change).apply(experiment.withSetup(runner.setup.unsaved()));
         require(next != null, "fork(change) needs a change that gives an experiment, got null");
         return new Run(next, runner.fork(next.setup(), this::recorded, notes, warnings));
     }
@@ -345,12 +348,15 @@ public final class Run implements AutoCloseable, Drawable {
                 if (first[0]) runner.warnOfOptions(false);
                 first[0] = false;
                 runner.noteAbsentTime();
+                events.afterRound();
                 afterRound.accept(round);
             };
             runner.checkpointer.run(limit, () -> RunFile.experiment(runner), warning, rounds);
             runner.warnOfOptions(true);
+            events.afterCall();
         } catch (RuntimeException | Error failure) {
             FAILED.set(this);
+            events.failed(failure);
             throw failure;
         }
     }
@@ -695,7 +701,8 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** @param typed the experiment, if it uses classes defined in a notebook; else null */
     static Run resume(Experiment typed, Path saved) {
-        return new Run(RunFile.resume(typed == null ? null : typed.setup(), Arguments.required("resume", saved)));
+        Runner runner = RunFile.resume(typed == null ? null : typed.setup(), Arguments.required("resume", saved));
+        return typed == null ? new Run(runner) : new Run(typed.withSetup(runner.setup), runner);
     }
 
     /** Frees the native memory of the run now, instead of when it is garbage collected. */

@@ -457,6 +457,21 @@ public final class Sweep {
     }
 
     /**
+     * Writes the metrics and factors of each run to a subfolder of this folder while it runs, also on a cluster, for {@code
+     * tensorboard --logdir FOLDER}. Saved and published runs are written without being computed again.
+     *
+     * @throws IllegalArgumentException if the folder cannot be written; a later error only gives a warning
+     */
+    public Sweep tensorBoard(Path folder) {
+        return with("base", parts.base.tensorBoard(folder));
+    }
+
+    /** As {@link #tensorBoard(Path)}, by the folder's name: {@code tensorBoard("logs")}. */
+    public Sweep tensorBoard(String folder) {
+        return with("base", parts.base.tensorBoard(folder));
+    }
+
+    /**
      * Takes the runs that {@link Results#publish} wrote to this file, and computes only the others, such as those of one
      * more algorithm. A run is found by its experiment, rate, seed, rounds and budget, not by its name. The file is read
      * now and never written. Data are loaded only for runs that are computed; {@link #run} rejects them if they differ

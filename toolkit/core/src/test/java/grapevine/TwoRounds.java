@@ -67,6 +67,7 @@ final class TwoRounds {
     }
 
     static void use(Executable call, Object made) {
+        if (call.getName().equals("tensorBoard")) return; // its runs would write to / and to the current folder
         Experiment ring = GoodValues.RING;
         if (made instanceof Experiment e) run(e);
         else if (made instanceof Comparison c) c.run(1);
