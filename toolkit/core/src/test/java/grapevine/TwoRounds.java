@@ -6,6 +6,7 @@ import grapevine.algorithms.OuterOptimizer;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Clocks;
+import grapevine.channel.ExponentialTime;
 import grapevine.channel.Times;
 import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
@@ -32,6 +33,7 @@ import grapevine.graph.Topology;
 import grapevine.graph.Weights;
 import grapevine.internal.settings.FromData;
 import grapevine.privacy.DpFedAvg;
+import grapevine.simulation.internal.plan.Timeline;
 import java.lang.reflect.Executable;
 import java.util.Arrays;
 import java.util.List;
@@ -89,6 +91,10 @@ final class TwoRounds {
         else if (made instanceof Times law) run(ring.timing(t -> t.compute(law)));
         else if (made instanceof Channel channel) run(ring.channel(channel.checksums(true)));
         else if (made instanceof Availability availability) run(ring.availability(availability));
+        else if (made instanceof Timing timing && Timeline.endsEarly(timing))
+            run(ring.topology(Topology.federated(4, 3))
+                    .algorithm(new FedAvg())
+                    .timing(timing.clocks(null).trigger(0).compute(new ExponentialTime(1))));
         else if (made instanceof Timing timing) run(ring.timing(timing.clocks(Clocks.clients(1))));
         else if (made instanceof Weights weights) run(ring.mixing(weights));
         else if (made instanceof Compression how) run(ring.channel(c -> c.compress(how)));
