@@ -57,6 +57,7 @@ import java.util.stream.Stream;
 public final class Sweep {
 
     private static final int MOST_RUNS = 100_000;
+    private static final double ANY_RATE = 0.00123456; // stands for the one that tuning will choose
 
     final Parts parts;
 
@@ -527,7 +528,7 @@ public final class Sweep {
             FactorRules.checkEffects(parts.design, parts.tunedFactors, parts.base, (cell, variant) -> {
                 Experiment seeded = cells.get(cell).get(variant).seed(0);
                 return (parts.rates.length > 0 || !Double.isNaN(tunedElsewhere(parts.design.levels(cell)))
-                                ? seeded.learningRate(1e-3)
+                                ? seeded.learningRate(ANY_RATE)
                                 : seeded)
                         .setup();
             });

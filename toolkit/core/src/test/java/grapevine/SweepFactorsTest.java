@@ -187,6 +187,13 @@ class SweepFactorsTest {
                         .rates(0.5)
                         .run(1))
                 .contains("the same runs for all values of algorithm"));
+        Sweep pulled = Sweep.of(BOWLS.topology(Topology.federated(2, 2)))
+                .vary("algorithm", Experiment::algorithm, new FedProx(0.1, 1), new FedProx(0.2, 2));
+        assertEquals(List.of(), warningsOf(() -> pulled.checked(1)));
+        for (Sweep changed : List.of(pulled.rates(0.1, 0.3), pulled.tune("mu", 1, 3)))
+            assertTrue(warningsOf(() -> changed.checked(1))
+                    .get(0)
+                    .contains("replaces a value in FedProx (learningRate = 0.1, mu = 1)"));
         for (boolean chosen : List.of(false, true))
             assertEquals(
                     List.of(chosen ? "code as given" : "no code", "Quantized(4)"),

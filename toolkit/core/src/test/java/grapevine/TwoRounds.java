@@ -7,6 +7,7 @@ import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Clocks;
 import grapevine.channel.ExponentialTime;
+import grapevine.channel.LinkMatrix;
 import grapevine.channel.Times;
 import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
@@ -88,6 +89,8 @@ final class TwoRounds {
             run(ring.topology(Topology.federated(4, 2)).algorithm((Algorithm<?>) made));
         else if (made instanceof Schedule s) run(ring.schedule(s));
         else if (made instanceof Clocks c) run(ring.timing(t -> t.clocks(c)));
+        else if (made instanceof LinkMatrix links && links.server() != null)
+            run(ring.topology(Topology.federated(4, 4)).timing(t -> t.link(links)));
         else if (made instanceof Times law) run(ring.timing(t -> t.compute(law)));
         else if (made instanceof Channel channel) run(ring.channel(channel.checksums(true)));
         else if (made instanceof Availability availability) run(ring.availability(availability));

@@ -66,9 +66,8 @@ public record LinkValues(String label, List<String> names, List<List<Double>> va
 
     /** The error for a gap between the rows of a client and of the server. */
     public IllegalArgumentException serverGap(int sender, int receiver) {
-        return new IllegalArgumentException(
-                label + " needs a value > 0 for the link from " + names.get(sender) + " to " + names.get(receiver)
-                        + ", got none; fill it in in the file, or choose another row with serverAt(name)");
+        return new IllegalArgumentException(label + " needs a value > 0 for the link from " + names.get(sender) + " to "
+                + names.get(receiver) + ", got none; add it to the file, or choose another row with serverAt(name)");
     }
 
     private String name(int client) {

@@ -13,6 +13,7 @@ import grapevine.internal.settings.Setup;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -152,6 +153,15 @@ public final class FactorRules {
     public static <E> void checkEffects(
             Design<E> design, Design<E> tuned, E base, BiFunction<Integer, Integer, Setup> setup) {
         requireEffect(design, tuned, setup);
+        Set<String> untrue = new LinkedHashSet<>();
+        for (int cell = 0; cell < design.size(); cell++)
+            for (int variant = 0; variant < tuned.size(); variant++)
+                for (Level level : design.levels(cell).values())
+                    if (ValueLabels.contradicts(
+                            level, (Record) setup.apply(cell, variant).algorithm())) untrue.add(level.label());
+        if (!untrue.isEmpty())
+            System.err.println("warning: a later factor or the tuning replaces a value in " + String.join("; ", untrue)
+                    + "; labels(labels) gives them names that stay true.");
         for (Factor factor : design.factors())
             design.replaced(factor, base, cell -> setup.apply(cell, 0))
                     .ifPresent(cells -> System.err.println("warning: "

@@ -93,4 +93,15 @@ public final class ValueLabels {
                 .map(word -> ACRONYMS.contains(word) ? word.toUpperCase(Locale.ROOT) : word)
                 .collect(Collectors.joining(whole ? " " : ""));
     }
+
+    /** Whether a label of this algorithm names a number that it does not have. */
+    static boolean contradicts(Level level, Record algorithm) {
+        if (!level.label().startsWith(kind(algorithm) + " (")) return false;
+        List<String> named = List.of(level.label().split("[()]|, ", -1));
+        return Records.components(algorithm).entrySet().stream()
+                .filter(part -> part.getValue() instanceof Number)
+                .anyMatch(part -> named.stream()
+                        .anyMatch(one -> one.startsWith(part.getKey() + " = ")
+                                && !one.endsWith(" = " + argument(part.getValue()))));
+    }
 }
