@@ -56,6 +56,11 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
     "a normalised step keeps local layers apart": lambda case: (
         case.has("typed NORMALISED") and case.before["result"].get("refusal", "").startswith("LocalLayers needs")
     ),
+    "a server draws no crashed client": lambda case: (
+        case.has("server", "crash")
+        and not re.match(r"Experiment\.federated\((\d+), \1\)", case.now["call"])
+        and case.changes_only("models", "time", "messages", "bytes")
+    ),
     "a longer loop has new mini-batches": lambda case: case.has("typed LONG_LOOP", "data") and case.changes_only("models"),
     "a client that sits out has its true loss": lambda case: case.has("typed LOSSES", "server") and case.changes_only("models"),
     "an exchange with durations is numbered when it begins": lambda case: case.has("typed .*", "pairs", "timed") and case.changes_only("models"),
@@ -66,6 +71,7 @@ REWORDED = {
     r"has had no effect, since (\w+) has not called": r"has no effect, since \1 does not call",
     r"has had no effect, since (\w+) has sent": r"has no effect, since \1 sends",
     r".* does not say what .* is relative to, .*": "",
+    r"warning: The diagonal of .* is taken for the links to the server, .*": "",
     r".* seems to send updates; .*": "",
     r"Spes\(8\) needs a model .*": "",  # said once in a process, also by a run that was then refused
 }
