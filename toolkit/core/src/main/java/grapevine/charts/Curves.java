@@ -51,7 +51,7 @@ public final class Curves {
         return of(derived, metric, axis, band, Look.byName(runs));
     }
 
-    /** The same with a look for each name. */
+    /** Draws a metric of some runs, with a given look for each name. */
     static Chart of(Map<String, History> runs, String metric, String axis, Band band, Map<String, Look> looks) {
         if (runs.isEmpty()) throw new IllegalArgumentException("curves need at least one run, got none");
         for (History history : MissingSeeds.shown(runs).values()) history.require(metric);

@@ -101,7 +101,7 @@ public final class PeerPlan {
         if (nodes.contains(site.name()) && nodes.indexOf(site.name()) != sites.size())
             throw new IllegalArgumentException(
                     "a plan needs its sites in the order of the graph's names, " + ClientOrder.listed(nodes) + ", got "
-                            + site.name() + " in the place of " + nodes.get(sites.size()) + "; add them in that order");
+                            + site.name() + " instead of " + nodes.get(sites.size()) + "; add them in that order");
         return new PeerPlan(
                 experiment,
                 rounds,

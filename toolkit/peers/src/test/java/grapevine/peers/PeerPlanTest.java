@@ -432,7 +432,7 @@ class PeerPlanTest {
         Topology graph = new Topology("star", Topology.star(3).neighbors(), 0, List.of("east", "north", "south"));
         PeerPlan begun = Peers.plan(Experiment.on(graph).model("softmax"), 1);
         assertEquals(
-                "a plan needs its sites in the order of the graph's names, east, north, south, got north in the place of east; add them in that order",
+                "a plan needs its sites in the order of the graph's names, east, north, south, got north instead of east; add them in that order",
                 assertThrows(
                                 IllegalArgumentException.class,
                                 () -> begun.outboundSite("north", Peers.newKey(key(0)), 10))

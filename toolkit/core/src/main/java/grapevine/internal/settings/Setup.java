@@ -260,7 +260,7 @@ public record Setup(
                 : new Mixing(weights(), rule(), samples(), changing(), matchedAvailability());
     }
 
-    /** The same experiment with its graph, its matrices and its trace in the order of the clients, so that it needs no names. */
+    /** A copy with its graph, its matrices and its trace in the order of the clients, so that it needs no names. */
     public Setup matched() {
         if (centralized || !ClientNames.matter(this)) return this;
         GraphMatching matching = GraphMatching.of(this);

@@ -176,7 +176,7 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
                 .contains(TargetCost.of(metric).map(TargetCost::axis).orElse(metric));
     }
 
-    /** The same with this text for the mean and for the deviation. */
+    /** The mean and the standard deviation in this format, or why there are none. */
     String text(String metric, DoubleFunction<String> format) {
         if (!failures.isEmpty()) return outcome;
         if (unpublished(metric)) return UNPUBLISHED;
@@ -235,7 +235,7 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
         return averageOf(with(runs, metrics));
     }
 
-    /** The same for curves. If a seed was published without its curve, only the final scores are left. */
+    /** Combines the curves of the seeds. If a seed was published without its curve, only the final scores are left. */
     @Override
     public History averageCurves(String... metrics) {
         return averageOf(with(

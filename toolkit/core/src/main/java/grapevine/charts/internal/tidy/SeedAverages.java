@@ -18,7 +18,7 @@ public interface SeedAverages {
     /** The curves with a number for each of these seeds, also of some derived metrics. */
     History averageCurves(String... metrics);
 
-    /** The same with the final scores at its end. */
+    /** The measurements with a number for each seed, which end with the scores on the whole test set. */
     History average(String... metrics);
 
     /** Says which seeds have no finite score; empty if all have one. */
