@@ -71,6 +71,19 @@ class ControlTests:
         notebook = json.loads((self.folder / f"{self._testMethodName}.ipynb").read_text("utf-8"))
         return [output["data"] for output in notebook["cells"][index]["outputs"]]
 
+    def test_a_click_on_a_client_opens_its_round_and_a_second_one_closes_it(self):
+        self.start_playing(BLOBS)
+        self.choose("defence", "CoordinateMedian")
+        client = self.page.locator(".grapevine-controls path", has_text="Inspect client 3")
+        card = self.page.locator(".grapevine-controls .grapevine-card")
+        client.click()
+        card.filter(has_text="What CoordinateMedian kept").wait_for()
+        self.pause()
+        self.assertIn(f"Client 3 in round {self.page.evaluate(ROUND)}\n", card.inner_text())
+        self.picture("playground-client")
+        client.click()
+        card.wait_for(state="detached")
+
     def test_an_attacker_enters_a_defence_repels_it_and_the_printed_code_repeats_that(self):
         requests = []
 

@@ -205,6 +205,18 @@ class JupyterLab(ControlTests, OtherFrontEndTests, unittest.TestCase):
         self.assertEqual([17] * 3 if "Dark" in theme else [255] * 3, corner)
         self.assertTrue(0 < white < 0.1 if "Dark" in theme else white > 0.7, white)
 
+    def test_decimal_points_line_up_and_the_toolbar_stands_above_the_title(self):
+        self.open_cells('Table.create("t", DoubleColumn.create("x", 0.784, 0.7605, -12.5))',
+                        "new double[][] {{0.784}, {0.7605}, {-12.5}}", "Experiment.ring(3).topologyChart()")
+        self.run_cells(3)
+        for table in range(2):
+            points = self.page.locator(".jp-OutputArea table").nth(table).locator("td span").all()
+            self.assertEqual([".784", ".7605", ".5"], [point.inner_text() for point in points])
+            self.assertEqual(1, len({round(point.bounding_box()["x"]) for point in points}))
+        self.assert_live(1)
+        toolbar, title = (self.page.locator(part).bounding_box() for part in (".modebar", ".gtitle"))
+        self.assertLess(toolbar["y"] + toolbar["height"], title["y"])
+
     def test_opening_a_committed_notebook_changes_nothing_in_it(self):
         everything = [path.relative_to(NOTEBOOKS).as_posix() for path in sorted(NOTEBOOKS.rglob("*.ipynb"))]
         for name in everything if LONG else SAMPLE:

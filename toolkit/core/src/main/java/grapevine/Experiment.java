@@ -12,6 +12,7 @@ import grapevine.charts.Chart;
 import grapevine.charts.LabelsChart;
 import grapevine.charts.Pictures;
 import grapevine.charts.TopologyDrawing;
+import grapevine.charts.internal.card.Cards;
 import grapevine.core.Algorithm;
 import grapevine.core.Attack;
 import grapevine.core.Consensus;
@@ -40,6 +41,8 @@ import grapevine.graph.Topology;
 import grapevine.graph.Weights;
 import grapevine.internal.Arguments;
 import grapevine.internal.ChosenLearningRate;
+import grapevine.internal.cards.ExperimentCard;
+import grapevine.internal.cards.LoadedData;
 import grapevine.internal.names.FileLabels;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.settings.DeprecatedValues;
@@ -54,6 +57,7 @@ import grapevine.simulation.Attackers;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Architectures;
 import grapevine.tasks.Models;
+import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -86,11 +90,19 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     private final boolean partitionChosen; // then other data do not replace it, even if it equals the default
     final Path tensorBoard; // null: none; outside the setup, so that no key, file or picture has it
 
-    private Experiment(Setup setup) {
-        this(setup, null, false, null);
+    final LoadedData loaded;
+
+    static {
+        Cards.declare(Experiment.class, e -> ExperimentCard.of(e.toString(), e.setup, e.loaded));
     }
 
-    private Experiment(Setup setup, ChosenLearningRate chosenRate, boolean partitionChosen, Path tensorBoard) {
+    private Experiment(Setup setup) {
+        this(setup, null, false, null, LoadedData.NONE);
+    }
+
+    private Experiment(
+            Setup setup, ChosenLearningRate chosenRate, boolean partitionChosen, Path tensorBoard, LoadedData loaded) {
+        this.loaded = loaded;
         this.setup = setup;
         this.chosenRate = chosenRate;
         this.partitionChosen = partitionChosen;
@@ -103,7 +115,7 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
 
     /** An experiment with other settings, and this one's folder for TensorBoard. */
     Experiment withSetup(Setup other) {
-        return new Experiment(other, null, false, tensorBoard);
+        return new Experiment(other, null, false, tensorBoard, loaded);
     }
 
     @Override
@@ -112,11 +124,11 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
         boolean chosen = axis.equals("partition") || (partitionChosen && next.learning() instanceof FromData);
         if (chosen && axis.equals("data"))
             next = next.with("partition", setup.data("data(source)").partition());
-        return new Experiment(next, chosenRate, chosen, tensorBoard);
+        return new Experiment(next, chosenRate, chosen, tensorBoard, loaded);
     }
 
     private Experiment withoutChosenRate() {
-        return new Experiment(setup, null, partitionChosen, tensorBoard);
+        return new Experiment(setup, null, partitionChosen, tensorBoard, loaded);
     }
 
     /** n clients in a circle; see {@link Topology#ring}. */
@@ -228,8 +240,15 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     /** A data set from a source such as {@code new Csv(path, "label")}, which is loaded at once. */
     public Experiment data(Source source) {
         Records.require("data(source)", Arguments.required("data", source), "Source");
-        Records.require(source.load() != null, "data(source) needs a source that loads a data set, got null");
-        return with("data", source);
+        Dataset dataset = source.load();
+        Records.require(dataset != null, "data(source) needs a source that loads a data set, got null");
+        return new Experiment(
+                        setup,
+                        chosenRate,
+                        partitionChosen,
+                        tensorBoard,
+                        new LoadedData(source, new SoftReference<>(dataset)))
+                .with("data", source);
     }
 
     /** Your own data set. */
@@ -416,7 +435,11 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
      */
     public Experiment learningRate(double eta) {
         return new Experiment(
-                setup.hyperparameter("learningRate", eta), new ChosenLearningRate(eta), partitionChosen, tensorBoard);
+                setup.hyperparameter("learningRate", eta),
+                new ChosenLearningRate(eta),
+                partitionChosen,
+                tensorBoard,
+                loaded);
     }
 
     /**
@@ -535,7 +558,7 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
      * @throws IllegalArgumentException if the folder cannot be written; a later error only gives a warning
      */
     public Experiment tensorBoard(Path folder) {
-        return new Experiment(setup, chosenRate, partitionChosen, RunFolder.root(folder));
+        return new Experiment(setup, chosenRate, partitionChosen, RunFolder.root(folder), loaded);
     }
 
     /** As {@link #tensorBoard(Path)}, by the folder's name: {@code tensorBoard("logs")}. */

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
  *
  * <p>Code can play too: {@code playground.step(100).choose("attack", "SignFlip").step(50)}. A change of the graph, the
  * learning rate, the network, the attack or the defence is a {@linkplain Run#fork fork}. Another algorithm or label skew
- * starts a new curve. Scripts, and notebooks that a program runs, get a still picture.
+ * starts a new curve. A click on a client shows its round, as {@link Run#inspect} does. Scripts, and notebooks that a program runs, get a still picture.
  */
 public final class Playground implements AutoCloseable, Drawable {
     private final PlaySession<Run> session;
@@ -62,6 +62,11 @@ public final class Playground implements AutoCloseable, Drawable {
         @Override
         public void step() {
             run.stepUnnoticed();
+        }
+
+        @Override
+        public String inspect(int client) {
+            return run.inspectAtOnce(client).html();
         }
 
         @Override

@@ -10,6 +10,7 @@ import grapevine.charts.Live;
 import grapevine.charts.Pictures;
 import grapevine.charts.Tables;
 import grapevine.charts.Trajectories;
+import grapevine.charts.internal.card.CardPart;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Messages.Message;
@@ -22,10 +23,12 @@ import grapevine.core.internal.RoundText;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.inference.TrainedModel;
 import grapevine.internal.Arguments;
+import grapevine.internal.cards.RoundCard;
 import grapevine.internal.leakage.CuriousReceiver;
 import grapevine.internal.names.FileLabels;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.notes.UserNotes;
+import grapevine.internal.paths.PathsChart;
 import grapevine.internal.report.ThinnedHistory;
 import grapevine.internal.running.ClientTable;
 import grapevine.internal.running.RunTables;
@@ -488,6 +491,44 @@ public final class Run implements AutoCloseable, Drawable {
                 .filter(message -> message.sender() == sender)
                 .flatMap(message -> message.parts().stream())
                 .toArray(double[][]::new);
+    }
+
+    /**
+     * A view inside the last round, for one client: its recall for each class, what it computed, what reached it from whom,
+     * what was dropped or late, and what a defence discarded. It changes no result. Like {@link #received(int)}, the first
+     * call repeats the run on a copy.
+     *
+     * @throws IllegalArgumentException if there is no such client
+     */
+    public synchronized RoundView inspect(int client) {
+        runner.requireClient("inspect(client)", client);
+        return new RoundView(RoundCard.of(runner, runner.logged("inspect(client)"), client));
+    }
+
+    /** A client's card without repeating the run, which logs its rounds from now on. */
+    synchronized CardPart inspectAtOnce(int client) {
+        loop.logMessages();
+        return RoundCard.of(runner, loop.received(client).map(any -> loop), client);
+    }
+
+    /**
+     * Draws each client's path and its local steps over the contours of the mean loss, with each client's own optimum and the
+     * common one. The run is repeated on a copy for it.
+     *
+     * @throws IllegalArgumentException unless a model has two parameters, as in a {@code Quadratic} with two columns
+     */
+    public synchronized Chart paths() {
+        return PathsChart.of("paths()", runner).still().from(origin());
+    }
+
+    /**
+     * The clients' paths over the contours of their loss as a film. In a notebook or a page, a button plays the local steps and
+     * the exchange of each round in turn. Its still image is that of {@link #paths()}.
+     *
+     * @throws IllegalArgumentException unless a model has two parameters
+     */
+    public synchronized Chart pathsFilm() {
+        return PathsChart.of("pathsFilm()", runner).film().from(origin());
     }
 
     /**

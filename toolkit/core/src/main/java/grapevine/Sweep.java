@@ -2,6 +2,8 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
+import grapevine.charts.internal.card.CardPart;
+import grapevine.charts.internal.card.Cards;
 import grapevine.charts.internal.tidy.Factor;
 import grapevine.charts.internal.tidy.Level;
 import grapevine.core.Algorithm;
@@ -11,9 +13,11 @@ import grapevine.core.Records;
 import grapevine.core.internal.ClientStatistic;
 import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.NumberText;
 import grapevine.data.Source;
 import grapevine.internal.Arguments;
 import grapevine.internal.RateSearch;
+import grapevine.internal.cards.SweepCard;
 import grapevine.internal.code.Text;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.report.Goal;
@@ -24,6 +28,7 @@ import grapevine.internal.sweeps.FactorRules;
 import grapevine.internal.sweeps.Pivot;
 import grapevine.internal.sweeps.ValueLabels;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -58,6 +63,10 @@ public final class Sweep {
 
     private static final int MOST_RUNS = 100_000;
     private static final double ANY_RATE = 0.00123456; // stands for the one that tuning will choose
+
+    static {
+        Cards.declare(Sweep.class, Sweep::card);
+    }
 
     final Parts parts;
 
@@ -661,5 +670,21 @@ public final class Sweep {
     @Override
     public String toString() {
         return shared(List.of()).describe(parts.base.toString());
+    }
+
+    private CardPart card() {
+        List<String> notes = new ArrayList<>();
+        if (!parts.tuned.isEmpty()) notes.add("The learning rates come from earlier results.");
+        parts.budgets.forEach((setting, bytes) -> notes.add("Runs" + (setting.isEmpty() ? "" : " of " + setting)
+                + " end at " + NumberText.count(bytes, "byte") + "."));
+        if (parts.file != null) notes.add("Runs are saved to " + parts.file + ", and reused from there.");
+        return SweepCard.of(
+                parts.base.toString(),
+                parts.base.setup(),
+                parts.base.loaded,
+                shared(List.of()),
+                parts.design.factors(),
+                (long) tuningRuns(),
+                notes);
     }
 }

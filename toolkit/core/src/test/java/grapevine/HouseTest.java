@@ -283,6 +283,7 @@ class HouseTest {
                         "grapevine.core..",
                         "grapevine.graph..",
                         "tech.tablesaw..",
+                        "ai.djl.ndarray..",
                         "org.jfree..",
                         "org.scilab.forge.jlatexmath..",
                         "org.apache.batik..",
@@ -341,7 +342,7 @@ class HouseTest {
     void inferenceKnowsModelsAndDataButNoRun() {
         room(
                         "inference",
-                        "grapevine.charts",
+                        "grapevine.charts..",
                         "grapevine.core..",
                         "grapevine.data..",
                         "grapevine.machine..",

@@ -37,6 +37,14 @@ public enum Band {
         return curves <= FEW_CURVES ? RANGE : few ? LINES : EDGES;
     }
 
+    /** Whether curves get no band unless one is chosen: with many runs, the lines of all their clients would hide the means. */
+    static boolean crowded(Collection<History> runs) {
+        return runs.size() > FEW_CURVES
+                && runs.stream()
+                        .map(History::subject)
+                        .allMatch(run -> !run.overSeeds() && !run.method().isEmpty());
+    }
+
     /** Whether it is filled. */
     boolean filled() {
         return this != LINES && this != EDGES;

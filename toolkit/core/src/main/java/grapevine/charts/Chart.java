@@ -99,7 +99,9 @@ public final class Chart implements Drawable {
         require(columns > 0, call + " needs at least 1 column, got " + columns + "; Chart.grid(2, a, b, c, d) has two");
         for (Chart chart : charts) {
             String other = chart.grid != null ? "a grid; Chart.grid(2, a, b, c, d) takes all at once" : "a film";
-            require(chart.film == null && chart.grid == null, call + " needs charts of one plot each, got " + other);
+            require(
+                    chart.film == null && chart.grid == null && !chart.layout.figure.has("frames"),
+                    call + " needs charts of one plot each, got " + other);
             Still.require(chart.layout.figure);
         }
         Grid grid = new Grid(

@@ -22,7 +22,7 @@ import java.util.stream.DoubleStream;
  * Plots one metric of one or more runs, with a curve for each.
  *
  * <p>The curve is the mean over clients. If the metric has a number per client, a band reaches from the lowest to the
- * highest; with four or more curves, thin lines replace the bands. Metrics that spread over decades, such as the
+ * highest; with four or more curves, clients get no band, and seeds get thin lines. Metrics that spread over decades, such as the
  * consensus distance, have a logarithmic axis, which leaves out zeros. Of forked runs, the common past is drawn once,
  * and dotted lines mark the changes. The subtitle says if the average of a sweep lacks seeds.
  */
@@ -122,19 +122,23 @@ public final class Curves {
         List<Series.Point> points =
                 curves.stream().flatMap(curve -> curve.points().stream()).toList();
         Band band = chosen != null ? chosen : Band.of(curves.size(), points);
+        boolean meansOnly = chosen == null && Band.crowded(runs.values());
         double[] ends = points.stream()
-                .flatMapToDouble(point -> DoubleStream.of(band.around(point.numbers())))
+                .flatMapToDouble(point ->
+                        meansOnly ? DoubleStream.of(point.mean()) : DoubleStream.of(band.around(point.numbers())))
                 .toArray();
         Range height = Range.of(metric, ends);
         boolean surrounded = false;
         for (Series curve : curves) {
-            surrounded |= curve.surroundings(plot, band, height);
+            surrounded |= !meansOnly && curve.surroundings(plot, band, height);
             int rows = curve.points().size();
             History history = runs.get(curve.name());
             boolean branch = rows > 1 && !history.subject().changes().isEmpty(); // has dots if its whole run would
             curve.means(plot, Plot.mode(branch ? measured(history, metric).size() : rows), 2.2, rows == 1 ? 9 : 6);
         }
         height.write(plot.axis("y", Quantity.words(metric)));
+        if (meansOnly && points.stream().anyMatch(point -> point.numbers().length > 1))
+            Words.subtitle(plot.layout, "mean over the clients");
         if (surrounded) Words.subtitle(plot.layout, band.describe(runs.values(), points));
         if (!MetricTable.coversCrashed(metric)) Words.noteCrashes(plot.layout, runs.values());
         Words.noteTestSamples(plot.layout, runs, metric);

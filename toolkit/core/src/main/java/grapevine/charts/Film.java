@@ -2,11 +2,11 @@ package grapevine.charts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.internal.figure.FilmControls;
 import grapevine.charts.internal.figure.Panel;
 import grapevine.charts.internal.figure.Plot;
 import grapevine.charts.internal.figure.Quantity;
 import grapevine.charts.internal.figure.Range;
-import grapevine.charts.internal.figure.StrictJson;
 import grapevine.charts.internal.figure.Theme;
 import grapevine.charts.internal.figure.Thinned;
 import grapevine.charts.internal.figure.Words;
@@ -21,8 +21,6 @@ import grapevine.core.Measurement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * One metric of one run as a film: the graph with its clients coloured by their values, round by round, beside the
@@ -142,7 +140,7 @@ public final class Film {
                     .addObject()
                     .set("x", cursor(row).path("x"));
         }
-        layout.setAll(controls());
+        layout.setAll(FilmControls.of(frames.stream().map(Film::name).toList(), MILLISECONDS, 0.25));
         return figure;
     }
 
@@ -157,37 +155,6 @@ public final class Film {
         Range height = StillAxis.range(lines, "y");
         for (double end : new double[] {height.low(), height.high()}) ends.add(new double[] {row.round(), end});
         return plot.silent("round", ends, Theme.LINE, 1.4);
-    }
-
-    /** Buttons that play and pause, and a slider over the rounds. */
-    private ObjectNode controls() {
-        return StrictJson.read(String.format(
-                Locale.ROOT,
-                """
-                {updatemenus: [{type: 'buttons', direction: 'left', showactive: false,
-                    x: 0.02, xanchor: 'left', y: 0.25, yanchor: 'top', pad: {t: 52, r: 10},
-                    buttons: [%s, %s]}],
-                 sliders: [{active: 0, x: 0.02, len: 0.95, y: 0.25, yanchor: 'top', pad: {t: 40, l: 168},
-                    currentvalue: {prefix: 'round ', xanchor: 'left'}, transition: {duration: 0},
-                    steps: [%s]}]}
-                """,
-                control("▶ play", "null", MILLISECONDS), // all frames
-                control("❚❚ pause", "[null]", 0), // none
-                frames.stream()
-                        .map(row -> control(name(row), "['" + name(row) + "']", 0))
-                        .collect(Collectors.joining(", "))));
-    }
-
-    private static String control(String label, String frames, int milliseconds) {
-        return String.format(
-                Locale.ROOT,
-                """
-                {label: '%s', method: 'animate', args: [%s, {mode: 'immediate', fromcurrent: true,
-                    frame: {duration: %d, redraw: true}, transition: {duration: 0}}]}
-                """,
-                label,
-                frames,
-                milliseconds);
     }
 
     /** The still image for a screen. */

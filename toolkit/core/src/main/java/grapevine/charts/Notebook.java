@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import grapevine.charts.internal.card.Cards;
 import grapevine.charts.internal.play.PlayHost;
 import grapevine.charts.internal.play.PlayScreen;
 import grapevine.internal.notes.UserNotes;
@@ -23,7 +24,7 @@ import tech.tablesaw.api.Table;
 import tech.tablesaw.plotly.components.Figure;
 
 /**
- * Shows charts and tables in a Jupyter notebook. A Java kernel finds this class by itself if the toolkit is on its
+ * Shows charts, tables and cards in a Jupyter notebook. A Java kernel finds this class by itself if the toolkit is on its
  * class path; nothing else here depends on Jupyter.
  *
  * <p>With the system property {@code grapevine.charts=static} or the environment variable
@@ -108,6 +109,15 @@ public final class Notebook implements Extension {
                     data.putData(MIMEType.IMAGE_PNG, png, size(pictures.width(), pictures.height()));
                     context.getOutputContainer().assign(data);
                 });
+        renderer.createRegistration(Object.class)
+                .preferring(MIMEType.TEXT_HTML, MIMEType.TEXT_PLAIN)
+                .register((value, context) -> Cards.of(value).ifPresent(card -> {
+                    session.collapse();
+                    context.getOutputContainer().putHTML(card.html());
+                    // The text of a Java array keeps all its digits.
+                    if (!value.getClass().isArray())
+                        context.getOutputContainer().putText(card.text());
+                }));
         renderer.createRegistration(Table.class)
                 .preferring(MIMEType.TEXT_HTML)
                 .register((table, context) -> context.renderIfRequested(MIMEType.TEXT_HTML, () -> TablePage.of(table)));

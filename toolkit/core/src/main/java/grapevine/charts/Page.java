@@ -43,7 +43,8 @@ final class Page {
                 .replace("\u2029", "\\u2029");
         String id =
                 UUID.nameUUIDFromBytes(json.getBytes(StandardCharsets.UTF_8)).toString();
-        return "<div class=\"grapevine-chart\" data-chart=\"" + id + "\" style=\"max-width:100%;overflow-x:auto\">"
+        return "<div class=\"grapevine-chart\" data-chart=\"" + id
+                + "\" style=\"max-width:100%;overflow-x:auto;padding-top:24px\">"
                 + (chart.isDrawn() ? image(chart, chart.base64()) : "<p>" + Html.escaped(chart.toString()) + "</p>")
                 + "</div>\n"
                 + "<script>" + library(library) + "</script>\n"

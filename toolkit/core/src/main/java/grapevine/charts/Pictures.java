@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import grapevine.charts.internal.card.ExampleImages;
 import grapevine.charts.internal.figure.Css;
 import grapevine.charts.internal.figure.Theme;
 import grapevine.charts.internal.render.MissingGlyphs;
@@ -66,22 +67,12 @@ public final class Pictures {
                     "row(name, pictures, shape) needs pictures of " + numbers + " numbers, got " + picture.length);
         List<Row> more = new ArrayList<>(rows);
         more.add(new Row(
-                name, pictures.stream().map(picture -> image(picture, shape)).toList(), labels));
+                name,
+                pictures.stream()
+                        .map(picture -> ExampleImages.image(picture, shape))
+                        .toList(),
+                labels));
         return new Pictures(List.copyOf(more));
-    }
-
-    private static BufferedImage image(float[] picture, List<Integer> shape) {
-        int height = shape.get(1), width = shape.get(2), plane = height * width;
-        BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
-        for (int pixel = 0; pixel < plane; pixel++) {
-            int rgb = 0;
-            for (int channel = 0; channel < 3; channel++) {
-                float value = picture[pixel + (shape.get(0) == 3 ? channel * plane : 0)];
-                rgb = rgb << 8 | Math.round(255 * Math.max(0, Math.min(1, value)));
-            }
-            image.setRGB(pixel % width, pixel / width, rgb);
-        }
-        return image;
     }
 
     /** The picture, with two dots per pixel of the page. */

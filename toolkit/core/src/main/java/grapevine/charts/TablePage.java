@@ -1,15 +1,17 @@
 package grapevine.charts;
 
+import grapevine.charts.internal.card.DecimalColumn;
 import grapevine.charts.internal.figure.Html;
 import grapevine.charts.internal.figure.Quantity;
 import grapevine.charts.internal.figure.Theme;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import tech.tablesaw.api.NumericColumn;
 import tech.tablesaw.api.Table;
 import tech.tablesaw.columns.Column;
 
-/** A table as HTML: its name above it, numbers on the right, and at most 50 rows. */
+/** A table as HTML: its name above it, numbers aligned at their decimal points, and at most 50 rows. */
 final class TablePage {
 
     private static final int MOST = 50;
@@ -19,14 +21,17 @@ final class TablePage {
 
     static String of(Table table) {
         StringBuilder page = new StringBuilder(
-                "<div style=\"overflow-x:auto\"><table style=\"border-collapse:collapse;font-size:13px\">\n");
+                "<div style=\"overflow-x:auto\"><table style=\"border-collapse:collapse;font-size:13px;font-variant-numeric:tabular-nums\">\n");
         if (table.name() != null && !table.name().isBlank())
             page.append("<caption style=\"caption-side:top;text-align:left;padding:2px 10px\">")
                     .append(Html.escaped(table.name()))
                     .append("</caption>\n");
-        row(page, table.columns(), "th", -1);
         int rows = Math.min(MOST, table.rowCount());
-        for (int i = 0; i < rows; i++) row(page, table.columns(), "td", i);
+        List<DecimalColumn> points = table.columns().stream()
+                .map(column -> new DecimalColumn(IntStream.range(0, rows).mapToObj(i -> cell(column, i))))
+                .toList();
+        row(page, table.columns(), points, "th", -1);
+        for (int i = 0; i < rows; i++) row(page, table.columns(), points, "td", i);
         page.append("</table>\n");
         if (rows < table.rowCount())
             page.append(String.format(Locale.ROOT, "<p>the first %d of %,d rows</p>\n", rows, table.rowCount()));
@@ -34,10 +39,13 @@ final class TablePage {
     }
 
     /** One row; -1 is that of the names. */
-    private static void row(StringBuilder page, List<Column<?>> columns, String tag, int row) {
+    private static void row(
+            StringBuilder page, List<Column<?>> columns, List<DecimalColumn> points, String tag, int row) {
         page.append("<tr>");
-        for (Column<?> column : columns) {
-            String side = column instanceof NumericColumn ? "right" : "left";
+        for (int k = 0; k < columns.size(); k++) {
+            Column<?> column = columns.get(k);
+            boolean number = row >= 0 && column instanceof NumericColumn;
+            String side = column instanceof NumericColumn ? "right;white-space:nowrap" : "left";
             String text = row < 0 ? column.name() : cell(column, row);
             boolean link = column.name().equals(Scorecard.SECTION) && text.startsWith("#");
             page.append(String.format(
@@ -46,7 +54,7 @@ final class TablePage {
                     tag,
                     CELL,
                     side,
-                    link ? link(text) : Html.escaped(text)));
+                    link ? link(text) : number ? points.get(k).html(text) : Html.escaped(text)));
         }
         page.append("</tr>\n");
     }

@@ -3,11 +3,13 @@ package grapevine.inference;
 import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
+import grapevine.charts.internal.card.Cards;
 import grapevine.data.Samples;
 import grapevine.data.internal.tables.loading.NewRows;
 import grapevine.inference.internal.AdapterFolder;
 import grapevine.inference.internal.InputEncoding;
 import grapevine.inference.internal.InputFiles;
+import grapevine.inference.internal.ModelCard;
 import grapevine.inference.internal.ModelFile;
 import grapevine.inference.internal.OutputEncoding;
 import grapevine.inference.internal.Predictor;
@@ -42,6 +44,10 @@ import tech.tablesaw.api.Table;
  */
 public final class TrainedModel {
     private static final String LOAD = "TrainedModel.load(path) needs a saved model";
+
+    static {
+        Cards.declare(TrainedModel.class, model -> ModelCard.of(model.toString(), model.predictor));
+    }
 
     private final Predictor predictor;
     private final InputEncoding input;

@@ -28,6 +28,8 @@
       minorTicks(own);
       window.Plotly.newPlot(chart, own).then(function () {
         chart.style.display = '';
+        // The toolbar stands above the chart, since a touch screen shows it all the time.
+        place.appendChild(document.createElement('style')).textContent = '.grapevine-chart .modebar-container { top: -24px !important }';
         if (formulas) formulas(chart);
         if (still) place.removeChild(still);
         new ResizeObserver(function () { fit(place, chart); }).observe(place);

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.core.Engines;
+import grapevine.data.Dataset;
 import grapevine.inference.internal.safetensors.Tensor;
 import grapevine.tasks.internal.LanguageModel;
 import grapevine.tasks.internal.ParameterNames;
@@ -12,6 +13,7 @@ import grapevine.tasks.internal.WholeModel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
@@ -19,19 +21,43 @@ import java.util.function.ToIntFunction;
  * A network with its weights. It holds native memory only while it computes.
  *
  * @param weights by name, in the order of the block, frozen ones and statistics too
+ * @param examples some of its run's test examples, which are shown and never saved
  */
 public record Predictor(
-        ModelDescription description, Supplier<? extends Block> block, Map<String, Tensor> weights, String engine) {
+        ModelDescription description,
+        Supplier<? extends Block> block,
+        Map<String, Tensor> weights,
+        String engine,
+        List<ParameterNames.Layer> layers,
+        Optional<ExampleTable> examples) {
     private static final long MAX_ACTIVATIONS = 1L << 29; // numbers in one layer, for one image
+
+    /** A model without examples to show. */
+    public Predictor(
+            ModelDescription description, Supplier<? extends Block> block, Map<String, Tensor> weights, String engine) {
+        this(description, block, weights, engine, ParameterNames.layers(block.get()), Optional.empty());
+    }
 
     /** The model of a run. */
     public static Predictor of(
             ModelDescription description, Supplier<? extends Block> block, WholeModel model, String engine) {
         Map<String, Tensor> weights = new LinkedHashMap<>();
         int k = 0;
-        for (String name : ParameterNames.of(block.get()).keySet())
+        Block network = block.get();
+        for (String name : ParameterNames.of(network).keySet())
             weights.put(name, new Tensor(model.shapes().get(k), model.values().get(k++)));
-        return new Predictor(description, block, weights, engine);
+        return new Predictor(description, block, weights, engine, ParameterNames.layers(network), Optional.empty());
+    }
+
+    /** A copy that keeps a few test examples of these data for its card. */
+    public Predictor showing(Dataset data) {
+        return new Predictor(
+                description,
+                block,
+                weights,
+                engine,
+                layers,
+                Optional.of(ExampleTable.of(data, data.test(), ModelCard.EXAMPLES)));
     }
 
     /**
@@ -76,7 +102,7 @@ public record Predictor(
         new ForwardPass(network, description, weights, engine).close();
         Map<String, Tensor> ordered = new LinkedHashMap<>();
         for (String name : ParameterNames.of(network).keySet()) ordered.put(name, weights.get(name));
-        return new Predictor(description, block, ordered, engine);
+        return new Predictor(description, block, ordered, engine, ParameterNames.layers(network), Optional.empty());
     }
 
     /** The number of parameters. */

@@ -1,10 +1,12 @@
 package grapevine.internal.playground;
 
+import grapevine.charts.internal.play.ClientLayout;
 import grapevine.charts.internal.play.PlayFrame;
 import grapevine.charts.internal.play.Playable;
 import grapevine.charts.internal.play.Playable.Setting;
 import grapevine.charts.internal.play.PlayedCurve;
 import grapevine.core.NotFinite;
+import grapevine.core.Task;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.internal.names.FileLabels;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,12 +33,14 @@ import java.util.stream.Stream;
  */
 public final class PlaySession<R> implements Playable {
     private static final String CURVE = "curve";
+    private static final int LOGGED = 100_000; // numbers of all models, up to which a click finds its round logged
     private static final int EARLIER = 3; // curves that stay in the chart
 
     private final Setup own;
     private final PlayCode ownCode;
     private final List<Control> controls;
     private final List<String> metrics;
+    private final List<String> clients;
     private final List<Earlier> earlier = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private PlayedRun<R> run;
@@ -45,6 +50,7 @@ public final class PlaySession<R> implements Playable {
     private PlayedCurve curve;
     private int number; // of the curve
     private String metric;
+    private int client = -1; // whose round is shown
     private RuntimeException failure; // of the last choice or rounds
     private boolean failedInRound; // its message stays while the playground goes on
     private String lastCode; // null until it is closed
@@ -60,6 +66,11 @@ public final class PlaySession<R> implements Playable {
                 measured.stream().filter(name -> !name.equals(TestSample.SIZE)).toList();
         metric =
                 start.simulation().task() instanceof Agreement ? "consensusDistance" : MetricTable.mainMetric(measured);
+        clients = Stream.concat(
+                        Stream.of("none"),
+                        IntStream.range(0, Math.min(own.graph().clients(), ClientLayout.MOST))
+                                .mapToObj(Integer::toString))
+                .toList();
         begin(start, view(start, null));
     }
 
@@ -68,6 +79,9 @@ public final class PlaySession<R> implements Playable {
         try {
             PlayNetwork view = new PlayNetwork(next.setup(), next.simulation(), continued);
             view.state(metric);
+            Task task = next.simulation().task();
+            if (client >= 0 || (long) task.clients() * task.layout().size() <= LOGGED)
+                next.simulation().logMessages();
             return view;
         } catch (RuntimeException | Error refused) {
             next.close();
@@ -93,7 +107,11 @@ public final class PlaySession<R> implements Playable {
                         control.ordered(),
                         control.labels(),
                         control.index(run.setup())));
-        return Stream.concat(changes, Stream.of(new Setting(CURVE, 0, false, metrics, metrics.indexOf(metric))))
+        return Stream.concat(
+                        changes,
+                        Stream.of(
+                                new Setting(CURVE, 0, false, metrics, metrics.indexOf(metric)),
+                                new Setting(CLIENT, 2, false, clients, client + 1)))
                 .toList();
     }
 
@@ -101,6 +119,7 @@ public final class PlaySession<R> implements Playable {
     public synchronized void choose(String name, int index) {
         beginAction();
         if (name.equals(CURVE)) metric = metrics.get(index);
+        if (name.equals(CLIENT)) client = index - 1;
         for (Control control : controls)
             if (control.name().equals(name) && control.index(run.setup()) != index) attempt(control, index);
     }
@@ -254,6 +273,11 @@ public final class PlaySession<R> implements Playable {
                 network.state(metric),
                 metric,
                 Stream.concat(earlier.stream().map(Earlier::curve), now).toList());
+    }
+
+    @Override
+    public synchronized String clientCard() {
+        return client < 0 ? "" : run.inspect(client);
     }
 
     @Override

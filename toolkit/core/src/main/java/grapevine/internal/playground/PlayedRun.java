@@ -23,6 +23,9 @@ public interface PlayedRun<R> {
     /** A new run that goes on from this round with other settings. */
     PlayedRun<R> fork(Setup setup, Consumer<String> notes);
 
+    /** The card of a client in the last round, as HTML; it does not repeat the run. */
+    String inspect(int client);
+
     /** The expression that makes this run. */
     String code();
 

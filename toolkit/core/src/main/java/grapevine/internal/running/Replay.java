@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 public record Replay(
         Setup setup, Lineage lineage, int rounds, String data, List<Double> models, boolean earlierRelease) {
 
+    private static final long QUIET = 2_000_000_000L; // nanoseconds before progress is shown
+
     Replay(Setup setup, Lineage lineage, Simulation<?> loop, String data) {
         this(setup, lineage, loop.round(), data, summary(loop), Execution.of(loop).earlierRelease);
     }
@@ -69,13 +71,7 @@ public record Replay(
             throw new IllegalStateException(needs + "other data" + changed + remedy);
         try {
             return repeat(
-                    "repeating the run for its messages",
-                    setup,
-                    lineage,
-                    done,
-                    last,
-                    earlierRelease,
-                    (copy, progress) -> {
+                    "repeating the run for " + call, setup, lineage, done, last, earlierRelease, (copy, progress) -> {
                         copy.logMessages();
                         use.accept(copy, () -> {
                             advance(copy, copy.round() + 1, progress);
@@ -105,11 +101,13 @@ public record Replay(
             int last,
             boolean earlierRelease,
             BiConsumer<Simulation<?>, IntConsumer> then) {
-        Live live = Live.start(title, last);
+        long start = System.nanoTime();
+        List<Live> live = new ArrayList<>(); // empty as long as nobody has to wait
         int[] reached = {0};
         IntConsumer progress = round -> {
             reached[0] = round;
-            live.update(round, "", () -> null);
+            if (live.isEmpty() && System.nanoTime() - start > QUIET) live.add(Live.start(title, round, last));
+            live.forEach(line -> line.update(round, "", () -> null));
         };
         List<Lineage.Fork> forks = lineage.forks();
         Setup first = forks.isEmpty() ? setup : forks.get(0).before().get();
@@ -136,7 +134,7 @@ public record Replay(
             copy.close();
             throw failed;
         } finally {
-            live.finish(reached[0], "", () -> null);
+            live.forEach(line -> line.finish(reached[0], "", () -> null));
         }
     }
 

@@ -14,6 +14,7 @@ import grapevine.core.internal.CrashedClients;
 import grapevine.metrics.ClassificationReport;
 import grapevine.metrics.DrawsPredictive;
 import grapevine.metrics.Prediction;
+import grapevine.simulation.Simulation;
 import grapevine.tasks.Autoencoder;
 import grapevine.tasks.Classification;
 import grapevine.tasks.MultiLabelClassification;
@@ -35,8 +36,8 @@ public record RunViews(Runner run, Object experiment) {
     private static final int RELIABILITY_BINS = 10;
 
     public Chart reliability() {
-        Prediction.Bins bins =
-                measured(now -> new DrawsPredictive().network(now.survivors())).reliability(RELIABILITY_BINS);
+        Prediction.Bins bins = measured(run.loop, now -> new DrawsPredictive().network(now.survivors()))
+                .reliability(RELIABILITY_BINS);
         return Reliability.of("all draws of all clients", bins.counts(), bins.confidence(), bins.accuracy());
     }
 
@@ -54,13 +55,13 @@ public record RunViews(Runner run, Object experiment) {
     public ClassificationReport report(String call, Function<Snapshot, NDArray> model) {
         if (!(run.loop.task() instanceof Classifier task))
             throw new IllegalArgumentException(call + " needs data with classes, got " + experiment);
-        return measured(now -> ClassificationReport.evaluate(task, model.apply(now)));
+        return measured(run.loop, now -> ClassificationReport.evaluate(task, model.apply(now)));
     }
 
     /** Computes a value during a measurement, which frees the arrays that were made for it. */
-    private <T> T measured(Function<Snapshot, T> value) {
+    public static <T> T measured(Simulation<?> loop, Function<Snapshot, T> value) {
         AtomicReference<T> found = new AtomicReference<>();
-        run.loop.measure(now -> {
+        loop.measure(now -> {
             found.set(value.apply(now));
             return Map.of();
         });

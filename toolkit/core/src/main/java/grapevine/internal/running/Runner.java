@@ -8,6 +8,7 @@ import grapevine.core.Metric;
 import grapevine.core.Schedule;
 import grapevine.core.Snapshot;
 import grapevine.core.internal.ReceivedMessage;
+import grapevine.data.Dataset;
 import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
@@ -64,6 +65,7 @@ public final class Runner implements AutoCloseable {
     public boolean begunInFormat3;
     public int revision = Corrections.REVISION; // the earliest that has computed some of its rounds
     private final List<Supplier<ModelDescription>> describe; // the models that clients have in turn; none for a task
+    public final Optional<Dataset> dataset; // as it was when the run began
     private final FailedTraining failedTraining;
     private boolean warned; // of the failed training that still lasts
     private WarningLog optionWarnings; // null: nobody is told
@@ -93,6 +95,9 @@ public final class Runner implements AutoCloseable {
                         .mapToObj(i -> from.ofClient(i).description(setup.seed()))
                         .toList()
                 : List.of();
+        dataset = setup.learning() instanceof FromData from
+                ? Optional.of(from.source().forSeed(setup.seed()).load())
+                : Optional.empty();
         checkpointer = new Checkpointer(setup, loop, data, this::copy);
         if (setup.checkpointEvery() == null) return;
         try {
@@ -266,14 +271,18 @@ public final class Runner implements AutoCloseable {
     /** A client's messages of the last round. They are logged only once asked for, so the first come from a replay. */
     public List<ReceivedMessage> received(String call, int client) {
         requireClient(call, client);
+        return logged(call).flatMap(copy -> copy.received(client)).orElse(List.of());
+    }
+
+    /** The run's simulation or a copy of it, which has logged the last round; empty before the first round. */
+    public Optional<Simulation<?>> logged(String call) {
         loop.logMessages();
-        if (loop.round() == 0) return List.of();
-        return loop.received(client).orElseGet(() -> {
-            if (repeated == null)
-                repeated = replay().withLastMessages(
-                                call, "the run keeps its messages from now on, so call run(1) and ask again");
-            return repeated.received(client).orElseThrow();
-        });
+        if (loop.round() == 0) return Optional.empty();
+        if (loop.received(0).isPresent()) return Optional.of(loop);
+        if (repeated == null)
+            repeated = replay().withLastMessages(
+                            call, "the run keeps its messages from now on, so call run(1) and ask again");
+        return Optional.of(repeated);
     }
 
     private void dropRepeated() {
@@ -292,7 +301,8 @@ public final class Runner implements AutoCloseable {
                 describe.get(client.orElse(0) % describe.size()).get();
         WholeModel model = ((ModelTask) loop.task()).whole(row, client);
         TrainedModel trained = new TrainedModel(
-                Predictor.of(description, from.ofClient(client.orElse(0)).blocks(description), model, setup.runsOn()));
+                Predictor.of(description, from.ofClient(client.orElse(0)).blocks(description), model, setup.runsOn())
+                        .showing(dataset.orElseThrow()));
         if (client.isEmpty() && setup.training().keepsLayersLocal() && !setup.centralized())
             UserNotes.print("model() also averages the local layers; model(client) is the model that a client uses.");
         if (ClientRun.hasOwnPrediction(setup.algorithm()))

@@ -5,6 +5,7 @@ import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.OnUpdates;
 import grapevine.core.Records;
+import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
 import grapevine.simulation.Attackers;
 import java.util.ArrayList;
@@ -68,8 +69,19 @@ public record Choice(String axis, Object value, Object usual) {
 
     /** What defines an experiment: its graph, its algorithm, and all values that differ from the defaults. */
     public static List<Choice> all(Setup setup) {
-        List<Choice> choices = new ArrayList<>(List.of(new Choice("topology", setup.topology(), null)));
-        add(choices, setup, Setup.on(setup.topology()));
+        List<Choice> choices = new ArrayList<>();
+        for (Choice one : withDefaults(setup))
+            if (one.value instanceof List<?> list)
+                list.forEach(part -> choices.add(new Choice(one.axis, part, one.usual)));
+            else if (one.axis.equals("algorithm") || !Objects.equals(one.value, one.usual)) choices.add(one);
+        return choices;
+    }
+
+    /** Every setting, also those that have their default. The graph has none. */
+    public static List<Choice> withDefaults(Setup setup) {
+        List<Choice> choices = new ArrayList<>();
+        add(choices, setup, Setup.on(Topology.single()));
+        choices.set(0, new Choice("topology", setup.topology(), null));
         return choices;
     }
 
@@ -80,9 +92,7 @@ public record Choice(String axis, Object value, Object usual) {
                     ? from.data().partition()
                     : defaults.get(axis);
             if (Setup.GROUPS.contains(axis)) add(choices, (Record) value, (Record) other);
-            else if (value instanceof List<?> list) list.forEach(part -> choices.add(new Choice(axis, part, other)));
-            else if (axis.equals("algorithm") || !Objects.equals(value, other))
-                choices.add(new Choice(axis, value, other));
+            else choices.add(new Choice(axis, value, other));
         });
     }
 }

@@ -56,6 +56,7 @@ import grapevine.simulation.internal.plan.OnlineTimes;
 import grapevine.simulation.internal.plan.Timeline;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.internal.ModelTask;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,9 @@ public record Setup(
             new SynchronisationIndex(),
             new ConsensusError());
 
+    /** The graph that was last found connected. Each change of a setting asks again, which is slow for a large graph. */
+    private static volatile WeakReference<Topology> connected = new WeakReference<>(null);
+
     public static Setup on(Topology topology) {
         return new Setup(
                 topology,
@@ -124,10 +128,12 @@ public record Setup(
                 null);
     }
 
+    @SuppressWarnings({"ReferenceEquality", "StaticAssignmentInConstructor"})
     public Setup {
-        if (!Arguments.required("on", topology).connected())
+        if (Arguments.required("on", topology) != connected.get() && !topology.connected())
             throw new IllegalArgumentException(
                     "on(topology) needs a connected graph, got " + topology + "; " + whyUnconnected(topology));
+        connected = new WeakReference<>(topology);
         require("mixing(weights)", mixing, "Weights");
         require("graphs(schedule)", graphs, "GraphSchedule");
         require("consensus(operator)", consensus, "Consensus");

@@ -13,7 +13,7 @@ import java.util.Map;
 public final class Plot {
 
     private static final int FEW = 25; // points, drawn as dots too
-    static final String LINES = "lines";
+    public static final String LINES = "lines";
     public static final String DOTS = "markers";
     public static final String BOTH = "lines+markers";
 

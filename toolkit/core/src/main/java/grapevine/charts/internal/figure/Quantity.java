@@ -75,11 +75,17 @@ public final class Quantity {
 
     /** A number as people read it: whole and large ones with commas, others with five significant digits. */
     public static String number(double value) {
+        return number(value, 5);
+    }
+
+    /** A number as people read it: whole and large ones with commas, others with up to five significant digits. */
+    public static String number(double value, int digits) {
         double size = Math.abs(value);
         if (!Double.isFinite(value)) return Double.toString(value);
-        if (size < 1e15 && (size >= 1e5 || value == Math.rint(value)))
+        if (size < 1e15 && (size >= Math.pow(10, digits) || value == Math.rint(value)))
             return String.format(Locale.ROOT, "%,.0f", value + 0.0); // -0.0 + 0.0 is 0
-        BigDecimal rounded = new BigDecimal(value).round(new MathContext(5)).stripTrailingZeros();
+        BigDecimal rounded =
+                new BigDecimal(value).round(new MathContext(digits)).stripTrailingZeros();
         return size >= 1e-4 && size < 1e5
                 ? rounded.toPlainString()
                 : new DecimalFormat("0.####E0", DecimalFormatSymbols.getInstance(Locale.ROOT)).format(rounded);

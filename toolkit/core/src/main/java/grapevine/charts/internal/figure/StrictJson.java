@@ -39,6 +39,7 @@ public final class StrictJson {
 
     /** The figure as {@code {"data": [...], "layout": {...}}}. */
     public static ObjectNode of(Figure figure) {
+        if (figure instanceof JsonFigure strict) return strict.json;
         ObjectNode json = NODES.objectNode();
         ArrayNode data = json.putArray("data");
         json.set("layout", NODES.objectNode());

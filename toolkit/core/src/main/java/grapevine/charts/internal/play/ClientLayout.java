@@ -62,7 +62,7 @@ public final class ClientLayout {
     }
 
     /** A straight graph has no extent on one axis. */
-    private static double finite(double coordinate) {
+    static double finite(double coordinate) {
         return Double.isFinite(coordinate) ? coordinate : 0;
     }
 

@@ -161,13 +161,21 @@ final class CurveDrawing {
         for (int k = marks.size() - 1; k >= 0; k--) {
             double x = x(marks.get(k).round()), top = TOP;
             String words = Labels.shortened(marks.get(k).label(), 56);
-            double width = TextWidth.of(words, 12), left = Math.min(x + 4, PlayFrame.WIDTH - width);
+            double width = TextWidth.of(words, 12),
+                    left = x + 4 + width <= PlayFrame.WIDTH ? x + 4 : Math.max(ClientLayout.WIDTH, x - 4 - width);
+            boolean ends = left < x && left + width <= x; // at its line
             for (int row = 1; row <= LABEL_ROWS && top == TOP; row++) {
                 Rectangle2D box = new Rectangle2D.Double(left - 5, TOP - row * LINE - 3, width + 8, LINE - 1);
                 if (labels.stream().anyMatch(box::intersects)) continue;
                 labels.add(box);
-                texts.add(() -> canvas.text(words, left, box.getCenterY(), Anchor.START, 12, Ink.TEXT));
-                top = left < x ? box.getMaxY() : box.getY() + 2;
+                texts.add(() -> canvas.text(
+                        words,
+                        ends ? left + width : left,
+                        box.getCenterY(),
+                        ends ? Anchor.END : Anchor.START,
+                        12,
+                        Ink.TEXT));
+                top = left < x && !ends ? box.getMaxY() : box.getY() + 2;
             }
             canvas.stroke(new Line2D.Double(x, top, x, bottom), Ink.LINE, 1, 3, 3);
         }

@@ -1,5 +1,6 @@
 package grapevine.charts.internal.play;
 
+import grapevine.charts.internal.figure.MarchingSquares;
 import java.awt.geom.Path2D;
 import java.awt.geom.Point2D;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ public final class DecisionRegions {
 
     private static final int PADDED = SIDE + 2; // with a ring outside all regions, so that every outline closes
     private static final int[] STEPS = {1, PADDED, -1, -PADDED}; // right, down, left, up
+    private static final MarchingSquares GRID = new MarchingSquares(SIDE);
     private static final int INSET = 2; // points between a region's symbol and its outline
 
     /** By how much each class's output exceeds all others; minus infinity on the ring, and where it is no number. */
@@ -36,49 +38,9 @@ public final class DecisionRegions {
         }
     }
 
-    /** The region of a class. Holes run the other way round, so any winding rule fills it. */
+    /** The region of a class. */
     Path2D outline(int label) {
-        double[] margin = margins[label];
-        boolean[] crossed = new boolean[margin.length]; // whether an outline has passed to the right of a point
-        Path2D outline = new Path2D.Double();
-        for (int at = 0; at < margin.length; at++)
-            if (margin[at] > 0 && margin[at + 1] <= 0 && !crossed[at]) trace(at, margin, crossed, outline);
-        return outline;
-    }
-
-    /** Follows an outline over the edges of the grid that lead from a point inside, in a direction, to one outside. */
-    private static void trace(int start, double[] margin, boolean[] crossed, Path2D outline) {
-        int inside = start, direction = 0;
-        Point2D last = crossing(inside, inside + 1, margin);
-        outline.moveTo(last.getX(), last.getY());
-        while (true) {
-            if (direction == 0) crossed[inside] = true;
-            int along = (direction + 1) % 4, beside = inside + STEPS[along];
-            if (margin[beside] <= 0) direction = along;
-            else if (margin[beside + STEPS[direction]] <= 0) inside = beside;
-            else {
-                inside = beside + STEPS[direction];
-                direction = (direction + 3) % 4;
-            }
-            if (inside == start && direction == 0) break;
-            Point2D place = crossing(inside, inside + STEPS[direction], margin);
-            if (!isStraight(outline.getCurrentPoint(), last, place)) outline.lineTo(last.getX(), last.getY());
-            last = place;
-        }
-        outline.lineTo(last.getX(), last.getY());
-        outline.closePath();
-    }
-
-    /** As along the edges of the square, where most points of an outline are needless. */
-    private static boolean isStraight(Point2D a, Point2D b, Point2D c) {
-        return (a.getX() == b.getX() && b.getX() == c.getX()) || (a.getY() == b.getY() && b.getY() == c.getY());
-    }
-
-    private static Point2D crossing(int inside, int outside, double[] margin) {
-        double share = margin[inside] / (margin[inside] - margin[outside]); // 0 towards the ring
-        Point2D from = point(inside), to = point(outside);
-        return new Point2D.Double(
-                from.getX() + share * (to.getX() - from.getX()), from.getY() + share * (to.getY() - from.getY()));
+        return GRID.outline(margins[label]);
     }
 
     /** A place for the symbol of a class: where the model is surest of it. Empty if the region has no room. */
@@ -92,11 +54,6 @@ public final class DecisionRegions {
                 for (int step : STEPS) room &= margin[at + step] > 0;
                 if (room && (best < 0 || margin[at] > margin[best])) best = at;
             }
-        return best < 0 ? Optional.empty() : Optional.of(point(best));
-    }
-
-    private static Point2D point(int padded) {
-        int row = padded / PADDED - 1, column = padded % PADDED - 1;
-        return new Point2D.Double(column / (SIDE - 1.0), row / (SIDE - 1.0));
+        return best < 0 ? Optional.empty() : Optional.of(GRID.point(best));
     }
 }

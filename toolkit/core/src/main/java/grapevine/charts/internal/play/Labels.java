@@ -5,7 +5,7 @@ import java.math.MathContext;
 import java.util.Locale;
 
 /** Numbers and words that are short enough for a frame. */
-final class Labels {
+public final class Labels {
     private Labels() {}
 
     /** With two or three digits, such as {@code 0.93}, {@code 120} or {@code 3e-7}. */
@@ -24,7 +24,8 @@ final class Labels {
                 .toPlainString();
     }
 
-    static String shortened(String words, int letters) {
+    /** The words, cut to so many letters. */
+    public static String shortened(String words, int letters) {
         if (words.codePointCount(0, words.length()) <= letters) return words;
         return words.substring(0, words.offsetByCodePoints(0, letters - 1)) + "…";
     }

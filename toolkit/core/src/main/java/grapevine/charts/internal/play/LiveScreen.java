@@ -25,7 +25,7 @@ final class LiveScreen extends PlayScreen {
     private static final int UNTOUCHED_MINUTES = 15;
     private static final String OVERLAY =
             "<div style=\"position:absolute;z-index:1;width:100%;pointer-events:none;will-change:transform\">";
-    private static final String COPY = "<button class=\"jupyter-button widget-button\""
+    private static final String COPY = "<button class=\"jupyter-button widget-button grapevine-copy\""
             + " style=\"float:right;width:auto;margin:2px 0;border-radius:4px\" onclick=\"getSelection().selectAllChildren("
             + "this.closest('.grapevine-controls').querySelector('.grapevine-code'));"
             + " document.execCommand('copy')\">Copy code</button>";
@@ -144,7 +144,7 @@ final class LiveScreen extends PlayScreen {
                 rows.get(2),
                 List.of(item("HTML", "message", 0, message())),
                 List.of(item("HTML", "overlay", 0, OVERLAY + frame.overlay() + "</div>")),
-                List.of(item("ANIMATION", PICTURE, playing ? 1 : 0, frame.svg() + code(code))));
+                List.of(item("ANIMATION", PICTURE, playing ? 1 : 0, frame.svg() + playable.clientCard() + code(code))));
     }
 
     private String message() {

@@ -5,6 +5,8 @@ import grapevine.charts.internal.render.Png;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.NumberText;
 import grapevine.core.internal.evaluation.TestSample;
+import java.awt.geom.Point2D;
+import java.awt.geom.Rectangle2D;
 import java.util.List;
 
 /**
@@ -36,6 +38,14 @@ public record PlayFrame(NetworkState network, String metric, List<Curve> curves)
     public String overlay() {
         SvgCanvas canvas = new SvgCanvas(WIDTH, HEIGHT, "");
         NetworkDrawing.drawOverlay(canvas, network);
+        double size = network.layout().size();
+        for (int i = 0; i < network.clients().size(); i++) {
+            Point2D at = network.layout().place(i);
+            canvas.button(
+                    new Rectangle2D.Double(at.getX() - size / 2, at.getY() - size / 2, size, size),
+                    "Inspect client " + i,
+                    "grapevineChoose(this, '" + Playable.CLIENT + "', " + (i + 1) + ")");
+        }
         return canvas.finish();
     }
 

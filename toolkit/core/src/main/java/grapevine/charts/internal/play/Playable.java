@@ -4,6 +4,9 @@ import java.util.List;
 
 /** What a {@link PlayScreen} shows and steers. A refused choice or a failed round becomes its message. */
 public interface Playable {
+
+    /** The setting whose options are no client, and then each of them. */
+    String CLIENT = "client";
     /**
      * A choice among labelled options.
      *
@@ -30,6 +33,11 @@ public interface Playable {
 
     /** The picture of this moment. */
     PlayFrame frame();
+
+    /** The card of the chosen client as HTML; empty if none is chosen. */
+    default String clientCard() {
+        return "";
+    }
 
     /** The lines that repeat what was played. */
     String code();

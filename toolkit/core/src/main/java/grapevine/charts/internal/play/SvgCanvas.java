@@ -3,6 +3,7 @@ package grapevine.charts.internal.play;
 import grapevine.charts.internal.figure.Html;
 import java.awt.Shape;
 import java.awt.geom.PathIterator;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /** Writes SVG whose text and lines follow JupyterLab's theme, which a general SVG library cannot say. */
@@ -70,5 +71,18 @@ final class SvgCanvas implements Canvas {
     /** The whole element. */
     String finish() {
         return svg + "</svg>";
+    }
+
+    /** The picture as a file of its own. */
+    byte[] file() {
+        return finish().replaceFirst("<svg ", "<svg xmlns=\"http://www.w3.org/2000/svg\" ")
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Adds an invisible shape that runs a script when it is pressed. */
+    void button(Shape shape, String title, String script) {
+        path(shape);
+        svg.append(" fill=\"none\" style=\"pointer-events:all;cursor:pointer\" onpointerdown=\"" + Html.escaped(script)
+                + "\"><title>" + Html.escaped(title) + "</title></path>");
     }
 }

@@ -31,9 +31,9 @@ record DeliveredMessages(
         /**
          * One row from k rows, of which a client's own is the first.
          *
-         * @param sender that of one of the messages
+         * @param senders the client of each row
          */
-        NDArray merge(int part, NDArray rows, double[] weights, int sender);
+        NDArray merge(int part, NDArray rows, double[] weights, int[] senders);
     }
 
     /** Messages of which nothing is known but what has arrived. */

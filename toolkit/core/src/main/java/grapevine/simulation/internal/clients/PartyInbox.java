@@ -236,7 +236,7 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
                             part,
                             RowCopies.joined(rows, party.manager()),
                             weights,
-                            terms.get(0).sender()))
+                            terms.stream().mapToInt(Message::sender).toArray()))
                     .orElseGet(() -> WeightedRows.sum(rows, weights, party.manager()));
             means.add(mean.reshape(first.getShape()));
         }

@@ -155,6 +155,7 @@ public final class Phases implements Federation {
     private void report() {
         for (RoundClient client : participants) {
             client.work.batches.forEach(step::counted);
+            client.work.points.forEach(point -> step.visited(client.id, point));
             step.local.requests().computedInPhases(router.row(client.id()), client.work.gradients);
             network.usage().worked(client.work.usedSteps, client.work.gradients > 0);
             if (client.work.scheduled) scheduled = true;

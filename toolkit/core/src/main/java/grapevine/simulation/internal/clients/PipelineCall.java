@@ -167,7 +167,8 @@ final class PipelineCall {
 
     private Optional<DeliveredMessages.Defence> defenceOfClients() {
         if (plan.consensus() == null || !(network instanceof Exchange exchange)) return Optional.empty();
-        return Optional.of((part, rows, weights, sender) -> exchange.defended(rows, weights, Optional.empty()));
+        return Optional.of((part, rows, weights, senders) ->
+                exchange.defended(all.get(0).name, part, rows, weights, senders, Optional.empty()));
     }
 
     /** Sends an envelope over each chosen link that exists in this round. */
@@ -209,8 +210,8 @@ final class PipelineCall {
                 Optional.empty(),
                 plan.consensus() == null
                         ? Optional.empty()
-                        : Optional.of((part, rows, weights, sender) ->
-                                envelopes.defendedAtServer(part, rows, weights, sender, areOwnModels(part))));
+                        : Optional.of((part, rows, weights, senders) ->
+                                envelopes.defendedAtServer(part, rows, weights, senders, areOwnModels(part))));
     }
 
     private boolean areOwnModels(int part) {

@@ -55,6 +55,7 @@ abstract class RoundParty {
     /** What it has computed and used in this round. */
     static final class Work {
         final List<Batch> batches = new ArrayList<>();
+        final List<double[]> points = new ArrayList<>(); // of its local steps, if the model has two parameters
         final Set<List<?>> optimized = new HashSet<>(); // the networks' parts whose gradient() has used the last batch
         Optional<Batch> lastBatch = Optional.empty(); // not that of a private gradient
         int gradients, transforms;

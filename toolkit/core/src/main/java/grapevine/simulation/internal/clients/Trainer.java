@@ -15,9 +15,11 @@ import grapevine.core.internal.gradients.PassTask;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.core.internal.networks.NetworkTask;
 import grapevine.machine.internal.Autograd;
+import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.local.Descent;
 import grapevine.simulation.internal.local.Directions;
 import grapevine.simulation.internal.local.PrivateGradients;
+import grapevine.simulation.internal.network.RoundLog;
 import grapevine.simulation.internal.plan.TrainingSettings;
 import java.util.List;
 import java.util.Objects;
@@ -68,10 +70,16 @@ final class Trainer {
                 && privacy.isEmpty()
                 && options.optimizer() == null
                 && options.options(GradientTransform.class).isEmpty();
+        visited(view.model());
         party.guard.training(views, true, () -> {
             if (plain) party.repeat(1, once -> descend(task, eta, steps));
             else party.repeat(steps, k -> step(gradients(task, loss, privacy), eta));
         });
+        visited(view.model());
+    }
+
+    private void visited(NDArray model) {
+        if (model.size() == RoundLog.PLANE) party.work.points.add(Rows.doubles(model));
     }
 
     private void descend(Task task, double eta, int steps) {
@@ -184,6 +192,7 @@ final class Trainer {
     }
 
     private NDArray ofTask(Task task, NDArray model, Batch batch) {
+        visited(model);
         ModelPart part = view.columns();
         NDArray G = part.isWhole() ? task.gradients(model, batch) : task.gradients(model, batch, part.columns(1));
         Shape needed = new Shape(1, part.layout().size());

@@ -226,7 +226,8 @@ public final class Delivery {
         return some;
     }
 
-    private boolean keeps(int receiver, int sender) {
+    /** Whether what is sent over a link now is overtaken. */
+    public boolean keeps(int receiver, int sender) {
         Odd fault = fault(receiver, sender);
         return fault != null && fault.kind() == Kind.OLD;
     }

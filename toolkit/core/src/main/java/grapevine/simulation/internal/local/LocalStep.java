@@ -349,6 +349,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     }
 
     private NDArray taskGradients(NDArray Y, Batch drawn) {
+        visited(drawn.clients(), Y);
         return local.privacy() == null
                 ? exactGradients(Y, drawn)
                 : local.privacy().of(Y, drawn, plan.training().loss() != null, this::exactGradients);
@@ -417,15 +418,17 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
                 local.directions().plain()
                         && local.privacy() == null
                         && plan.training().loss() == null);
-        return owned(
+        int[] some = Arrays.stream(rows).map(row -> clients[row]).toArray();
+        NDArray last = owned(
                 descent.from(
-                        Y,
+                        visited(some, Y),
                         to - from,
                         (Z, drawn) -> inScratch(Z, scratch -> {
                             NDArray models = Rows.view(Z, scratch);
                             return local.directions().descend(taskGradients(models, drawn), models, rows, learningRate);
                         })),
                 Y);
+        return visited(some, last);
     }
 
     @Override
@@ -445,7 +448,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
             return next;
         }));
         fusion.endLoop();
-        return last;
+        return visited(clients, last);
     }
 
     /** The result of a step, in which the clients that do not work have their rows from before it. */
@@ -740,5 +743,16 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     @Override
     public double totalSamples() {
         return run.totalSamples();
+    }
+
+    /** Notes for pictures of paths that these clients are at the models Y, and returns Y. */
+    private NDArray visited(int[] some, NDArray Y) {
+        run.visited(some, () -> Rows.doubles(Fusion.read(Y)));
+        return Y;
+    }
+
+    /** Notes for pictures of paths that a client was at a point. */
+    public final void visited(int client, double[] point) {
+        run.visited(new int[] {client}, () -> point);
     }
 }

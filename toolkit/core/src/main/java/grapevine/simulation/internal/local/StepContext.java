@@ -4,6 +4,7 @@ import grapevine.core.Batch;
 import grapevine.core.internal.Activity;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /** What a {@link LocalStep} needs to know of its run. */
 public interface StepContext {
@@ -34,6 +35,9 @@ public interface StepContext {
 
     /** Clients take gradients on these mini-batches. */
     void learned(Batch batch);
+
+    /** Local steps have brought these clients to these models, which are read only if somebody watches. */
+    void visited(int[] clients, Supplier<double[]> models);
 
     /** Whether a release up to 0.6.0 has begun the run, so that its batches, losses and noise stay as they were. */
     boolean earlierRelease();

@@ -107,17 +107,22 @@ public final class DeclaredEnvelopes extends Envelopes {
      * What the server's defence makes of one part of the uploads.
      *
      * @param rows shape (k, p)
-     * @param sender the client of one of them, whose reference is the centre
+     * @param senders their clients; the reference of the first is the centre
      * @param ownModels whether they are models that the server has not sent in this round, which may all have other references
      */
-    public NDArray defendedAtServer(int part, NDArray rows, double[] weights, int sender, boolean ownModels) {
-        int row = Arrays.binarySearch(exchange.clients, sender);
+    public NDArray defendedAtServer(int part, NDArray rows, double[] weights, int[] senders, boolean ownModels) {
+        int row = Arrays.binarySearch(exchange.clients, senders[0]);
         Optional<NDArray> around = exchange.plan.consensus().promises().contains(Promise.OWN_LIKE_OTHERS)
                 ? Optional.empty()
                 : ownModels
                         ? Optional.of(exchange.run.localColumns().shared(exchange.run.serverModel(rows.getManager())))
                         : reference(row, row, part)
                                 .or(() -> Optional.of(rows.get(Rows.at(0)).zerosLike()));
-        return Mixer.centred(exchange, id, part, around, centre -> exchange.defended(rows, weights, centre));
+        return Mixer.centred(
+                exchange,
+                id,
+                part,
+                around,
+                centre -> exchange.defended(id.name(), part, rows, weights, senders, centre));
     }
 }

@@ -151,6 +151,7 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
     @Override
     public void count(Encoded encoded) {
         Delivery links = exchange.now.links().delivery();
+        exchange.log.ifPresent(log -> log.details.sent(way.name, exchange.clients, encoded.message.parts(), way.now));
         long[] bytes = encoded.bytes;
         boolean inFull = plan().served() && !plan().rules().countsAllAsCompressed();
         if (bytes.length == 1) exchange.traffic.toAll(links, bytes[0], inFull ? Traffic.bytes(parts) : bytes[0]);
@@ -169,6 +170,8 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         Post post = due.post;
         Arrival arrival = new Arrival(due.sent, rows, damaged(due.id, post, way.before), post.links(rules.route()));
         if (exchange.log.isPresent()) {
+            if (!way.isCurrent(post))
+                exchange.log.get().details.travelled(exchange.clients, post, false, (receiver, sender) -> true);
             int earlier = way.before.orElse(post).round();
             exchange.log
                     .get()

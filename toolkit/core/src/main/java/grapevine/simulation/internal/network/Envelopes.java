@@ -122,6 +122,8 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
     @Override
     public void count(List<Envelope> sent) {
         Delivery links = exchange.now.links().delivery();
+        if (leg != Transfer.Leg.FROM_SERVER)
+            exchange.log.ifPresent(log -> log.details.sent(id.name(), exchange.clients, sent, exchange.now));
         List<Transfer.Size> sizes = new ArrayList<>();
         for (Envelope one : sent)
             if (leg != Transfer.Leg.BETWEEN_CLIENTS || links.links(one.receiver(), one.sender()))

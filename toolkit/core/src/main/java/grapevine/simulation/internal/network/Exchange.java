@@ -8,6 +8,7 @@ import grapevine.core.Consensus;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.links.Links;
@@ -207,9 +208,19 @@ public final class Exchange implements Network {
     }
 
     /** What the experiment's defence makes of k messages, shape (k, p). A client's own comes first; a server may have a centre. */
-    public NDArray defended(NDArray rows, double[] weights, Optional<NDArray> centre) {
+    public NDArray defended(
+            String name, int part, NDArray rows, double[] weights, int[] senders, Optional<NDArray> centre) {
         Consensus how = plan.consensus()
                 .seeded(plan.streams().of("consensus", now.path()).nextLong());
+        log.ifPresent(page -> {
+            var input = new DefenceInput(
+                    how,
+                    DefenceInput.name(name, part),
+                    DefenceInput.rows(rows, senders, weights),
+                    centre.map(Rows::doubles));
+            page.details.defended(
+                    client -> plan.served() || client == senders[0] ? Optional.of(input) : Optional.empty());
+        });
         return Links.mergeOnce(new NDList(rows.expandDims(0)), weights, how, centre.orElse(null))
                 .singletonOrThrow();
     }

@@ -1,9 +1,11 @@
 package grapevine.simulation.internal.network;
 
+import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import grapevine.checkpoint.internal.SavedNetwork.Kept;
 import grapevine.core.Batch;
+import grapevine.core.Consensus;
 import grapevine.core.Messages.Message;
 import grapevine.core.internal.ReceivedMessage;
 import grapevine.machine.internal.fusion.Fusion;
@@ -20,7 +22,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,6 +64,7 @@ public final class MessageLog {
         private final NDManager copying = base.newSubManager();
         private final List<IntFunction<List<ReceivedMessage>>> arriving = new ArrayList<>();
         private final List<Batch> learning = new ArrayList<>();
+        public final RoundLog details = new RoundLog(plan, copying);
 
         /** Clients take gradients on these mini-batches. */
         public void learned(Batch batch) {
@@ -77,6 +82,36 @@ public final class MessageLog {
                     damaged.withBefore(copies(damaged.before(), copying)),
                     call.name());
             arriving.add(client -> to(client, copy));
+        }
+
+        /** Each client's defence merges its own rows with the messages that were added last. */
+        void defended(Consensus how, String name, int[] clients, NDList own, Delivery links) {
+            IntFunction<Stream<DefenceInput.Row>> received = newestRows(parts -> parts);
+            IntFunction<Optional<List<double[]>>> kept = details.rows(clients, own);
+            details.defended(client -> kept.apply(client).map(parts -> {
+                int i = Arrays.binarySearch(clients, client);
+                Stream<DefenceInput.Row> others = received.apply(client).filter(row -> row.sender() != client);
+                return new DefenceInput(
+                        how,
+                        name,
+                        Stream.concat(Stream.of(new DefenceInput.Row(client, links.weight(i, i), parts)), others)
+                                .toList(),
+                        Optional.empty());
+            }));
+        }
+
+        /** The server's defence merges some parts of the messages that were added last. */
+        void defendedAtServer(Consensus how, String name, int from, int to, Optional<NDArray> around) {
+            IntFunction<Stream<DefenceInput.Row>> uploads = newestRows(parts -> parts.subList(from, to));
+            Optional<double[]> centre = around.map(Rows::doubles);
+            details.defended(client -> Optional.of(new DefenceInput(
+                    how, DefenceInput.name(name, from), uploads.apply(client).toList(), centre)));
+        }
+
+        private IntFunction<Stream<DefenceInput.Row>> newestRows(UnaryOperator<List<double[]>> parts) {
+            IntFunction<List<ReceivedMessage>> newest = arriving.get(arriving.size() - 1);
+            return client -> newest.apply(client).stream()
+                    .map(one -> new DefenceInput.Row(one.sender(), one.weight(), parts.apply(one.parts())));
         }
 
         /** Messages for single receivers have arrived. */
@@ -110,6 +145,18 @@ public final class MessageLog {
         public void close() {
             if (last != this) copying.close();
         }
+    }
+
+    /** What else happened in the last round. */
+    public RoundLog details() {
+        return last.details;
+    }
+
+    /** The first mini-batch of the last round in which a client has a row. */
+    public Optional<Batch> firstBatch(int client) {
+        return last.learning.stream()
+                .filter(batch -> IntStream.of(batch.clients()).anyMatch(one -> one == client))
+                .findFirst();
     }
 
     /** The positions of the examples behind each gradient that a client took in the last round. */

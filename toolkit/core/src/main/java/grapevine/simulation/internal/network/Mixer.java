@@ -9,6 +9,7 @@ import grapevine.core.Averages;
 import grapevine.core.Consensus;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
+import grapevine.core.Promise;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.links.Delivery;
@@ -120,10 +121,21 @@ public final class Mixer {
         NDList own = rules.own(parts, rules.comparesSameAge() ? arrival.sent() : sent);
         if (rules.how().isEmpty() || (rules.linear() && plan.channel().compress() != null))
             return arrival.average(parts, own, rules.step());
-        if (rules.centredOnUploads())
-            return arrival.merge(arrival.received(), seeded()); // a server has only what arrives
-        if (!rules.correctsCompression()) return arrival.merge(rules.relative() ? own : parts, seeded());
-        return stepped(own, arrival.merge(own, seeded()));
+        if (rules.centredOnUploads()) return byOperator(arrival, arrival.received()); // a server has only what arrives
+        if (!rules.correctsCompression()) return byOperator(arrival, rules.relative() ? own : parts);
+        return stepped(own, byOperator(arrival, own));
+    }
+
+    private NDList byOperator(Arrival arrival, NDList own) {
+        Consensus how = seeded();
+        if (plan.consensus() != null && exchange.log.isPresent()) {
+            MessageLog.Page log = exchange.log.get();
+            String name = encoded.id().name();
+            if (plan.served() && how.promises().contains(Promise.OWN_LIKE_OTHERS))
+                log.defendedAtServer(how, name, 0, own.size(), Optional.empty());
+            else log.defended(how, name, exchange.clients, own, arrival.links().delivery());
+        }
+        return arrival.merge(own, how);
     }
 
     private Consensus seeded() {
@@ -170,9 +182,10 @@ public final class Mixer {
     private NDArray defended(Arrival arrival, int part, Optional<NDArray> around) {
         Consensus how = seeded();
         NDList uploads = new NDList(arrival.received().get(part));
-        return centred(exchange, encoded.id(), part, around, centre -> arrival.links()
-                .byServer(uploads, how, centre.orElse(null))
-                .singletonOrThrow());
+        return centred(exchange, encoded.id(), part, around, centre -> {
+            exchange.log.ifPresent(log -> log.defendedAtServer(how, encoded.id().name(), part, part + 1, centre));
+            return arrival.links().byServer(uploads, how, centre.orElse(null)).singletonOrThrow();
+        });
     }
 
     /** Lets a server's defence merge a part around its reference, which the last aggregate moves if the defence asks for that. */

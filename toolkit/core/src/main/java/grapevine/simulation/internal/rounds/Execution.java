@@ -62,6 +62,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -277,6 +278,11 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     @Override
     public final void learned(Batch batch) {
         if (page.isPresent()) page.get().learned(batch);
+    }
+
+    @Override
+    public final void visited(int[] clients, Supplier<double[]> models) {
+        if (page.isPresent()) page.get().details.visited(clients, models);
     }
 
     @Override

@@ -212,6 +212,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
 
         private void steps(double time, DivergenceSearch search) {
             int[] clients = event.clients();
+            logged.ifPresent(log -> log.details.began(clients, before.models(), new int[clients.length]));
             if (event.talk()) exchange = Optional.of(exchange(sent, before::models, scope, logged));
             boolean learning = learns(event);
             StepCounts counts = learning

@@ -1,0 +1,138 @@
+package grapevine.inference.internal;
+
+import grapevine.charts.internal.card.CardCell;
+import grapevine.charts.internal.card.CardPart;
+import grapevine.charts.internal.card.CardTable;
+import grapevine.charts.internal.card.ExampleImages;
+import grapevine.charts.internal.play.Labels;
+import grapevine.charts.internal.play.Thumbnails;
+import grapevine.data.Dataset;
+import grapevine.data.Samples;
+import grapevine.data.internal.labels.LabelSpace;
+import grapevine.data.internal.tables.ColumnEncoding;
+import grapevine.data.internal.tables.Metadata;
+import grapevine.data.internal.tables.Scaling;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A few examples on a card, side by side: their images or their first features, and their labels. */
+public record ExampleTable(List<Integer> shape, List<String> classes, Metadata metadata, Samples examples) {
+
+    private static final int FEATURES = 5, POINTS = 200;
+
+    /** At most so many of some samples, the same in each call. */
+    public static ExampleTable of(Dataset data, Samples all, int most) {
+        Samples few = all.at(new Random(0)
+                .ints(0, Math.max(1, all.size()))
+                .distinct()
+                .limit(Math.min(most, all.size()))
+                .toArray());
+        return new ExampleTable(data.shape(), data.classes(), data.metadata(), few);
+    }
+
+    /** Some training examples: a picture of points in the plane, or a table. */
+    public static CardPart training(Dataset data, int most) {
+        boolean plane = data.train().width() == 2
+                && data.train().targetWidth() == 0
+                && data.metadata().encoding() == null;
+        if (!plane) return of(data, data.train(), most).table().part();
+        Samples some = of(data, data.train(), POINTS).examples;
+        IntFunction<double[]> axis = k -> IntStream.range(0, some.size())
+                .mapToDouble(i -> some.features()[2 * i + k])
+                .toArray();
+        return CardPart.image(
+                "svg+xml",
+                Thumbnails.points(axis.apply(0), axis.apply(1), some.labels()),
+                Thumbnails.SIDE,
+                Thumbnails.SIDE,
+                "training examples in the plane");
+    }
+
+    /** A table with a column for each example. */
+    CardTable table() {
+        CardTable table = new CardTable();
+        if (ExampleImages.fit(shape)) table.row("", each(one -> ExampleImages.thumbnail(one.features(), shape)));
+        else if (metadata.encoding() != null && metadata.encoding().rowWidth() == examples.width()) addColumns(table);
+        else
+            for (int k : CardTable.ends(examples.width(), FEATURES))
+                if (k == CardTable.GAP) table.row(CardCell.GAP);
+                else table.row("input " + k, each(one -> CardCell.number(one.features()[k])));
+        if (examples.maskWidth() > 0) return table.row("mask", each(this::mask));
+        if (metadata.labelSpace() != null) return table.row("labels", each(one -> names(labels(one))));
+        if (examples.targetWidth() > 0)
+            return table.row(
+                    examples.targetWidth() == 1 ? "target" : "first target",
+                    each(one -> CardCell.number(metadata.targetScale().restore(one.targets()[0]))));
+        return table.row("class", each(one -> names(List.of(classes.get(one.labels()[0])))));
+    }
+
+    /** The first columns of a table, with their own words and in their own units. */
+    private void addColumns(CardTable table) {
+        List<ColumnEncoding> columns = metadata.encoding().columns();
+        int offset = 0;
+        for (ColumnEncoding column : columns.subList(0, Math.min(FEATURES, columns.size()))) {
+            int first = offset;
+            table.row(column.name(), each(one -> cell(column, k -> unscaled(one, first + k))));
+            offset += column.width();
+        }
+        if (columns.size() > FEATURES) table.row(CardCell.GAP);
+    }
+
+    private double unscaled(Samples one, int feature) {
+        List<Scaling> scales = metadata.featureScales();
+        return (scales.isEmpty() ? Scaling.NONE : scales.get(feature)).restore(one.features()[feature]);
+    }
+
+    private static CardCell cell(ColumnEncoding column, IntToDoubleFunction feature) {
+        if (column.type() == ColumnEncoding.Type.WORDS)
+            return names(IntStream.range(0, column.width())
+                    .filter(k -> feature.applyAsDouble(k) > 0.5)
+                    .mapToObj(column.words()::get)
+                    .toList());
+        double value = column.scaling().restore(feature.applyAsDouble(0));
+        if (column.type() == ColumnEncoding.Type.DATE)
+            return names(List.of(
+                    LocalDate.ofEpochDay((long) Math.floor(value + 0.01)).toString()));
+        // In float32, a standardised 0 comes back as a rounding error.
+        return CardCell.number(
+                Math.abs(value) < 1e-6 * Math.abs(column.scaling().mean()) ? 0 : value);
+    }
+
+    private List<String> labels(Samples one) {
+        LabelSpace space = metadata.labelSpace();
+        IntStream positions = IntStream.range(0, one.targetWidth());
+        IntStream labels = space.kind() == LabelSpace.Kind.PER_TOKEN
+                ? positions.map(k -> (int) one.targets()[k])
+                : positions.filter(k -> one.targets()[k] > 0);
+        return labels.mapToObj(
+                        k -> k >= 0 && k < space.names().size() ? space.names().get(k) : "-")
+                .toList();
+    }
+
+    static CardCell names(List<String> names) {
+        return CardCell.words(Labels.shortened(String.join(", ", names), 16)).centred();
+    }
+
+    private CardCell mask(Samples one) {
+        return pixels(one.maskWidth(), k -> one.masks()[k]);
+    }
+
+    /** A mask or a reconstruction of so many numbers. */
+    CardCell pixels(int count, IntToDoubleFunction pixel) {
+        if (!ExampleImages.fit(shape)) return CardCell.GAP;
+        float[] numbers = new float[count];
+        for (int k = 0; k < count; k++) numbers[k] = (float) pixel.applyAsDouble(k);
+        int height = shape.get(1), width = shape.get(2);
+        return ExampleImages.thumbnail(numbers, List.of(count / (height * width), height, width));
+    }
+
+    private Stream<CardCell> each(Function<Samples, CardCell> cell) {
+        return IntStream.range(0, examples.size()).mapToObj(examples::at).map(cell);
+    }
+}

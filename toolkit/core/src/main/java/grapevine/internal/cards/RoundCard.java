@@ -1,0 +1,184 @@
+package grapevine.internal.cards;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.Shape;
+import grapevine.charts.internal.card.CardCell;
+import grapevine.charts.internal.card.CardPart;
+import grapevine.charts.internal.card.CardTable;
+import grapevine.core.Batch;
+import grapevine.core.internal.NumberText;
+import grapevine.internal.code.Text;
+import grapevine.internal.running.RunViews;
+import grapevine.internal.running.Runner;
+import grapevine.simulation.Simulation;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.clients.MemoryTables;
+import grapevine.simulation.internal.network.DefenceInput;
+import grapevine.simulation.internal.network.MessageLog;
+import grapevine.simulation.internal.network.RoundLog;
+import grapevine.simulation.internal.plan.RunPlan;
+import grapevine.simulation.internal.rounds.Execution;
+import grapevine.tasks.internal.ModelTask;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/** The card of one client in the last round. It reads the run's log, and so knows nothing of the algorithm. */
+public final class RoundCard {
+
+    private static final int NUMBERS = 4, SENT = 12, MERGES = 4;
+
+    private final Simulation<?> loop;
+    private final RunPlan plan;
+    private final MessageLog log;
+    private final int client;
+
+    private RoundCard(Simulation<?> loop, int client) {
+        this.loop = loop;
+        this.client = client;
+        plan = Execution.of(loop).plan();
+        log = Execution.of(loop).log;
+    }
+
+    /** The card of a run's client, from a simulation that has logged the last round, if there is one. */
+    public static CardPart of(Runner run, Optional<Simulation<?>> logged, int client) {
+        Simulation<?> loop = logged.orElse(run.loop);
+        return CardPart.card(
+                "Client " + client + (attackers(loop).test(client) ? ", an attacker," : "")
+                        + (logged.isPresent() ? " in round " + loop.round() : " before round " + (loop.round() + 1)),
+                CardPart.column(List.of(RecallSection.of(loop, run.dataset, client))),
+                logged.isPresent()
+                        ? new RoundCard(loop, client).sections()
+                        : CardPart.note("Its steps and messages are shown after the next round."));
+    }
+
+    private static IntPredicate attackers(Simulation<?> loop) {
+        RunPlan plan = Execution.of(loop).plan();
+        if (plan.attackers() == null || !plan.attackers().activeIn(Math.max(0, loop.round() - 1)))
+            return client -> false;
+        return plan.attackers().among(plan.clients(), plan.streams())::get;
+    }
+
+    private CardPart sections() {
+        Map<String, double[]> state = state();
+        double[] after = Objects.requireNonNull(state.remove("models"));
+        Optional<double[]> before = log.details().start(client), gradient = before.flatMap(this::gradient);
+        int[] shown =
+                VectorColumns.largest(after.length, NUMBERS, k -> gradient.isPresent() ? gradient.get()[k] : after[k]);
+        VectorColumns columns =
+                new VectorColumns(after.length, IntStream.of(shown).boxed().toList());
+        CardTable table = columns.table("");
+        BiConsumer<String, double[]> add = (name, vector) -> table.row(columns.row(vector, CardCell.words(name)));
+        before.ifPresent(model -> add.accept("model before the round", model));
+        gradient.ifPresent(slopes -> add.accept("gradient of its loss there", slopes));
+        List<RoundLog.Sent> sent = log.details().sentBy(client);
+        String verb = attackers(loop).test(client) ? "before the attack: " : "sent: ";
+        for (int call : CardTable.ends(sent.size(), SENT))
+            if (call == CardTable.GAP) table.row(CardCell.GAP);
+            else
+                for (int part = 0, parts = sent.get(call).parts().size(); part < parts; part++)
+                    add.accept(
+                            verb + InboxSection.name(sent.get(call).name(), call, part, parts),
+                            sent.get(call).parts().get(part));
+        add.accept("model after the round", after);
+        before.ifPresent(model -> add.accept(
+                "change of the model",
+                IntStream.range(0, after.length)
+                        .mapToDouble(k -> after[k] - model[k])
+                        .toArray()));
+        state.forEach((name, vector) -> add.accept("state: " + name, vector));
+        String which = " Of all numbers, those with the largest " + (gradient.isPresent() ? "gradient" : "size")
+                + " are shown.";
+        return CardPart.column(List.of(
+                CardPart.section(
+                        "What it computed",
+                        table.part(),
+                        CardPart.note(work() + (after.length > NUMBERS ? which : ""))),
+                InboxSection.of(loop, client, columns),
+                defences()));
+    }
+
+    private String work() {
+        boolean took = plan.pairwise()
+                ? log.details().start(client).isPresent()
+                : plan.mixing().participating(plan.streams(), loop.round() - 1)[client];
+        if (!took) return "It took no part in this round.";
+        List<int[]> batches = log.batchesOf(client);
+        if (batches.isEmpty()) return "It took no gradient on a mini-batch of its own.";
+        return "It took " + NumberText.count(batches.size(), "gradient")
+                + (plan.task().samples(client) == 1
+                        ? ""
+                        : " on "
+                                + NumberText.count(
+                                        batches.stream()
+                                                .mapToLong(batch -> batch.length)
+                                                .sum(),
+                                        "example"))
+                + ".";
+    }
+
+    /** The client's row of each array of the state, and what an algorithm in phases has it remember. */
+    private Map<String, double[]> state() {
+        return loop.state(parts -> {
+            Map<String, double[]> rows = new LinkedHashMap<>();
+            parts.forEach((name, value) -> {
+                if (value instanceof NDArray A && !A.isScalar() && !A.isEmpty() && A.size(0) == plan.clients())
+                    rows.put(name, Rows.doubles(A.get(Rows.at(client))));
+            });
+            NDManager scope = ((NDArray) Objects.requireNonNull(parts.get("models"))).getManager();
+            new MemoryTables(Execution.of(loop).clientMemory, new int[] {client}, plan.clients(), scope)
+                    .byClient()
+                    .forEach((name, kept) -> {
+                        double[] row = Rows.doubles(kept.get());
+                        if (!DoubleStream.of(row).allMatch(Double::isNaN)) rows.putIfAbsent(name, row);
+                    });
+            return rows;
+        });
+    }
+
+    /** The task's gradient on the client's first mini-batch. Fast steps keep no gradients, so it is computed again. */
+    private Optional<double[]> gradient(double[] model) {
+        if (plan.training().loss() != null) return Optional.empty();
+        return log.firstBatch(client).flatMap(all -> {
+            int row = IntStream.of(all.clients()).boxed().toList().indexOf(client);
+            if (all.samples()[row].length == 0) return Optional.empty(); // a private batch may be empty
+            boolean alone = plan.task() instanceof ModelTask; // a user's task may count on getting all its rows
+            Batch batch = !alone
+                    ? all
+                    : new Batch(
+                            new int[] {client},
+                            new int[][] {all.samples()[row]},
+                            new long[] {all.seeds()[row]},
+                            all.augmentations(),
+                            all.classWeights());
+            return Optional.of(RunViews.measured(loop, now -> {
+                NDManager scope = now.models().getManager();
+                NDArray X = scope.create(model, new Shape(1, model.length))
+                        .toType(now.models().getDataType(), false)
+                        .repeat(0, batch.clients().length);
+                NDArray G = plan.task().gradients(X, batch);
+                G.attach(scope);
+                return Rows.doubles(G.get(Rows.at(alone ? 0 : row)));
+            }));
+        });
+    }
+
+    private CardPart defences() {
+        if (plan.consensus() == null) return CardPart.NONE;
+        String name = (plan.served() ? "the server's " : "")
+                + Text.name(plan.consensus().getClass());
+        List<DefenceInput> merges = log.details().defendedAt(client);
+        return CardPart.column(IntStream.of(CardTable.ends(merges.size(), MERGES))
+                .mapToObj(k -> k == CardTable.GAP
+                        ? CardPart.note("…")
+                        : DefenceSection.of(merges.get(k), name, attackers(loop), plan.engine()))
+                .toList());
+    }
+}

@@ -1,0 +1,161 @@
+package grapevine.simulation.internal.network;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.ndarray.NDManager;
+import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.links.Delivery;
+import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What a {@link MessageLog} keeps of a round besides the arrivals: where clients were, what they sent, and what defences got. */
+public final class RoundLog {
+
+    /** The number of parameters of the models whose local steps are kept. */
+    public static final int PLANE = 2;
+
+    private final RunPlan plan;
+    private final NDManager copying;
+    private final Map<Integer, List<double[]>> points = new HashMap<>();
+    private final List<IntFunction<Optional<Sent>>> sent = new ArrayList<>();
+    private final List<IntFunction<Stream<Missing>>> missing = new ArrayList<>();
+    private final List<IntFunction<Optional<DefenceInput>>> defended = Collections.synchronizedList(new ArrayList<>());
+    private IntFunction<Optional<List<double[]>>> start = client -> Optional.empty();
+    private IntUnaryOperator staleness = client -> 0;
+
+    /** A message after compression, and before an attacker forges it. */
+    public record Sent(String name, List<double[]> parts) {}
+
+    /**
+     * A message that has not arrived.
+     *
+     * @param round in which it was sent, from 1
+     * @param dropped false if it is still in transit
+     */
+    public record Missing(int sender, int round, boolean dropped) {}
+
+    RoundLog(RunPlan plan, NDManager copying) {
+        this.plan = plan;
+        this.copying = copying;
+    }
+
+    /** The round begins with these models of some clients, who work on a server's model of these ages. */
+    public void began(int[] clients, NDArray models, int[] ages) {
+        start = rows(clients, new NDList(models));
+        staleness = client -> Arrays.binarySearch(clients, client) < 0 ? 0 : ages[Arrays.binarySearch(clients, client)];
+    }
+
+    /** Copies arrays, and gives each client's rows of them later. */
+    IntFunction<Optional<List<double[]>>> rows(int[] clients, NDList parts) {
+        NDList copies = Rows.copies(Rows.read(parts), copying);
+        return client -> {
+            int row = Arrays.binarySearch(clients, client);
+            if (row < 0) return Optional.empty();
+            try (NDManager scope = copying.newSubManager()) {
+                return Optional.of(copies.stream()
+                        .map(part -> part.isEmpty() ? new double[0] : Rows.doubles(Rows.window(part, row, scope)))
+                        .toList());
+            }
+        };
+    }
+
+    /** Local steps have brought these clients to these models. */
+    public void visited(int[] clients, Supplier<double[]> models) {
+        if (plan.task().layout().size() != PLANE) return;
+        double[] flat = models.get();
+        for (int row = 0; row < clients.length && flat.length == PLANE * clients.length; row++) {
+            List<double[]> own = points.computeIfAbsent(clients[row], first -> new ArrayList<>());
+            double[] point = Arrays.copyOfRange(flat, PLANE * row, PLANE * (row + 1));
+            if (own.isEmpty() || !Arrays.equals(own.get(own.size() - 1), point)) own.add(point);
+        }
+    }
+
+    /** Each client sends its rows to all its neighbours. */
+    void sent(String name, int[] clients, NDList parts, Post post) {
+        IntFunction<Optional<List<double[]>>> rows = rows(clients, parts);
+        Delivery links = post.links().delivery();
+        IntPredicate sends = row -> plan.served()
+                ? links.graph().participants() > 0 && links.graph().participates(row)
+                : links.outDegrees()[row] > 0;
+        sent.add(client -> rows.apply(client)
+                .filter(any -> sends.test(Arrays.binarySearch(clients, client)))
+                .map(own -> new Sent(name, own)));
+        travelled(clients, post, plan.lateness() > 0, (receiver, sender) -> true);
+    }
+
+    /** Clients send messages to single neighbours, or to the server. */
+    void sent(String name, int[] clients, List<Envelope> envelopes, Post post) {
+        Set<List<Integer>> used = new HashSet<>();
+        for (Envelope one : envelopes) {
+            if (!plan.served() && !post.links().delivery().links(one.receiver(), one.sender())) continue;
+            used.add(List.of(one.receiver(), one.sender()));
+            IntFunction<Optional<List<double[]>>> row = rows(new int[] {clients[one.sender()]}, one.rows());
+            String label = plan.served() ? name : (name + " to client " + clients[one.receiver()]).strip();
+            sent.add(client -> row.apply(client).map(own -> new Sent(label, own)));
+        }
+        travelled(clients, post, plan.lateness() > 0, (receiver, sender) -> used.contains(List.of(receiver, sender)));
+    }
+
+    /** Notes which messages of an exchange do not arrive now. An upload has its sender's row as its receiver. */
+    void travelled(int[] clients, Post post, boolean late, BiPredicate<Integer, Integer> used) {
+        Delivery links = post.links().delivery();
+        int round = post.round() + 1;
+        missing.add(client -> {
+            int i = plan.served() ? 0 : Arrays.binarySearch(clients, client);
+            if (i < 0) return Stream.empty();
+            return IntStream.of(links.senders[i])
+                    .filter(j -> plan.served() ? used.test(j, j) : j != i && used.test(i, j))
+                    .filter(j -> late || links.dropped(i, j) || links.keeps(i, j))
+                    .mapToObj(j -> new Missing(clients[j], round, links.dropped(i, j)));
+        });
+    }
+
+    void defended(IntFunction<Optional<DefenceInput>> ofReceiver) {
+        defended.add(ofReceiver);
+    }
+
+    /** A client's model before the round; empty if the round did not concern it. */
+    public Optional<double[]> start(int client) {
+        return start.apply(client).map(rows -> rows.get(0));
+    }
+
+    /** The age in rounds of the server's model on which a client worked. */
+    public int staleness(int client) {
+        return staleness.applyAsInt(client);
+    }
+
+    /** Where a client took gradients and ended local steps, if its model has two parameters. */
+    public List<double[]> points(int client) {
+        return points.getOrDefault(client, List.of());
+    }
+
+    public List<Sent> sentBy(int client) {
+        return sent.stream().flatMap(call -> call.apply(client).stream()).toList();
+    }
+
+    /** The messages to a client or to its server that were dropped, or are in transit. */
+    public List<Missing> missingAt(int client) {
+        return missing.stream().flatMap(call -> call.apply(client)).distinct().toList();
+    }
+
+    /** What the defence of a client or of its server merged. */
+    public List<DefenceInput> defendedAt(int client) {
+        return defended.stream().flatMap(call -> call.apply(client).stream()).toList();
+    }
+}
