@@ -72,7 +72,7 @@ class User(unittest.TestCase):
         self.assertEqual([], [output for output in outputs if output.get("name") == "stderr"])
         texts = "".join("".join(output.get("text") or output["data"].get("text/plain", "")) for output in outputs)
         self.assertRegex(texts, r"\n +50 +\| +325696000 +\| +0\.580\d* ")  # round, bytes, accuracy
-        self.assertIn("measured 0.195262, theory 0.195262", texts)
+        self.assertIn("its spectral gap is 0.1953", texts)
         self.assertIn("equal: true", texts)
         self.assertIn("equal: true", (self.folder / "build/notebooks/quickstart.html").read_text("utf-8"))
 

@@ -238,7 +238,7 @@ class JupyterLab(ControlTests, OtherFrontEndTests, unittest.TestCase):
         self.assertEqual([], self.page.locator(".jp-OutputArea-output[data-mime-type*=error]").all_inner_texts())
         self.assert_live(self.page.evaluate(f"{CHARTS}.length"))
         self.assertNotIn("Java is starting", self.page.inner_text(".jp-Notebook"))
-        rows = "[...document.querySelectorAll('.jp-OutputArea tbody tr')].map(row => row.offsetHeight)"
+        rows = "[...document.querySelectorAll('.jp-OutputArea tbody tr:not(.grapevine-card *)')].map(row => row.offsetHeight)"
         self.assertEqual(1, len(set(self.page.evaluate(rows))), "a cell of a table was wrapped")
         self.page.evaluate("window.jupyterapp.shell.currentWidget.context.save()")
         self.assertLess((self.folder / "quickstart.ipynb").stat().st_size, 1_500_000)

@@ -518,8 +518,9 @@ class CostlyCommands(LabCase):
         self.assertRegex(self.lab("run", "--kernel", "java"), r"ok +\d+ s  java/quickstart.ipynb")
         cells = nbformat.read(BUILD / "notebooks/java/quickstart.ipynb", as_version=4).cells
         outputs = [output.get("data", {}) for cell in cells for output in cell.get("outputs", [])]
-        [ring] = [data for data in outputs if data.get("text/plain") == "Chart: ring(8)"]
-        self.assert_shows("Experiment.ring(8).topologyChart()", base64.b64decode(ring["image/png"]))
+        self.assertEqual(3, sum("grapevine-card" in data.get("text/html", "") for data in outputs))
+        [run] = [data for data in outputs if data.get("text/plain", "").endswith("after 120 rounds")]
+        self.assert_shows("Experiment.ring(8).dirichlet(0.1).klAdam().run(120).chart()", base64.b64decode(run["image/png"]))
 
     def test_wheel_with_engines_has_them_and_names_its_platform(self):
         earlier = BUILD / "wheel/grapevine_kernel-0.0.1-py3-none-linux_x86_64.whl"
