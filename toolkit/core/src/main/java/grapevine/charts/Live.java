@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import grapevine.core.internal.RoundText;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +124,8 @@ public final class Live {
 
     /**
      * Shows that the run has ended, whether it is done, interrupted or failed; ignores later calls. The last chart of
-     * an interrupted run is drawn on another thread, so that the user need not wait for it.
+     * an interrupted run is drawn on another thread, so that the user need not wait for it. A run that stops
+     * with only its start measured gets no chart, which would push its error off the screen.
      *
      * @param round how many rounds are done
      * @param note a few words; may be empty
@@ -133,10 +135,21 @@ public final class Live {
         if (finished) return;
         finished = true;
         String line = line(round, note, clock.getAsLong());
-        Thread drawing = new Thread(() -> screen.end(line, chart), "last chart");
+        Supplier<Chart> last = rounds == UNKNOWN || round < rounds ? () -> unlessOnlyStart(chart.get()) : chart;
+        Thread drawing = new Thread(() -> screen.end(line, last), "last chart");
         drawing.setDaemon(true);
         if (Thread.currentThread().isInterrupted()) drawing.start();
         else drawing.run();
+    }
+
+    /** The chart, or null if all its points lie at the start of the horizontal axis. */
+    private static Chart unlessOnlyStart(Chart chart) {
+        if (chart == null) return null;
+        for (JsonNode trace : chart.figure().path("data")) {
+            if (!trace.path("x").isArray()) return chart;
+            for (JsonNode x : trace.path("x")) if (x.isTextual() || x.asDouble() != 0) return chart;
+        }
+        return null;
     }
 
     private String line(int round, String note, long now) {

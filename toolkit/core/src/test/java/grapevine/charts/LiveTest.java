@@ -2,13 +2,17 @@ package grapevine.charts;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import ai.djl.ndarray.NDArray;
 import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.Sweep;
+import grapevine.core.Algorithm;
 import grapevine.core.Metric;
+import grapevine.core.Round;
 import grapevine.core.Snapshot;
 import grapevine.fixtures.SampleHistories;
 import grapevine.fixtures.TestSize;
@@ -237,5 +241,53 @@ class LiveTest {
         if (terminal.wantsProgress()) terminal.progress("long line", unseen);
         terminal.end("end", unseen);
         return bytes.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
+    }
+
+    private record Models(NDArray models) implements Algorithm.State {}
+
+    private record FailingIn(int t) implements Algorithm<Models> {
+        @Override
+        public Models init(NDArray X) {
+            return new Models(X);
+        }
+
+        @Override
+        public Models step(Models state, Round round) {
+            if (round.local().t() == t) throw new ArithmeticException("on purpose");
+            return new Models(round.mix(state.models()));
+        }
+    }
+
+    @Test
+    void aRunThatFailsKeepsItsChartOnlyIfThatHasACurve() {
+        List<Boolean> charts = new ArrayList<>();
+        Live.showOn(() -> new Screen() {
+            @Override
+            public boolean wantsProgress() {
+                return false;
+            }
+
+            @Override
+            public void progress(String line, Supplier<Chart> chart) {}
+
+            @Override
+            public void end(String line, Supplier<Chart> chart) {
+                charts.add(chart.get() != null);
+            }
+        });
+        try {
+            Experiment ring = Experiment.ring(3).task(Agreement.from(1, 2, 3)).evaluateEvery(1);
+            Experiment early = ring.algorithm(new FailingIn(0));
+            assertThrows(RuntimeException.class, () -> early.run(9));
+            assertThrows(RuntimeException.class, () -> early.until(9));
+            assertThrows(RuntimeException.class, () -> Experiment.compare(early, ring)
+                    .run(9));
+            assertThrows(RuntimeException.class, () -> ring.algorithm(new FailingIn(5))
+                    .run(9));
+            ring.run(0).close();
+        } finally {
+            Live.showOn(Terminal::here);
+        }
+        assertEquals(List.of(false, false, false, true, true), charts);
     }
 }
