@@ -18,10 +18,10 @@ final class Errors {
     private final Trace trace;
     private final Suggestions suggestions;
 
-    Errors(Origins origins, Suggestions suggestions) {
+    Errors(Origins origins, Suggestions suggestions, ClassLoader loader) {
         this.origins = origins;
         this.suggestions = suggestions;
-        trace = new Trace(origins);
+        trace = new Trace(origins, loader);
     }
 
     /** Describes why code does not compile. */

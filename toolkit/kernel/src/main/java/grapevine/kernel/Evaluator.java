@@ -71,7 +71,9 @@ final class Evaluator {
         TrialCompiler trials = new TrialCompiler(shell, classes.loader(), settings.compilerOptions());
         warnings = new Warnings(trials, classes.loader());
         errors = new Errors(
-                origins, new Suggestions(shell.sourceCodeAnalysis(), types, new Dependencies(shell), trials));
+                origins,
+                new Suggestions(shell.sourceCodeAnalysis(), types, new Dependencies(shell), trials),
+                classes.loader());
         declarations = new Declarations(
                 shell, control, imports, classFiles, origins, ListedNames.read(classes.loader(), RESULTS));
     }

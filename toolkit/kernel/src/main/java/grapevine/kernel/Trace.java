@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * Describes an exception and its causes: the message, the user's own lines and a few lines of libraries, but none of
- * the kernel.
+ * the kernel. For a user's mistake, as {@link Refusals} defines it, the lines of libraries are left out too.
  */
 final class Trace {
 
@@ -21,26 +21,40 @@ final class Trace {
     private static final int LIBRARY_LINES = 4;
 
     private final Origins origins;
+    private final ClassLoader loader;
 
-    Trace(Origins origins) {
+    Trace(Origins origins, ClassLoader loader) {
+        this.loader = loader;
         this.origins = origins;
     }
 
     /** Describes an exception with its causes and suppressed exceptions. */
     Failure describe(Throwable thrown) {
         List<String> lines = new ArrayList<>(heading(thrown));
-        lines.addAll(placesAndSuppressed(thrown));
+        boolean mistake = isMistake(thrown, false);
+        lines.addAll(placesAndSuppressed(thrown, mistake));
         Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         seen.add(thrown);
         for (Throwable cause = thrown.getCause(); cause != null && seen.add(cause); cause = cause.getCause()) {
             lines.add("caused by " + Failure.bold(type(cause)) + ": " + message(cause));
-            lines.addAll(placesAndSuppressed(cause));
+            mistake = isMistake(cause, mistake);
+            lines.addAll(placesAndSuppressed(cause, mistake));
         }
         return new Failure(type(thrown), message(thrown), lines);
     }
 
-    private List<String> placesAndSuppressed(Throwable thrown) {
-        List<String> lines = places(thrown);
+    private boolean isMistake(Throwable thrown, boolean explained) {
+        return Refusals.read(loader).isMistake(thrown, message(thrown), frames(thrown), explained);
+    }
+
+    private static List<StackTraceElement> frames(Throwable thrown) {
+        return aboveCells(thrown.getStackTrace()).stream()
+                .filter(frame -> !isMachinery(frame))
+                .toList();
+    }
+
+    private List<String> placesAndSuppressed(Throwable thrown, boolean mistake) {
+        List<String> lines = places(thrown, mistake);
         for (Throwable other : thrown.getSuppressed()) {
             lines.add("suppressed " + Failure.bold(type(other)) + ": " + message(other));
             lines.addAll(places(other));
@@ -50,12 +64,15 @@ final class Trace {
 
     /** The lines of a stack trace that help the user. */
     List<String> places(Throwable thrown) {
+        return places(thrown, isMistake(thrown, false));
+    }
+
+    private List<String> places(Throwable thrown, boolean mistake) {
         List<String> all = new ArrayList<>();
         int libraries = 0;
-        for (StackTraceElement frame : aboveCells(thrown.getStackTrace())) {
-            if (isMachinery(frame)) continue;
+        for (StackTraceElement frame : frames(thrown)) {
             if (Origins.isOwn(frame)) all.add("    at " + own(frame));
-            else if (libraries++ < LIBRARY_LINES) all.add("    at " + frame);
+            else if (!mistake && libraries++ < LIBRARY_LINES) all.add("    at " + frame);
         }
         List<String> lines = counted(all);
         int more = lines.size() - LINES;
