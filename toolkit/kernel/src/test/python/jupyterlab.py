@@ -393,6 +393,22 @@ class JupyterLab(ControlTests, OtherFrontEndTests, unittest.TestCase):
         self.assertNotIn("accuracy", offered.all_inner_texts())
         self.page.keyboard.press("Escape")
 
+    def test_tab_offers_values_of_the_expected_type_first(self) -> None:
+        expected = {"ring.attack(1, new S": ["ScheduledAttack(", "SignFlip(", "Sybils()"],
+                    "ring.attack(1, s": ["strong", "new ScheduledAttack(", "new SignFlip("],
+                    "ring.attack(1, st": ["strong", "start"]}
+        self.open_cells("var ring = Experiment.ring(4); var strong = new SignFlip(); var start = 1;", *expected)
+        self.run_cells(1)
+        offered = self.page.locator(".jp-Completer:not(.lm-mod-hidden) .jp-Completer-match")
+        for cell, first in enumerate(expected.values(), 1):
+            self.page.locator(".jp-CodeCell .cm-content").nth(cell).click()
+            self.page.keyboard.press("End")
+            self.page.keyboard.press("Tab")
+            offered.filter(has_text=first[-1]).first.wait_for()
+            self.assertEqual(first, offered.all_text_contents()[:len(first)])
+            self.page.keyboard.press("Escape")
+            offered.first.wait_for(state="detached")
+
     def test_tab_offers_the_everyday_calls_and_after_a_letter_the_others(self):
         self.open_cells("var experiment = Experiment.ring(4);", "experiment.")
         self.run_cells(1)

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import jdk.jshell.SourceCodeAnalysis.Documentation;
@@ -132,9 +133,7 @@ final class Assistant {
         List<Parameter> parameters = evaluator
                 .types()
                 .filter()
-                .declaring(call.head() + "(")
-                .distinct()
-                .flatMap(type -> overloads(type, call.name()))
+                .overloads(call.head(), call.name())
                 .filter(overload -> overload.getParameterCount() > call.index())
                 .sorted(Comparator.comparingInt(Executable::getParameterCount))
                 .map(overload -> overload.getParameters()[call.index()])
@@ -144,14 +143,17 @@ final class Assistant {
                 evaluator.loader(), evaluator.value(call.receiver()), parameters, TimeLimits.of(CHOICES));
     }
 
-    private static Stream<Executable> overloads(Class<?> type, String name) {
-        if (name.equals(type.getSimpleName())) return Stream.of(type.getConstructors());
-        return Stream.<Executable>of(type.getMethods())
-                .filter(method -> method.getName().equals(name));
-    }
-
     private Completion java(Cursor cursor) {
         String typed = cursor.typed();
+        CompletionFilter filter = evaluator.types().filter();
+        ExpectedValues expected = new ExpectedValues(evaluator.types(), filter, typed);
+        List<Completion.Proposal> constructors = expected.constructors();
+        if (!constructors.isEmpty())
+            return completion(
+                    cursor.code(),
+                    cursor.offset() - Cursor.name(typed, typed.length()).length(),
+                    cursor.offset(),
+                    constructors);
         int[] anchor = {typed.length()};
         List<Suggestion> found = evaluator.analysis().completionSuggestions(typed, typed.length(), anchor);
         Map<String, Completion.Proposal> ordered = new LinkedHashMap<>();
@@ -163,7 +165,6 @@ final class Assistant {
                 .distinct()
                 .sorted(Comparator.comparing(text -> before.endsWith(".") && SourceVersion.isKeyword(text))) // .class
                 .toList();
-        CompletionFilter filter = evaluator.types().filter();
         List<String> offered = filter.shown(before, typed.substring(anchor[0]), texts);
         long deadline = System.nanoTime() + TimeLimits.nanos(SIGNATURES_NANOS);
         for (String text : offered) ordered.put(text, proposal(before, text, deadline, filter));
@@ -173,7 +174,12 @@ final class Assistant {
             for (String name : evaluator.types().beginningWith(type.group()))
                 if (filter.offersType(name)) addUnimported(name, ordered);
         }
-        return completion(cursor.code(), cursor.start() + anchor[0], cursor.offset(), List.copyOf(ordered.values()));
+        Set<String> fitting = found.stream()
+                .filter(Suggestion::matchesType)
+                .map(Suggestion::continuation)
+                .collect(Collectors.toSet());
+        List<Completion.Proposal> proposals = expected.first(List.copyOf(ordered.values()), fitting);
+        return completion(cursor.code(), cursor.start() + anchor[0], cursor.offset(), proposals);
     }
 
     /** Proposes a type by its qualified name, unless its simple name or its constructor is proposed. */

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -68,7 +69,16 @@ final class Suggestions {
         List<String> of(Diag problem) {
             return windowsPath(problem)
                     .map(List::of)
-                    .orElseGet(() -> lines(piece, problem, pythonHint(problem.getPosition())));
+                    .orElseGet(() -> lines(piece, problem, pythonHint(problem.getPosition()), () -> apiHints(problem)));
+        }
+
+        private List<String> apiHints(Diag problem) {
+            if (Warnings.GRADED) return List.of(); // they might quote the arguments of a hidden test
+            return ask(
+                    advice -> advice.callAt((int) problem.getPosition())
+                            .map(call -> new ApiHints(types).of(call))
+                            .orElse(List.of()),
+                    List.of());
         }
 
         /** Whether the errors after this one only follow from it. */
@@ -99,15 +109,16 @@ final class Suggestions {
             try {
                 if (python == null) python = new PythonAdvice(compiler, piece.source());
                 return question.apply(python);
-            } catch (RuntimeException | StackOverflowError e) {
-                LOG.warn("{} could not be checked for Python habits", piece.at(0), e);
+            } catch (RuntimeException | StackOverflowError | LinkageError e) {
+                LOG.warn("{} could not be checked for hints", piece.at(0), e);
                 return otherwise;
             }
         }
     }
 
-    /** The hint for Python, a missing import, the nearest name, or what to run first. */
-    private List<String> lines(Piece piece, Diag problem, Optional<String> pythonHint) {
+    /** The hint for Python, a library's call, a missing import, the nearest name, or what to run first. */
+    private List<String> lines(
+            Piece piece, Diag problem, Optional<String> pythonHint, Supplier<List<String>> apiHints) {
         String message = problem.getMessage(Locale.ENGLISH);
         if (message.startsWith(RECORD) && message.contains("stronger access"))
             return List.of("records of cells are public: write public before the constructor");
@@ -120,7 +131,7 @@ final class Suggestions {
         if (both.find())
             return List.of("choose one: import " + both.group(1) + ";", "or: import " + both.group(2) + ";");
         Matcher symbol = SYMBOL.matcher(message);
-        if (!symbol.find()) return pythonHint.stream().toList();
+        if (!symbol.find()) return pythonHint.map(List::of).orElseGet(apiHints);
         String name = symbol.group(2);
         Optional<List<String>> keyword =
                 KeywordArguments.explain(analysis, piece.source(), (int) problem.getStartPosition(), name);
@@ -135,6 +146,8 @@ final class Suggestions {
         if (method && ofCells && name.equals("printf")) return List.of("did you mean System.out.printf?");
         Optional<Element> called = method && ofCells && isCapital(name) ? compiler.type(name) : Optional.empty();
         if (called.isPresent()) return List.of(construction(called.get()));
+        List<String> calls = apiHints.get();
+        if (!calls.isEmpty()) return calls;
         List<String> imports = method && !ofCells ? List.of() : imports(name);
         if (!imports.isEmpty()) return imports;
         Set<String> names = names(piece, problem, symbol.group(1), name);
@@ -174,8 +187,12 @@ final class Suggestions {
     }
 
     private List<String> imports(String name) {
-        if (!isCapital(name)) return List.of();
-        return types.importable(name).stream()
+        return isCapital(name) ? importLines(types.importable(name)) : List.of();
+    }
+
+    /** The lines that propose to import the first few of these types. */
+    static List<String> importLines(List<String> qualified) {
+        return qualified.stream()
                 .limit(IMPORTS)
                 .map(i -> "perhaps: import " + i + ";")
                 .toList();

@@ -123,6 +123,11 @@ final class Compilation {
         return type == null ? types().getNoType(TypeKind.NONE) : type;
     }
 
+    /** The class that a tree names, even if its use is an error, as in a wrong call of its constructor. */
+    TypeMirror namedType(Tree tree) {
+        return element(tree) instanceof TypeElement named ? named.asType() : type(tree);
+    }
+
     /** What a tree names, or null. */
     Element element(Tree tree) {
         return trees.getElement(new TreePath(new TreePath(unit), tree));
@@ -143,6 +148,16 @@ final class Compilation {
     /** The qualified name of a class or interface; empty for other types. */
     String name(TypeMirror type) {
         return type.getKind() == TypeKind.DECLARED ? types().asElement(type).toString() : "";
+    }
+
+    /** The name by which a class or interface is loaded; empty for other types. */
+    String binaryName(TypeMirror type) {
+        if (type.getKind() == TypeKind.TYPEVAR || type.getKind() == TypeKind.INTERSECTION)
+            return binaryName(types().erasure(type));
+        if (type.getKind() != TypeKind.DECLARED) return "";
+        return task.getElements()
+                .getBinaryName((TypeElement) types().asElement(type))
+                .toString();
     }
 
     /** The qualified names of a class and all its supertypes. */

@@ -15,6 +15,7 @@ public enum Habit {
     ROUND("Java rounds to digits when it formats", "\"%.2f\".formatted(x)"),
     TYPE("an object knows its class", "list.getClass()"),
     BUILT_IN("Java lacks this function of Python, unless a cell declares it", ""),
+    HELP("Shift+Tab explains the name at the cursor, and Tab after a dot lists the methods", ""),
     DELETE("Java has no del, but null frees a value", "name = null;"),
     TUPLE("Java assigns one variable at a time", "int a = 1, b = 2;"),
     EMPTY_MAP("a dict that grows is a HashMap", "var map = new HashMap<String, Double>();"),
@@ -47,6 +48,7 @@ public enum Habit {
     ARRAY_ARITHMETIC("arrays have no operators", "for (int i = 0; i < array.length; i++) array[i] *= 2;"),
     IMPORT("Java imports its own types, not Python's modules", "import java.util.List;"),
     NUMPY("Java has no NumPy, but arrays and Math", "new double[] {0, Math.sqrt(2)}"),
+    MODULE("Python's modules do not exist in Java; Tab after a value and a dot lists what it can do", ""),
     PIP("Java's libraries come from Maven; write %maven GROUP:ARTIFACT:VERSION", ""),
     SHELL("cells have no shell; use a terminal or Java", "Files.list(Path.of(\".\")).toList()");
 

@@ -53,4 +53,12 @@ public final class PythonAdvice {
                 .distinct()
                 .toList();
     }
+
+    /** The call behind the error with its caret at this offset, from the compilation that the hints use. */
+    public Optional<FailedCall> callAt(int caret) {
+        return parsed.flatMap(code -> code.errors().stream()
+                .filter(error -> error.caret() == caret)
+                .flatMap(error -> FailedCall.behind(code, error).stream())
+                .findFirst());
+    }
 }

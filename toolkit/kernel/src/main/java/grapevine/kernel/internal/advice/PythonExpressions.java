@@ -19,6 +19,7 @@ import javax.lang.model.util.ElementFilter;
 
 /** Recognises Python in an expression that parses, but has a wrong name or type. Its private methods give null for none. */
 record PythonExpressions(Compilation code) {
+    private static final String MODULES = "torch|nn|optim|tf|keras|jax|jnp|sklearn|scipy|fl|flwr|plt|sns|pd|nx";
 
     Optional<Habit> behind(Compilation.Problem error) {
         return code.underlined(error).map(path -> habit(error.key(), path));
@@ -29,6 +30,7 @@ record PythonExpressions(Compilation code) {
         if (key.contains("cant.resolve") || key.contains("report.access") || key.contains("not.def.public"))
             return ofName(path);
         if (key.contains("doesnt.exist") && code.text(tree).matches("(np|numpy)\\..*")) return Habit.NUMPY;
+        if (key.contains("doesnt.exist") && code.text(tree).matches("(" + MODULES + ")\\..*")) return Habit.MODULE;
         if (key.contains("operator.cant.be.applied")) return ofOperator(tree);
         if (key.contains("array.req.but.found") && tree instanceof ArrayAccessTree access)
             return hasAny(code.type(access.getExpression()), "get", "charAt") ? Habit.INDEX : null;
@@ -57,7 +59,7 @@ record PythonExpressions(Compilation code) {
             case "True", "False" -> Habit.BOOLEAN;
             case "None" -> Habit.NULL;
             case "np", "numpy" -> parent instanceof MemberSelectTree ? Habit.NUMPY : null;
-            default -> null;
+            default -> parent instanceof MemberSelectTree && code.text(tree).matches(MODULES) ? Habit.MODULE : null;
         };
     }
 
@@ -86,7 +88,8 @@ record PythonExpressions(Compilation code) {
             case "round" -> arguments == 2 ? Habit.ROUND : Habit.MATH;
             case "abs", "pow", "sqrt", "exp", "log", "sin", "cos", "tanh", "floor", "ceil" -> Habit.MATH;
             case "sorted", "reversed", "enumerate", "zip", "list", "dict", "tuple" -> Habit.BUILT_IN;
-            case "isinstance", "input", "open", "help" -> Habit.BUILT_IN;
+            case "isinstance", "input", "open" -> Habit.BUILT_IN;
+            case "help", "dir" -> Habit.HELP;
             case "print", "println" -> Habit.PRINT;
             case "type" -> Habit.TYPE;
             case "len" -> Habit.LENGTH;

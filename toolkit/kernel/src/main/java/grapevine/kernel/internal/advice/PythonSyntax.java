@@ -21,6 +21,7 @@ record PythonSyntax(SourceText text) {
     private record Sign(Habit habit, String pattern) {}
 
     private static final List<Sign> COMMANDS = List.of(
+            new Sign(Habit.HELP, "\\A(?:[\\w.]+\\?{1,2}|\\?{1,2}[\\w.]+);?\\s*\\z"),
             new Sign(Habit.PIP, "\\A!?(?:pip3?|conda) +(?:install|list)\\b"),
             new Sign(Habit.SHELL, "\\A!(?:" + PROGRAMS + ")(?: +[-\\w./~\"'].*)?;?\\s*$"),
             new Sign(

@@ -28,7 +28,7 @@ public final class CompletionFilter {
     private static final Pattern QUALIFIER = Pattern.compile("(?<![\\w$.])([\\w$.]*)\\.\\s*$");
     private static final int MAX_LOOKUPS = 6; // each compiles the statement
     private static final int LETTERS_THAT_ASK = 2;
-    private static final Set<String> OF_EVERY_OBJECT =
+    static final Set<String> OF_EVERY_OBJECT =
             Stream.of(Object.class.getMethods()).map(Method::getName).collect(Collectors.toSet());
     private static final Set<String> PROTECTED_IN_OBJECT = Set.of("clone", "finalize");
 
@@ -109,9 +109,19 @@ public final class CompletionFilter {
     }
 
     /** The library classes that declare the method or constructor called by code that ends with an opening parenthesis. */
-    public Stream<Class<?>> declaring(String call) {
+    private Stream<Class<?>> declaring(String call) {
         return shell.sourceCodeAnalysis().documentation(call, call.length(), false).stream()
                 .flatMap(overload -> load(Signature.of(overload.signature()).type()).stream());
+    }
+
+    /** The libraries' methods or constructors that code may call which ends with their name. */
+    public Stream<Executable> overloads(String code, String name) {
+        return declaring(code + "(")
+                .distinct()
+                .flatMap(type -> name.equals(type.getSimpleName())
+                        ? Stream.<Executable>of(type.getConstructors())
+                        : Stream.<Executable>of(type.getMethods())
+                                .filter(method -> method.getName().equals(name)));
     }
 
     /** JShell 17 suggests a package's records even if they are not public. */
@@ -185,7 +195,7 @@ public final class CompletionFilter {
     }
 
     /** The library class that a name means in a cell. */
-    private Optional<Class<?>> load(String name) {
+    public Optional<Class<?>> load(String name) {
         String first = name.replaceFirst("\\..*", "");
         if (first.isEmpty() || declared.contains(first)) return Optional.empty();
         return Stream.of(singleImport(first).stream(), Stream.of(first, "java.lang." + first), wildcardImports(first))

@@ -4,9 +4,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the name that a misspelt word was meant to be. */
 public final class Spelling {
+    private static final Pattern WORD_BREAK = Pattern.compile("[-_ ]+|(?<=[a-z\\d])(?=[A-Z])");
+    private static final Pattern FILLER = Pattern.compile("^ (?:get|set|with|add|use|to|num|n) (?=.)");
 
     private Spelling() {}
 
@@ -36,5 +40,31 @@ public final class Spelling {
             }
         }
         return d[a.length()][b.length()];
+    }
+
+    /** A name without case, separators and a first word such as get: {@code set_unit_price} equals {@code unitPrice}. */
+    public static String stem(String name) {
+        return FILLER.matcher(words(name)).replaceFirst("").replace(" ", "");
+    }
+
+    /** Whether a name contains the guess as whole words, as {@code unitPriceTag} contains {@code price}. */
+    public static boolean hasWords(String name, String guess) {
+        return words(name).contains(words(guess));
+    }
+
+    /** Whether the last words of a name are the guess, as in {@code GiftCard} and {@code Card}. */
+    public static boolean endsWithWords(String name, String guess) {
+        return words(name).endsWith(words(guess));
+    }
+
+    /** How many words of the guess a name has too. */
+    public static long sharedWords(String name, String guess) {
+        return Stream.of(words(guess).strip().split(" ", -1))
+                .filter(word -> hasWords(name, word))
+                .count();
+    }
+
+    private static String words(String name) {
+        return " " + WORD_BREAK.matcher(name).replaceAll(" ").toLowerCase(Locale.ROOT) + " ";
     }
 }

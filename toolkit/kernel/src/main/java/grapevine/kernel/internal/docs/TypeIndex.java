@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -57,6 +58,15 @@ final class TypeIndex {
                         .flatMap(List::stream)
                         .sorted(Comparator.comparing(TypeIndex::rank)),
                 20);
+    }
+
+    /** The qualified names of libraries' types that imports such as {@code shop.*} and {@code shop.Cart} cover, public or not. */
+    Stream<String> imported(Set<String> imports, List<Path> added, Duration patience) {
+        return types(added, patience).values().stream()
+                .flatMap(List::stream)
+                .filter(name -> !name.startsWith("java."))
+                .filter(name ->
+                        imports.contains(name) || imports.contains(name.substring(0, name.lastIndexOf('.')) + ".*"));
     }
 
     private synchronized NavigableMap<String, List<String>> types(List<Path> added, Duration patience) {

@@ -4,8 +4,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import jdk.jshell.ImportSnippet;
 import jdk.jshell.JShell;
 
@@ -67,5 +70,25 @@ public final class Types {
     /** What completion offers, given the present imports and libraries. */
     public CompletionFilter filter() {
         return new CompletionFilter(shell, loader);
+    }
+
+    /** The API that cells see, for completion, which cannot wait long for the names of all types. */
+    public LibraryApi apiWhileTyping() {
+        return new LibraryApi(loader, () -> inScope(WHILE_TYPING));
+    }
+
+    /** The API that cells see, for the hints below an error. */
+    public LibraryApi apiAfterAnError() {
+        return new LibraryApi(loader, () -> inScope(AFTER_AN_ERROR));
+    }
+
+    /** The binary names of the types that cells declare, and of those that they import from libraries. */
+    private List<String> inScope(Duration patience) {
+        Set<String> imports = shell.imports().map(ImportSnippet::fullname).collect(Collectors.toSet());
+        Stream<String> declared = shell.types()
+                .filter(type -> shell.status(type).isDefined())
+                .map(type -> shell.sourceCodeAnalysis().wrapper(type).fullClassName() + "$" + type.name());
+        return Stream.concat(declared, index.imported(imports, added.get(), limits.apply(patience)))
+                .toList();
     }
 }

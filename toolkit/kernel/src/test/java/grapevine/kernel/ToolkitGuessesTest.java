@@ -1,0 +1,105 @@
+package grapevine.kernel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import grapevine.kernel.internal.docs.LibraryApi;
+import grapevine.kernel.internal.docs.ListedNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What newcomers guess at the real toolkit, and what they read then. Nothing is trained. */
+@Tag("slow")
+class ToolkitGuessesTest {
+    private static final Path CORE = Path.of("../core/target").toAbsolutePath().normalize();
+    private static final TestNotebook notebook = new TestNotebook();
+
+    @BeforeAll
+    static void start() throws IOException {
+        assumeTrue(Files.exists(CORE.resolve("lib")), "it needs the jars that ./lab builds");
+        notebook.value(
+                "%classpath " + CORE + "/lib/*.jar",
+                "%classpath " + CORE + "/classes",
+                Files.readString(CORE.resolve("classes").resolve(Startup.IMPORTS)),
+                "Experiment experiment = null; Run run = null; Round round = null; NDArray X = null;");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            Experiment.ring(8).run()                   | the call is run(int rounds)
+            experiment.chart("accuracy")               | mean run(rounds).chart("accuracy")?
+            run.plot()                                 | mean chart()?
+            run.chart("accuracy").show()               | leave show() out, or use display(...)
+            experiment.drop(0.1)                       | mean channel(c -> c.drop(0.1))?
+            experiment.defence(new Krum(1))            | mean consensus(new Krum(1))?
+            experiment.algorithm("FedAvg")             | mean new FedAvg()?
+            experiment.attack(0.2, new SignFlip())     | attack(int clients, Attack attack)
+            experiment.algorithm(new Adam(0.01))       | new KlAdam(double learningRate)
+            Experiment.compare(run, run.fork(e -> e))  | mean run.compare(run.fork(e -> e))?
+            experiment?                                | Shift+Tab explains
+            help(run)                                  | Shift+Tab explains
+            experiment.fit(10)                         | mean run(int rounds)?
+            experiment.weight_decay(1e-4)              | mean trainWith(new WeightDecay(1e-4))?
+            experiment.algorithm(new Krum(1))          | mean consensus(new Krum(1))?
+            experiment.algorithm(new FedMedian())      | mean consensus(new CoordinateMedian())?
+            experiment.algorithm(new FedAdam())        | mean new FedAvg().outer(
+            experiment.fedProx(0.1)                    | new FedProx(double learningRate, double mu)
+            experiment.topology("ring")                | mean Topology.ring(int n)?
+            experiment.save("a")                       | mean run(rounds).save("a")?
+            new Experiment(8)                          | Experiment.ring
+            Sweep.of(experiment).table()               | mean run(rounds).table()?
+            run.savefig("a.png")                       | mean chart().save(String file)?
+            run.chart().xlabel("a")                    | x(c -> c.title(String text))
+            run.table().sort_on("a")                   | mean sortOn("a")?
+            plot(run)                                  | mean run.chart()?
+            sns.lineplot(run)                          | modules do not exist in Java
+            round.grad(X)                              | mean gradients(X)?
+            """)
+    void aGuessGetsTheRealCall(String guess, String hint) {
+        String error = notebook.failure(guess).plain();
+        assertTrue(error.contains(hint), error);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"experiment.dropout(0.5)", "experiment.split(0.8)", "experiment.size()", "round.clip(X)"})
+    void aCallThatOnlyLooksAlikeIsNotProposed(String guess) {
+        String error = notebook.failure(guess).plain();
+        assertFalse(error.contains("did you mean"), error);
+    }
+
+    @Test
+    void aRefusedValueShowsOnlyTheLineOfTheCell() {
+        String error = notebook.failure("new Channel().drop(2)").plain();
+        assertEquals(1, error.lines().filter(line -> line.startsWith("    at ")).count(), error);
+    }
+
+    @Test
+    void everySynonymStandsForSomethingThatExists() throws ClassNotFoundException {
+        ClassLoader loader = notebook.evaluator.loader();
+        Set<String> lines = ListedNames.read(loader, "META-INF/grapevine/synonyms.txt");
+        assertFalse(lines.isEmpty());
+        for (String line : lines)
+            for (String meaning : line.substring(0, line.indexOf(':')).split(" ", -1)) {
+                Class<?> type = loader.loadClass(meaning.replaceFirst("#.*", ""));
+                assertTrue(
+                        !meaning.contains("#")
+                                || Stream.concat(LibraryApi.methods(type, true), LibraryApi.methods(type, false))
+                                        .anyMatch(method -> meaning.equals(
+                                                method.getDeclaringClass().getName() + "#" + method.getName())),
+                        meaning);
+            }
+    }
+}
