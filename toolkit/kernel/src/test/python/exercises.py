@@ -29,7 +29,7 @@ NEAR_MISSES = {
     ],
     "1-averaging": [
         ("1.0 / 3", "1.0 / 9", "2.0 / 9"),
-        ("first = 18", "first = 17", "first = 19"),
+        ("100.0 * 9 / (9 + 8 * 2)", "100.0 / 9", "100.0 * 8 / (8 + 8)"),
         ("1.0 / (1 + Math.max(", "1 / (1 + Math.max(", "1.0 / (1 + Math.min("),
     ],
     "2-graphs": [
@@ -38,7 +38,7 @@ NEAR_MISSES = {
         ("Math.abs(mix(W, x)[0] / x[0])", "1 - Math.abs(mix(W, x)[0] / x[0])", "Math.pow(Math.abs(x[0]), 0.01)"),
     ],
     "3-gossip-sgd": [
-        ("2 * 1000 * 25_450 * 4 / 1e6", "1000 * 25_450 * 4 / 1e6", "2 * 1000 * 25_450 * 4 / 1048576.0"),
+        ("{7, 11}", "{5, 9}", "{3, 7}"),
         ("steps = 10", "steps = 9", "steps = 75"),
         (
             "round.mix(X).sub(G.mul(round.scheduled(learningRate)))",
@@ -47,12 +47,12 @@ NEAR_MISSES = {
         ),
     ],
     "4-different-data": [
-        ("(15.2 + 16 + 15.6) / 3", "16", "(15 + 16 + 15) / 3.0"),
+        ("15 - 4.0 / 8", "15 + 4.0 / 8", "15"),
         ("Topology.hypercube(3)", "Topology.complete(8)", "Topology.tree(8, 2)"),
         ("round.mix(state.Y()).add(G).sub(state.G())", "state.Y().add(G).sub(state.G())", "round.mix(G)"),
     ],
     "5-what-to-average": [
-        ("apart = 1", "apart = 0.5", "apart = 0.25"),
+        ("{5 / 55.0, 2 / 55.0}", "{5 / 55.0, 1 / 55.0}", "{0.5, 0.36}"),
         ("X.sub(next).mul(0.1 / eta)", "X.sub(next).mul(0.1)", "next.sub(X).mul(0.1 / eta)"),
         ("best = four[3]", "best = four[1]", "best = four[2]"),
     ],
@@ -66,22 +66,22 @@ NEAR_MISSES = {
         ("A.div(h).round().mul(h)", "A.div(h).floor().mul(h)", "A.mul(h).round().div(h)"),
     ],
     "7-byzantine": [
-        ("neighbours = 6", "neighbours = 7", "neighbours = 3"),
+        ("{0, 0, 0, 0, 1}", "{0, 1, 1, 1, 1}", "{1, 1, 1, 1, 1}"),
         ("new NearestNeighbours(2)", "new TrimmedMean(2)", "new TrimmedMean(1)"),
         ("honest.mean(new int[] {0}, true).neg()", "honest.mean(new int[] {0}, true)", "own.mean(new int[] {0}, true).neg()"),
     ],
     "8-samples": [
-        ("times = 67", "times = 66", "times = 400"),
+        ("0.1 * (1 - 1 / (1.01 * 1.01))", "0.1 * (1 - 1 / 1.01)", "0.05 * (1 - 1 / (1.01 * 1.01))"),
         ("[many / 10]", "[many * 9 / 10]", "[many / 20]"),
         ("Math.sqrt(2 * a)", "Math.sqrt(a)", "2 * a"),
     ],
     "9-privacy": [
-        ("{3 / 5.0, 4 / 5.0 + 0.5}", "{1, 1.5}", "{3 / 5.0, 4 / 5.0 + 1}"),
+        ("Math.sqrt(100 / (50 / 100.0 + 50 / 900.0))", "100 / (50 / 10.0 + 50 / 30.0)", "Math.sqrt((100 + 900) / 2.0)"),
         ("DpSgd.noiseFor(2, 0.128, 100)", "DpSgd.noiseFor(2.2, 0.128, 100)", "DpSgd.noiseFor(2, 0.016, 100)"),
         ("3 * secondMessage - firstMessage - own", "3 * secondMessage - firstMessage", "3 * firstMessage - secondMessage - own"),
     ],
     "10-federated": [
-        ("(100 * 2 + 300 * 6) / 400.0", "(2 + 6) / 2.0", "(100 * 2 + 300 * 6) / 1000.0"),
+        ("4 * 10 / (12 + 4.0)", "8", "10 / (12 + 1.0)"),
         ("rate = 0.002", "rate = 0.01", "rate = 0.0005"),
         ("(a * b + lambda * x) / (a + lambda)", "(b + lambda * x) / (1 + lambda)", "(a * x + lambda * b) / (a + lambda)"),
     ],
@@ -112,6 +112,17 @@ class Lessons(unittest.TestCase):
             texts = [cell.source for cell in nbformat.read(path, 4).cells if cell.cell_type == "markdown"]
             for question, answer in zip(texts, texts[1:]):
                 self.assertEqual("**Before you run" in question, answer.startswith("<details>"), (path.name, answer))
+
+    def test_each_after_java_proves_its_theorems_and_draws_a_bound_with_the_same_code(self):
+        """A lesson is one file that can be handed out alone, so each has a copy of the drawing code."""
+        drawing = set()
+        for path in COURSE.glob("[1-9]*.ipynb"):
+            sources = [cell.source for cell in nbformat.read(path, 4).cells]
+            text = "".join(sources)
+            self.assertTrue(text.count("**Theorem") == text.count("**Proof") > 0, path.name)
+            self.assertTrue('bound("' in text, path.name)
+            drawing.add(tuple(source for source in sources if "Line.Dash" in source))
+        self.assertEqual(1, len(drawing))
 
     def test_they_choose_no_scale_and_their_metadata_shorten_code_that_exists(self):
         for path in COURSE.glob("[0-9]*.ipynb"):
