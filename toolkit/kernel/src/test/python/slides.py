@@ -29,6 +29,7 @@ LESSONS = sorted(NOTEBOOKS.glob("course/[0-9]*.ipynb"))
 WIDTH, HEIGHT = 1600, 1000
 TEXT_LINE, CODE_LINE, TABLE_ROW, TITLE, HEADING, MARGIN = 32, 25, 45, 260, 90, 20
 FORMULA = 140  # twice its height, since it is typeset after the slide was centred
+CARD_LINE = 21
 TEXT_COLUMNS, CODE_COLUMNS = 130, 125
 
 
@@ -56,6 +57,8 @@ def output_height(output: NotebookNode) -> int:
     if "image/png" in data:
         across, down = struct.unpack(">II", base64.b64decode(data["image/png"])[16:24])
         return down * output.metadata.get("image/png", {}).get("width", across) // across + 3 * MARGIN
+    if "grapevine-card" in data.get("text/html", ""):
+        return 5 * MARGIN + CARD_LINE * len(data["text/plain"].replace("\n\n", "\n").splitlines())
     return MARGIN + CODE_LINE * lines(output.get("text") or data.get("text/plain", ""), CODE_COLUMNS)
 
 
