@@ -111,7 +111,7 @@ public final class PlaySession<R> implements Playable {
                         changes,
                         Stream.of(
                                 new Setting(CURVE, 0, false, metrics, metrics.indexOf(metric)),
-                                new Setting(CLIENT, 2, false, clients, client + 1)))
+                                new Setting(CLIENT, 0, false, clients, client + 1)))
                 .toList();
     }
 
