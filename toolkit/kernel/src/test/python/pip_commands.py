@@ -484,6 +484,47 @@ class WithoutJava(FromCheckout):
         super().install(*requirements)
 
 
+class InstallAdvice(Case):
+    """The folders are like those that uv and pipx make."""
+
+    def advice(self, installer: str, marks: list[str], call: str = "'grading'", origin: object = None) -> str:
+        top = Path(tempfile.mkdtemp(dir=self.folder))
+        info = top / "env/grapevine_kernel-1.dist-info"
+        info.mkdir(parents=True)
+        (info / "METADATA").write_text("Name: grapevine-kernel\nVersion: 1\nRequires-Dist: nbgrader>=0.9; extra == 'grading'\n")
+        (info / "INSTALLER").write_text(installer)
+        (info / "direct_url.json").write_text(json.dumps(origin or {"url": "file:///my%20files/g.whl"}))
+        for name in *marks, "env/jupyterlab.py", "env/rattler.py", "env/filelock.py":
+            (top / name).touch()
+        script = f"""if True:
+            import sys
+            sys.path[:0] = sys.argv[1:]
+            sys.prefix, sys.executable, sys.argv = sys.argv[1], "python", ["bin/grapevine", "grade", "my class"]
+            sys.modules["nbgrader"] = None
+            from grapevine_kernel.install_advice import install_command
+            print(install_command({call}), end="")"""
+        return self.call(sys.executable, "-c", script, info.parent, SOURCES)
+
+    def test_it_names_the_tool_that_installed_grapevine_and_keeps_the_other_extra(self) -> None:
+        wheel, cache, pipx = "'/my files/g.whl[grading,lab]'", "CACHEDIR.TAG", "env/pipx_metadata.json"
+        self.assertEqual("python -m pip install 'nbgrader>=0.9'", self.advice("pip", []))
+        self.assertEqual("uv pip install --python python 'nbgrader>=0.9'", self.advice("uv", ["env/CACHEDIR.TAG"]))
+        self.assertEqual(f"uv tool install {wheel}", self.advice("uv", ["env/uv-receipt.toml"]))
+        self.assertEqual(f"uvx --from {wheel} grapevine grade 'my class'", self.advice("uv", [cache]))
+        for installer in "pip", "uv":
+            self.assertEqual("pipx inject env 'nbgrader>=0.9'", self.advice(installer, [pipx]))
+            self.assertEqual(f"pipx run --spec {wheel} grapevine grade 'my class'", self.advice(installer, [cache, pipx]))
+
+    def test_a_permanent_installation_comes_from_the_same_commit(self) -> None:
+        origin = {"url": "file:///repo", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
+        advice = self.advice("uv", ["CACHEDIR.TAG"], "permanent=True", origin)
+        self.assertEqual("uv tool install 'grapevine-kernel[lab] @ git+file:///repo@abc'", advice)
+
+    def test_no_other_module_words_its_own_advice(self) -> None:
+        command = re.compile(r"\b(pipx?|uv tool) install\b")
+        self.assertEqual([], [path.name for path in SOURCES.glob("grapevine_kernel/**/*.py") if command.search(path.read_text("utf-8"))])
+
+
 @long
 class FromWheel(Installed):
     def test_the_readme_runs_with_an_empty_home(self):
@@ -497,7 +538,7 @@ class FromWheel(Installed):
         self.grapevine("exec", "-", typed=TEN_LINES.splitlines()[0] + "\nexperiment.run(1);")
         self.assertEqual([], list(home.rglob("mxnet-native*")))
         self.run_ten_lines()
-        self.assertIn("-m pip install nbgrader", self.grapevine("grade", ".", status=1))
+        self.assertRegex(self.grapevine("grade", ".", status=1), "-m pip install .nbgrader>=")
         self.play_in_a_browser()
 
     def play_in_a_browser(self):

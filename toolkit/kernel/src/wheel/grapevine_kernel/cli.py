@@ -16,6 +16,7 @@ from pathlib import Path
 
 from . import copies, front_ends, launcher
 from .arguments import Parser
+from .install_advice import needs_extra
 from .process import replace_process
 
 USAGE = """\
@@ -59,7 +60,7 @@ def lab(installation: Installation, arguments: Sequence[str]) -> int:
     if wrong := [other for other in others if not (other.startswith("--") and "=" in other)]:
         parser.error(f"needs one folder, and Jupyter's options as --NAME=VALUE, got {wrong[0]}")
     if not importlib.util.find_spec("jupyterlab"):
-        sys.exit(f'{installation.program} lab needs JupyterLab; install Grapevine with the extra lab, as in pip install "FILE.whl[lab]"')
+        sys.exit(needs_extra(f"{installation.program} lab", "JupyterLab", "lab"))
     is_new = not options.folder.exists() or not any(options.folder.iterdir())
     launcher.fetch_missing()
     if is_new:
@@ -212,7 +213,7 @@ def peer(installation: Installation, arguments: Sequence[str]) -> int:
 
 def grade(installation: Installation, arguments: Sequence[str]) -> int:
     if not importlib.util.find_spec("nbgrader"):
-        sys.exit(f"{installation.program} grade needs nbgrader; run {sys.executable} -m pip install nbgrader")
+        sys.exit(needs_extra(f"{installation.program} grade", "nbgrader", "grading"))
     from .grading.__main__ import main as grade_folder
     from .grading.preprocessors import ENVIRONMENT
 

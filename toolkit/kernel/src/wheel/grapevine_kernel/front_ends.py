@@ -10,6 +10,8 @@ import tempfile
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+from .install_advice import install_command, is_temporary
+
 QUICK_START = "quickstart.ipynb"
 SETTINGS = ("JAVA_HOME", "XDG_CACHE_HOME", "GRAPEVINE_DATASETS")  # an editor does not see the terminal's variables
 
@@ -38,6 +40,6 @@ def register_kernel(environment: Mapping[str, str]) -> None:
         (folder / "kernel.json").write_text(json.dumps(spec, indent=2), "utf-8")
         place = KernelSpecManager().install_kernel_spec(str(folder), user=True)
     print(f"registered the kernel {spec['display_name']} in {place}; delete that folder to remove it")
-    if any(os.path.exists(above / "CACHEDIR.TAG") for above in Path(sys.prefix).parents):
-        remedy = "install Grapevine with uv tool install or pipx install, and run grapevine install again"
+    if is_temporary():
+        remedy = f"run this, and then grapevine install again:\n    {install_command(permanent=True)}"
         print(f"Warning: it starts {sys.executable}, which is in a cache and may be deleted; {remedy}", file=sys.stderr)

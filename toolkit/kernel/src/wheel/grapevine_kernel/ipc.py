@@ -12,6 +12,7 @@ import tempfile
 import traceback
 from typing import Any
 
+from .install_advice import install_command
 from .ports import reserve_ports
 
 LAST_MESSAGES_MILLIS = 20
@@ -30,7 +31,7 @@ def relayed(arguments: list[str]) -> list[str]:
     if os.name != "posix":
         sys.exit("the kernel needs the transport tcp on Windows, got ipc")
     if not importlib.util.find_spec("zmq"):
-        sys.exit(f"the transport ipc needs pyzmq, got none; run {sys.executable} -m pip install pyzmq")
+        sys.exit(f"the transport ipc needs pyzmq, got none; run {install_command()}")
     back = {**front, "transport": "tcp", "ip": "127.0.0.1", **reserve_ports()}
     descriptor, path = tempfile.mkstemp(prefix="grapevine-", suffix=".json")  # private, since it holds the key
     with os.fdopen(descriptor, "w", encoding="utf-8") as file:

@@ -10,6 +10,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+from .install_advice import install_command
+
 VERSION = "21.0.10"
 PACKAGES = {"rattler": "py-rattler", "filelock": "filelock"}  # by their modules; the extra lab has them
 AUTHORITIES = ("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem")
@@ -52,7 +54,7 @@ def refusal() -> str | None:
     if os.environ.get("GRAPEVINE_OFFLINE", "").lower() in ("1", "true"):
         return "No JDK is fetched while GRAPEVINE_OFFLINE is set."
     if not all(map(importlib.util.find_spec, PACKAGES)):
-        return 'With the extra lab, as in pip install "FILE.whl[lab]", Grapevine fetches a JDK by itself.'
+        return f"With the extra lab, Grapevine fetches a JDK by itself:\n    {install_command('lab')}"
     return None
 
 

@@ -12,6 +12,7 @@ from pathlib import Path
 import nbformat
 
 from . import copies
+from .install_advice import needs_extra
 
 GIVEN = ("notebooks/course/[0-9]*.ipynb", "notebooks/my.csv", "docs/*", "datasets/*")
 FOR_TEACHERS = ("docs/homework/*", "docs/how-to/teaching.md", "docs/how-to/course.md")
@@ -42,7 +43,7 @@ def write(package: Path, folder: Path, assignments: Path | None) -> str:
     if os.path.lexists(folder) and (not folder.is_dir() or any(folder.iterdir())):
         raise ValueError(f"--students needs a new or empty folder, so that no solution lies in it, got {folder.resolve()}")
     if not importlib.util.find_spec("nbgrader"):
-        raise ValueError(f"--students needs nbgrader; run {sys.executable} -m pip install nbgrader")
+        sys.exit(needs_extra("--students", "nbgrader", "grading"))
     files = {"README.md": README.encode(), **_course(package), **_assignments(assignments or package / "docs/homework/source")}
     for name, content in files.items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
