@@ -231,6 +231,7 @@ class HouseTest {
     void teachingKnowsWhatARunNeedsAndNoAlgorithm() {
         room(
                         "teaching",
+                        "grapevine.internal.code",
                         "grapevine.data",
                         "grapevine.tasks",
                         "grapevine.core..",

@@ -1,6 +1,7 @@
 package grapevine.teaching;
 
 import grapevine.core.Algorithm;
+import grapevine.core.ClientAlgorithm;
 import grapevine.core.internal.FailedChecks;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -49,6 +50,22 @@ public final class Laws {
             throw new IllegalArgumentException(
                     "Laws.of(algorithm) needs an algorithm such as new GossipSgd(), got null");
         return new Laws(algorithm);
+    }
+
+    /**
+     * A student's algorithm for a contest, in which clients may learn only from their mini-batch gradients and their
+     * messages: {@code experiment.algorithm(Laws.isolated(entry))}. It computes the same numbers as the entry. It is no
+     * sandbox, since it does not read the code of libraries.
+     *
+     * @throws IllegalArgumentException here or during the run, if the algorithm is no {@link ClientAlgorithm}, if its
+     *     clients share anything that can change, or if its code reads examples, files or other data sets
+     */
+    public static ClientAlgorithm isolated(Algorithm<?> algorithm) {
+        if (algorithm instanceof ClientAlgorithm phased) return Isolated.of(phased);
+        throw Isolated.refusal(
+                "to be written client by client",
+                algorithm == null ? "null" : "the matrix form",
+                "implement ClientAlgorithm");
     }
 
     /** Whether the algorithm promises this law and keeps it. */
