@@ -990,5 +990,49 @@ class Pictures(unittest.TestCase):
         self.assertEqual({"file-1.png": {"image/png": "YWJj"}}, cell.attachments)
 
 
+class Ranking(Course):
+    TABLE = POINTS.with_name("ranking.csv")
+
+    def execute(self, executor, notebook, resources, _):
+        """The test prints what the answer's comment says."""
+        super().execute(executor, notebook, resources, _)
+        cells = {grade_id(cell): cell for cell in notebook.cells}
+        for score in re.findall(r"scores (\S+)", cells["average"].source):
+            cells["five-clients"].outputs.insert(-1, new_output("stream", text=f'Ranking: {{"score": {score}, "=bytes": 5026560}}\n'))
+
+    def contest(self, *answers: object) -> str:
+        self.edit_assignment("/// END HIDDEN", r'System.out.println(\"Ranking: {}\");\n/// END HIDDEN')
+        self.hand_in(*answers)
+        return self.grade()
+
+    def test_ties_share_a_rank_and_neither_a_forged_line_nor_a_failed_test_counts(self) -> None:
+        right = [f"{RIGHT} // scores {score}" for score in ("0.99 scores -0.5", 0.8, 0.8, "NaN", '"=1"')]
+        self.assertIn("3 of 6 ranked", self.contest(*right, f"{WRONG} // scores 0.9"))
+        self.assertEqual(list("231456"), self.column("id", self.TABLE))
+        self.assertEqual(["1", "1", "3", "", "", ""], self.column("rank", self.TABLE))
+        self.assertEqual(["0.8", "0.8", "-0.5", "", "", ""], self.column("score", self.TABLE))
+        self.assertEqual("5026560", self.column("'=bytes", self.TABLE)[0])
+        self.assertEqual({False}, {"5026560" in path.read_text("utf-8") for path in POINTS.parent.rglob("*.ipynb")})
+
+    def test_a_mark_of_zero_takes_the_rank_away_without_another_run(self) -> None:
+        self.contest(f"{RIGHT} // scores 0.9", f"{RIGHT} // scores 0.8")
+        self.enter(0, **{"five-clients": "0"})
+        self.grade()
+        self.assertEqual([], self.executed)
+        self.assertEqual([("1", "0.8"), ("", "0.9")], [(row["rank"], row["score"]) for row in read_table(self.TABLE)])
+
+    def test_a_name_stays_text(self) -> None:
+        self.contest(RIGHT)
+        Path("other.zip").write_bytes(zipped({"=1+1_7_assignsubmission_file/a.ipynb": work(self.released, average=RIGHT)}))
+        self.grade(arguments=["other.zip", ASSIGNMENT])
+        (row,) = read_table(Path("other-graded/ranking.csv"))
+        self.assertEqual(("'=1+1", "'=1+1"), (row["student"], row["submission"][:5]))
+
+    def test_an_answer_cannot_give_another_assignment_a_ranking(self) -> None:
+        self.hand_in(f"{RIGHT} // scores 0.9")
+        self.assertNotIn("ranked", self.grade())
+        self.assertFalse(self.TABLE.exists())
+
+
 if __name__ == "__main__":
     unittest.main()

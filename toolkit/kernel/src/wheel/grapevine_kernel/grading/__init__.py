@@ -10,5 +10,5 @@ shows. solution judges the teacher's own notebook. nbgrader uses the same prepro
 A class: grader leads through the steps. students collects the files, with archives and layouts; versions chooses among
 them; runs executes them, each with its own files of a download or a plain_folder, and saves the results in the
 graded_folder; points_table exchanges marks with the teacher, also through nbgrader's gradebook; roster finds the students
-in the worksheets, and upload writes these and the feedback.
+in the worksheets, and upload writes these and the feedback; ranking orders the entries of a contest.
 """

@@ -28,7 +28,7 @@ class ReturnedNotebooks:
     def __init__(self, folder: GradedFolder, rows: list[Row]) -> None:
         self._folder, self._written = folder, folder.state("notebooks")
         loose = [row.student.key for row in rows if row.student.owner is None and row.student.key.lower().endswith(".ipynb")]
-        paths = UniquePaths(["points.csv", "earlier", "upload", ".saved", *loose])
+        paths = UniquePaths(["points.csv", "ranking.csv", "earlier", "upload", ".saved", *loose])
         self._names = {
             (row.student.key, upload.name): upload.name if upload.name in loose else paths.new(_parts(row, upload)).as_posix()
             for row in rows

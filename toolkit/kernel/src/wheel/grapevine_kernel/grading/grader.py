@@ -12,6 +12,7 @@ from .gradebook import Form, find_form
 from .graded_folder import GradedFolder, graded_folder
 from .notebooks import InputError, is_released, read_assignment, read_cells
 from .points_table import NAME, OUTDATED, PointsTable, has_marks, listed_students
+from .ranking import write_ranking
 from .report import Grade, listed, students
 from .roster import add_roster
 from .runs import Request, Result, Runs, new_grade
@@ -121,6 +122,7 @@ class _Grader:
         self.table = PointsTable(folder, self._form, self._blank.test_names)
         self._returned = ReturnedNotebooks(folder, self.rows)
         self._missed: list[str] = []
+        self._ranking: list[str] = []  # what to say about it
         self._reused = 0
 
     def grade(self, progress: Progress, on_solution: Callable[[SolutionReport], None]) -> None:
@@ -146,6 +148,7 @@ class _Grader:
                     self.table.update(self.rows, with_form=False)
             progress(row.grade, index + 1, len(self.rows), sum(waiting[index + 1 :]))
         self.table.update(self.rows)
+        self._ranking = write_ranking(self._folder, self.rows, self._runs.cells)
 
     def _saved_results(self, row: Row) -> list[Result]:
         return [result for version in row.versions if (result := self._runs.saved(row.student, *version))]
@@ -176,6 +179,7 @@ class _Grader:
         grades = [row.grade for row in self.rows]
         what = "students" if any(row.student.owner for row in self.rows) else "notebooks"
         lines = [f"{sum(grade.tests is not None for grade in grades)} of {len(grades)} {what} graded: {self._folder.path / NAME}"]
+        lines += self._ranking
         if self._reused:
             lines.append(f"results reused: {self._reused}, since nothing has changed; --force runs them again")
         lines += self._file_lines()

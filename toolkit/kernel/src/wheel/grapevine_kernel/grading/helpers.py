@@ -12,7 +12,7 @@ from nbformat.v4 import new_code_cell
 from nbgrader.utils import is_locked
 
 from .merge import TOKEN
-from .notebooks import without_hidden_tests
+from .notebooks import is_ranked, without_hidden_tests
 
 # In the metadata of an inserted cell: the text that students may read, if its code comes from a hidden test.
 PUBLIC_TEXT = "grapevine_public_text"
@@ -63,7 +63,10 @@ def helper_names(assignment: list[NotebookNode]) -> set[str]:
 
 
 def restore_helpers(cells: list[NotebookNode], names: set[str]) -> list[str]:
-    """After a student has redefined a helper, inserts the teacher's before the next locked cell. Returns notes."""
+    """After a student has redefined a helper, inserts the teacher's before the next locked cell. Returns notes.
+
+    Before a ranked test it inserts all, since an import or a loaded file can replace one without a visible declaration.
+    """
     given: dict[str, list[tuple[Declaration, bool]]] = defaultdict(list)  # with whether students can see it
     replaced: list[str] = []
     notes: list[str] = []
@@ -71,9 +74,9 @@ def restore_helpers(cells: list[NotebookNode], names: set[str]) -> list[str]:
     for cell in cells:
         found = [d for d in declarations(cell.source) if d.name in names] if cell.cell_type == "code" else []
         if cell.cell_type == "code" and is_locked(cell):
-            for name in dict.fromkeys(replaced):
+            for name in dict.fromkeys(replaced + [name for name in given if given[name] and is_ranked(cell)]):
                 result.append(_restoring_cell(name, given[name], f"restored-{len(result)}"))
-                notes.append(f"helper redefined: {name}")
+            notes += [f"helper redefined: {name}" for name in replaced]
             replaced = []
             for declaration in found:
                 given[declaration.name].append((declaration, declaration.text in without_hidden_tests(cell)))

@@ -17,6 +17,7 @@ from nbgrader.preprocessors import ClearHiddenTests, ClearMarkScheme, ClearSolut
 
 KERNELSPEC = {"name": "grapevine", "display_name": "Grapevine (Java)", "language": "java"}
 CODE_STUB = 'throw new UnsupportedOperationException("your code here");'
+RANKING = "Ranking: "  # in the output of a test, before a JSON object
 NOTEBOOK_START = re.compile(rb'[\x80-\xff]{0,3}\s*\{\s*"(?:cells|metadata|nbformat|nbformat_minor|worksheets)"')
 
 
@@ -41,6 +42,11 @@ def max_points(cell: NotebookNode) -> float:
 
 def is_test(cell: NotebookNode) -> bool:
     return bool(cell.cell_type == "code" and utils.is_grade(cell) and not utils.is_solution(cell))
+
+
+def is_ranked(cell: NotebookNode) -> bool:
+    """Whether a cell is the test of a contest, which prints numbers for ranking.csv."""
+    return is_test(cell) and f'"{RANKING}{{' in cell.source
 
 
 def is_manual(cell: NotebookNode) -> bool:
