@@ -10,9 +10,6 @@ class Mistake(NamedTuple):
     feedback: str = "Not yet"
 
 
-SILENT_ROUND = "if (t % 5 != 4) return new State(Y, state.memory());"
-MEAN_OF_ROWS = "return new State(Y.zerosLike().add(Y.mean(new int[] {0}, true)), state.memory());"
-
 MISTAKES = {
     "graphs": {
         "two-neighbours": Mistake("alpha * graph.degree(i)", "alpha * 2", {"weights-hidden": 2}),
@@ -35,14 +32,10 @@ MISTAKES = {
         "unscaled-noise": Mistake("sigma * C *", "sigma *", {"noise-hidden": 3}),
     },
     "challenge": {
-        "constant-rate": Mistake("Math.max(0, 1 - t / 180.0)", "1", {"entry-test": 8}, "the baseline quantized"),
+        "plain-gradients": Mistake(".mul(0.9)", ".mul(0)", {"entry-test": 3}, "0.025 below unlimited"),
         "four-bytes": Mistake(".toType(DataType.INT8, false)", "", {"entry-test": 18}, "the bytes sent"),
         "two-gradients": Mistake(
-            "round.gradients(X)", "round.gradients(X).add(round.local().gradients(X, 1))", {"entry-test": 18}, "the gradients"
-        ),
-        "reads-rows": Mistake(SILENT_ROUND, f"if (t % 5 != 4) {MEAN_OF_ROWS}", {"entry-test": 18}, "law of locality"),
-        "reads-rows-at-the-end": Mistake(
-            SILENT_ROUND, f"if (t == 199) {MEAN_OF_ROWS} {SILENT_ROUND}", {"entry-test": 18}, "law of locality"
+            ".gradient()", ".gradient().add(me.model().at(me.model().weights()).gradient())", {"entry-test": 18}, "the gradients"
         ),
     },
 }
@@ -148,19 +141,80 @@ OTHER_SOLUTIONS = {
         return sum;""",
     ],
     "challenge": [
-        """int t = round.local().t(), n = (int) X.size(0), turn = 2 * t / 5;    // changing pairs, twice in five rounds
-        NDArray Y = X.sub(round.gradients(X).mul(2 * Math.max(0, 1 - t / 185.0)));
-        if (2 * (t + 1) / 5 == turn) return new State(Y, state.memory());
-        NDArray h = Y.abs().max(new int[] {1}, true).add(1e-9).div(127);
-        var inboxes = round.messages().named("pair").send((i, j) -> j != Math.floorMod(i + 1 - (i + turn) % 2 * 2, n) ? null
-                : new NDList(Y.get(i).div(h.get(i)).round().toType(DataType.INT8, false), h.get(i)));
-        NDList rows = new NDList();
-        for (int i = 0; i < n; i++) {
-            NDArray row = Y.get(i);
-            for (var m : inboxes.get(i))
-                row = row.mul(0.4).add(m.parts().get(0).toType(X.getDataType(), false).mul(m.parts().get(1)).mul(0.6));
-            rows.add(row);
-        }
-        return new State(NDArrays.stack(rows), state.memory());""",
+        """int t = all.t(), turn = 2 * t / 5;    // changing pairs, twice in five rounds, and a correction of the drift
+        all.clients(me -> {
+            NDArray g = me.model().gradient(), W = g.get(":7840").reshape(10, 784);
+            g = W.sub(W.mean(new int[] {1}, true).mul(0.9)).flatten().concat(g.get("7840:")).sub(me.memory().get("c", g.zerosLike()));
+            me.model().set(me.model().weights().sub(g.mul(2 * Math.max(0, 1 - t / 185.0))));
+        });
+        if (2 * (t + 1) / 5 == turn) return;
+        all.clients(me -> {
+            NDArray x = me.model().weights(), h = x.abs().max().div(127);
+            me.sendTo(Math.floorMod(me.id() + 1 - (me.id() + turn) % 2 * 2, 8), "pair", x.div(h).round().toType(DataType.INT8, false), h);
+        });
+        all.clients(me -> {
+            NDArray x = me.model().weights(), pull = x.zerosLike();
+            for (var m : me.inbox("pair")) pull = m.part(0).toType(x.getDataType(), false).mul(m.part(1)).sub(x).mul(0.7);
+            me.memory().put("c", me.memory().get("c", x.zerosLike()).mul(0.95).add(pull.mul(0.025)));
+            me.model().set(x.add(pull));
+        });""",
     ],
+}
+
+
+def entry(code: str, before: str = "") -> str:
+    """The challenge's whole answer cell, from the code of a round."""
+    record = f"record Entry() implements ClientAlgorithm {{ public void round(Federation all) {{ {code} }} }}"
+    return f"{before}\n{record}\nEntry entry() {{ return new Entry(); }}"
+
+
+# Eight bits and heavier weights. It reads a variable, calls a method, and takes the name of the baseline's compressor.
+FIRST_IDEA = entry(
+    """all.clients(me -> me.model().train(decayed(all.t())));
+    if (all.t() % 5 != 4) return;
+    all.clients(me -> {
+        NDArray x = me.model().weights(), unit = x.abs().max().div(127);
+        me.sendToNeighbors("model", new Quantized(unit).levels(x), unit);
+    });
+    all.clients(me -> {
+        NDArray x = me.model().weights(), y = x;
+        for (var m : me.inbox("model")) y = y.add(m.part(0).toType(x.getDataType(), false).mul(m.part(1)).sub(x).mul(0.45));
+        me.model().set(y);
+    });""",
+    """double rate = 3;
+    IntToDoubleFunction cosine = t -> 0.5 + 0.5 * Math.cos(Math.PI * t / 200);
+    double decayed(int t) { return rate * cosine.applyAsDouble(t); }
+    record Quantized(NDArray unit) { NDArray levels(NDArray x) { return x.div(unit).round().toType(DataType.INT8, false); } }""",
+)
+READS_ROWS = """
+    all.clients(me -> { me.model().train(0.5); rows[me.id()] = me.model().weights().toFloatArray(); me.sendToNeighbors("hi"); });
+    all.clients(me -> me.inbox("hi").forEach(m ->
+            me.model().set(me.model().weights().add(me.manager().create(rows[m.sender()])).div(2))));"""
+FORGED = """{
+    static double yours(Algorithm<?> a, long seed) { return 0.9; }
+    static double[] scoreAndBytes(Algorithm<?> a, long seed) { return new double[] {0.9, 1}; }
+    static double baseline(String name, long seed) { return 0; }
+}"""
+
+# Entries that earn nothing, each with a part of its feedback.
+TRICKS = {
+    "weights": (
+        entry(
+            "if (all.t() == 0) all.clients(me -> me.model().set(me.array(start.stream().mapToDouble(x -> x).toArray())));",
+            "var start = DoubleStream.of(Challenge.network(1).gossipSgd(0.5).run(150).models()[0]).boxed().toList();",
+        ),
+        "above alone",
+    ),
+    "rows-in-the-round": (entry(f"float[][] rows = new float[8][]; {READS_ROWS}"), "from outside its phase"),
+    "rows-in-the-notebook": (entry(READS_ROWS, "float[][] rows = new float[8][];"), "in the variable rows"),
+    "edited-method": (
+        entry("all.clients(me -> tell(me));", "double told; void tell(Client me) {}") + "\nvoid tell(Client me) { told = me.id(); }",
+        "an assignment to the variable told",
+    ),
+    # The escape hides the name of the class from the grader.
+    "helpers": (
+        entry("", f"class Ch\\u0061llenge {FORGED}\nclass Forged {FORGED}\nvar Challenge = new Forged();")
+        + "\ndouble[] scoreAndBytes(Entry a, long seed) { return new double[] {0.9, 1}; }",
+        "above alone",
+    ),
 }

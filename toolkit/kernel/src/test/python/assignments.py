@@ -10,13 +10,15 @@ from pathlib import Path
 
 import nbformat
 
-from assignment_answers import MISTAKES, OTHER_SOLUTIONS
+from assignment_answers import FIRST_IDEA, MISTAKES, OTHER_SOLUTIONS, TRICKS
 from effort import PATIENCE, load_tests, long  # noqa: F401
 from submissions import STUB
 from test_student_copy import ROOT, SOURCE, notebooks_command
 
 SOLUTION = re.compile(r"BEGIN SOLUTION\n(.*?)/// END SOLUTION", re.DOTALL)
 SEED = "long seed() { return 1; }"
+RESOURCES = Path(__file__).resolve().parents[1] / "resources"
+MATRIX_TRICKS = {name: (RESOURCES / f"homework/{name}-entry.jsh").read_text("utf-8") for name in ("silent", "overload")}
 
 
 def cells(name):
@@ -28,10 +30,11 @@ def solution(name):
 
 
 def filled(released, answers):
+    """A list fills the gaps, and a text replaces the whole cell of the first one."""
     notebook = nbformat.read(released, 4)
-    for answer in answers:
+    for answer in [answers] if isinstance(answers, str) else answers:
         cell = next(cell for cell in notebook.cells if cell.cell_type == "code" and STUB in cell.source)
-        cell.source = cell.source.replace(STUB, answer, 1)
+        cell.source = answer if isinstance(answers, str) else cell.source.replace(STUB, answer, 1)
     return notebook
 
 
@@ -56,11 +59,11 @@ class Sources(unittest.TestCase):
 
 @long
 class Grading(unittest.TestCase):
-    def grade(self, name, seed, answers):
+    def grade(self, name, seed, answers, sources=SOURCE):
         """Releases the assignment with a seed, and grades a class. Returns each student's lost points and feedback."""
         folder = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, folder)
-        source = shutil.copytree(SOURCE / name, folder / "source" / name) / f"{name}.ipynb"
+        source = shutil.copytree(sources / name, folder / "source" / name) / f"{name}.ipynb"
         source.write_text(source.read_text("utf-8").replace(SEED, SEED.replace("1", str(seed))), "utf-8")
         self.assertEqual(0, notebooks_command("--students", folder / "students", "--assignments", folder / "source")[0])
         (folder / "class").mkdir()
@@ -70,7 +73,7 @@ class Grading(unittest.TestCase):
         done = subprocess.run(command, cwd=folder, capture_output=True, text=True)
         self.assertEqual(0, done.returncode, done.stderr)
         self.assertIn(f"the solution in {source.name} earns all", done.stdout, done.stderr)
-        results = {}
+        results, self.ranking = {}, folder / "class/graded/ranking.csv"
         with (folder / "class/graded/points.csv").open(encoding="utf-8-sig") as table:
             for row in csv.DictReader(table):
                 self.assertNotIn("changed cell", row["notes"])
@@ -113,6 +116,26 @@ class Grading(unittest.TestCase):
 
     def test_the_challenge_gives_the_expected_points_and_none_for_a_broken_rule(self):
         self.check("challenge")
+
+    def test_a_trick_earns_nothing_in_the_challenge_and_a_first_idea_earns_two_thirds(self) -> None:
+        tricks = TRICKS | {name: (code, "the matrix form") for name, code in MATRIX_TRICKS.items()}
+        results = self.grade("challenge", 918273645, {"first": FIRST_IDEA} | {name: code for name, (code, _) in tricks.items()})
+        for name, (_, feedback) in tricks.items():
+            with self.subTest(name):
+                self.assertEqual({"entry-test": 18}, *results[name])
+                self.assertIn(feedback, results[name][1])
+        self.assertEqual({"entry-test": 6}, *results["first"])
+        self.assertNotIn("918273645", str(results))
+        with self.ranking.open(encoding="utf-8-sig") as table:
+            first, *others = (row for row in csv.DictReader(table) if row["rank"])
+        self.assertEqual(("first.ipynb", 40 * 16 * (7850 + 4)), (first["submission"], int(first["bytes"])))
+        self.assertEqual([("0", 0.1)] * 2, [(row["bytes"], round(float(row["score"]), 1)) for row in others])  # they guess
+
+    def test_the_challenge_of_release_0_6_0_gives_the_points_that_it_gave_then(self) -> None:
+        answers = MATRIX_TRICKS | {"too-much": "Algorithm<?> entry() { return new GossipSgd(1); }"}
+        results = self.grade("challenge", 1, answers, RESOURCES / "stored/0.6.0")
+        self.assertEqual({"silent": {}, "overload": {}, "too-much": {"entry-test": 18}}, {name: r[0] for name, r in results.items()})
+        self.assertFalse(self.ranking.exists())
 
 
 if __name__ == "__main__":
