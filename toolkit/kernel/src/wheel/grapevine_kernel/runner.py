@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import os
 import re
 import shutil
@@ -15,10 +16,12 @@ from pathlib import Path
 from typing import IO, Any
 
 import nbformat
+from nbclient.exceptions import CellTimeoutError
 from nbconvert import HTMLExporter, preprocessors
 from nbformat import NotebookNode
 from traitlets.config import Config
 
+from .download_time import DownloadTime
 from .ports import reserve_ports
 
 STARTUP = 600  # seconds for a kernel to start on a busy laptop; one that dies is noticed at once
@@ -86,7 +89,7 @@ class Runner:
     home: Path  # notebooks below it keep their folders in output
     output: Path
     kernel: str
-    timeout: int  # seconds for one cell
+    timeout: int  # seconds for one cell, not counting those in which a download makes progress
     solved: bool  # exercises are replaced by the solutions in their metadata
     in_place: bool
 
@@ -145,6 +148,7 @@ class _Execute(preprocessors.ExecutePreprocessor):
         )
         self.allow_errors = allow_errors
         self.solved, self.kernel_log, self.where = runner.solved, log, ""
+        self.downloads = DownloadTime()
 
     def failure(self, notebook: NotebookNode, folder: Path) -> str:
         try:
@@ -161,8 +165,30 @@ class _Execute(preprocessors.ExecutePreprocessor):
     def setup_kernel(self, **options: Any) -> Any:
         return super().setup_kernel(stderr=self.kernel_log, **options)
 
+    def process_message(self, msg: dict[str, Any], cell: NotebookNode, cell_index: int) -> NotebookNode | None:
+        if msg["msg_type"] == "stream":
+            self.downloads.read(msg["content"]["text"], time.monotonic())
+        return super().process_message(msg, cell, cell_index)
+
+    async def _async_poll_for_reply(self, msg_id: str, cell: NotebookNode, timeout: int | None, *tasks: Any, **more: Any) -> Any:
+        """Keeps the time limit in place of nbclient, whose deadline cannot be moved."""
+        started = time.monotonic()
+        reply = asyncio.ensure_future(super()._async_poll_for_reply(msg_id, cell, None, *tasks, **more))
+        try:
+            while timeout and not reply.done():
+                left = started + timeout + self.downloads.seconds - time.monotonic()
+                if left <= 0:
+                    for task in tasks:
+                        task.cancel()
+                    raise CellTimeoutError.error_from_timeout_and_cell("Cell execution timed out", timeout, cell)
+                await asyncio.wait([reply], timeout=left)
+            return await reply
+        finally:
+            reply.cancel()
+
     def preprocess_cell(self, cell: NotebookNode, resources: Any, index: int) -> tuple[NotebookNode, Any]:
         self.where = cell.metadata.get(PLACE) or f"cell {index + 1} of {len(self.nb.cells)}"
+        self.downloads = DownloadTime()
         if self.solved and "solution" in cell.metadata:
             cell.source = "".join(cell.metadata.solution)
         cell, resources = super().preprocess_cell(cell, resources, index)
