@@ -84,6 +84,7 @@ find_frontend() { # sets frontend
 find_tests() { installed tests; } # what drives kernels and JupyterLab in ./lab test --all
 find_linters() { installed linters; }
 find_tensorboard() { installed tensorboard; }
+find_huggingface() { installed huggingface; }
 find_site() { installed site; }
 find_shellcheck() { has shellcheck; }
 
@@ -130,6 +131,7 @@ from_pip() {
       tests) load tests "what only the tests need" ;;
       linters) load linters "ruff and mypy" ;;
       tensorboard) load tensorboard TensorBoard ;;
+      huggingface) load huggingface "Hugging Face's client" ;;
       site) load site Sphinx ;;
       shellcheck) ! has apt-get || load shellcheck ShellCheck ;;
       browser) load browser Chromium ;;
@@ -166,6 +168,7 @@ load_jupyter() { # it joins nbconvert, which may be running a notebook
 load_tests() { load_packages tests; }
 load_linters() { load_packages linters; }
 load_tensorboard() { load_packages tensorboard; }
+load_huggingface() { load_packages huggingface; }
 load_site() { load_packages site; }
 load_shellcheck() (cd "$tmp" && apt-get download shellcheck && dpkg-deb -x shellcheck_*.deb "$build/shellcheck") # needs no root
 load_browser() { PLAYWRIGHT_BROWSERS_PATH=$build/browser "$build/python/bin/playwright" install chromium; }
@@ -220,7 +223,7 @@ debian_packages() {
       maven | shellcheck) echo "$tool" ;;
       browser) echo chromium ;;
       interpreter) echo python3 ;;
-      site | tensorboard) echo python3-venv ;;
+      site | tensorboard | huggingface) echo python3-venv ;;
       *) [ -z "$pip_tried" ] && echo python3-venv || echo jupyter-notebook jupyter-nbconvert python3-nbclient jupyter-client ;;
     esac
   done

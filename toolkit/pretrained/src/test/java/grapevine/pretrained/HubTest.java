@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,8 +25,11 @@ import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Downloads from a hub on this machine, and the cache. */
 class HubTest {
@@ -239,6 +243,79 @@ class HubTest {
         assertContains("HTTP status 401", refusal(() -> PretrainedModel.of(NAME)));
         caches.set("HF_HUB_DISABLE_IMPLICIT_TOKEN", "0");
         assertEquals(FIRST, PretrainedModel.of(NAME).commit());
+    }
+
+    @Test
+    void aMirrorThatRedirectsToTheHubIsFollowedWithoutTheToken() throws IOException {
+        try (MockHub mirror = new MockHub()) {
+            mirror.redirectsTo = hub.address();
+            caches.set("HF_ENDPOINT", mirror.address());
+            caches.set("HF_TOKEN", TOKEN);
+            hub.token = TOKEN;
+            assertContains(
+                    "set HF_ENDPOINT to " + hub.address() + " if you trust it",
+                    refusal(() -> PretrainedModel.of(NAME)));
+            hub.token = null;
+            assertWhole();
+            mirror.requests.forEach(request -> assertEquals("Bearer " + TOKEN, request.authorization()));
+            hub.requests.forEach(request -> assertNull(request.authorization()));
+            assertEquals(1, hub.tensorDownloads().size());
+        }
+    }
+
+    @Test
+    void anExpiredLoginBlocksOnlyPrivateModels() throws IOException {
+        Files.writeString(Files.createDirectories(caches.home()).resolve("token"), TOKEN);
+        hub.expiredToken = TOKEN;
+        hub.token = "hf_renewed";
+        assertContains("hf auth login", refusal(() -> PretrainedModel.of(NAME)));
+        hub.token = null;
+        hub.requests.clear();
+        String notes = printed(HubTest::assertWhole);
+        assertContains("refused your token", notes);
+        assertFalse(notes.contains(TOKEN));
+        assertEquals(
+                1,
+                hub.requests.stream()
+                        .filter(request -> request.authorization() != null)
+                        .count());
+    }
+
+    @Test
+    void tensorsInPythonsSharedStoreAreUsedAndStillChecked() throws IOException {
+        assertWhole();
+        Path blob = snapshot(TENSORS).toRealPath(), entry = Path.of("blobs", "ab", "ab".repeat(32));
+        Path shared = cached.resolveSibling(entry);
+        Files.createDirectories(shared.getParent());
+        Files.move(blob, shared);
+        Files.createSymbolicLink(blob, Path.of("../..").resolve(entry));
+        assertWhole();
+        assertEquals(1, hub.tensorDownloads().size());
+        byte[] tensors = Files.readAllBytes(shared);
+        tensors[tensors.length - 1] ^= 1;
+        Files.write(shared, tensors);
+        assertContains("another checksum", refusal(() -> PretrainedModel.of(NAME)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag("long")
+    void thePythonClientAndGrapevineUseEachOthersDownloads(boolean pythonFirst) throws Exception {
+        assumeTrue("yes".equals(System.getenv("LAB_LONG")), "./lab test --long installs Hugging Face's client");
+        if (!pythonFirst) assertWhole();
+        Path log = caches.folder().resolve("python.log");
+        ProcessBuilder python = new ProcessBuilder("python3", "src/test/python/hub_client.py", NAME);
+        python.environment().keySet().removeIf(name -> name.matches("(?i)HF_.*|HUGGING.*|TRANSFORMERS.*|.*_proxy"));
+        python.environment().put("HF_HOME", caches.home().toString());
+        python.environment().put("HF_ENDPOINT", hub.address());
+        python.environment().put("HF_HUB_DISABLE_TELEMETRY", "1");
+        int status = python.redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start()
+                .waitFor();
+        assertEquals(0, status, Files.readString(log));
+        assertWhole();
+        assertEquals(1, hub.tensorDownloads().size());
     }
 
     @Test

@@ -57,6 +57,12 @@ final class MockHub implements AutoCloseable {
     /** Null: the model is public. */
     volatile String token;
 
+    /** A token that is refused even for a public model; null: none. */
+    volatile String expiredToken;
+
+    /** The address to which every request is redirected, as some mirrors do; null: none. */
+    volatile String redirectsTo;
+
     private final Map<String, String> commits = new ConcurrentHashMap<>();
     private final Map<String, Path> folders = new ConcurrentHashMap<>();
     private final HttpServer hub, storage;
@@ -110,6 +116,14 @@ final class MockHub implements AutoCloseable {
         requests.add(request);
         if (unreachable) return;
         told.set("Connection", "close");
+        if (redirectsTo != null) {
+            redirect(exchange, 308, redirectsTo + path);
+            return;
+        }
+        if (expiredToken != null && ("Bearer " + expiredToken).equals(request.authorization())) {
+            exchange.sendResponseHeaders(401, -1);
+            return;
+        }
         String last = path.substring(path.lastIndexOf('/') + 1);
         Queue<Integer> stray = strays.get(request.method() + " " + last);
         if (stray != null && !stray.isEmpty()) {

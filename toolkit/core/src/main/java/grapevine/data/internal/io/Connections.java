@@ -11,6 +11,8 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
@@ -46,7 +48,7 @@ public final class Connections {
         this.token = token;
     }
 
-    /** Asks for the headers of a file, and again if the server is busy. A redirect to another server is not followed. */
+    /** Asks for the headers of a file, and again if the server is busy. Redirects are followed until one describes the file. */
     public HttpResponse<Void> head(URI address, Duration patience) throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++)
             try {
@@ -67,19 +69,34 @@ public final class Connections {
                     HttpResponse.BodyHandlers.discarding());
             Retries.requireReady(answer);
             Optional<URI> next = redirect(at, answer.statusCode(), answer.headers(), redirects);
-            if (next.isEmpty() || !sameServer(next.get(), address)) return answer;
+            if (next.isEmpty() || describesFile(answer.headers(), sameServer(next.get(), at))) return answer;
             at = next.get();
         }
     }
 
-    HttpRequest.Builder request(URI address, Duration patience) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(address).timeout(patience);
-        return token != null && sameServer(address, tokenServer)
-                ? request.header("Authorization", "Bearer " + token)
-                : request;
+    /**
+     * Whether a redirect comes from the Hugging Face Hub and leads to its storage, which knows neither the commit nor the
+     * checksum. A mirror's redirect to the hub has none of these headers.
+     */
+    private static boolean describesFile(HttpHeaders redirect, boolean toSameServer) {
+        Map<String, List<String>> headers = redirect.map();
+        return toSameServer
+                ? headers.containsKey("X-Linked-Etag") && headers.containsKey("X-Linked-Size")
+                : headers.containsKey("X-Linked-Etag") || headers.containsKey("X-Repo-Commit");
     }
 
-    private static boolean sameServer(URI a, URI b) {
+    HttpRequest.Builder request(URI address, Duration patience) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(address).timeout(patience);
+        return sendsTokenTo(address) ? request.header("Authorization", "Bearer " + token) : request;
+    }
+
+    /** Whether a request to this address carries a token. */
+    public boolean sendsTokenTo(URI address) {
+        return token != null && sameServer(address, tokenServer);
+    }
+
+    /** Whether two addresses have the same scheme, host and port. */
+    public static boolean sameServer(URI a, URI b) {
         return a.getScheme().equalsIgnoreCase(b.getScheme())
                 && a.getHost().equalsIgnoreCase(b.getHost())
                 && a.getPort() == b.getPort();

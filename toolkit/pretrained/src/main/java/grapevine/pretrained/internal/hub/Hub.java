@@ -28,6 +28,7 @@ import java.util.concurrent.CancellationException;
 public final class Hub {
     private static final int MEGABYTE = 1_000_000, UNKNOWN_MEGABYTES = 100_000;
     private static final int UNAUTHORIZED = 401, FORBIDDEN = 403, NOT_FOUND = 404;
+    private static final String RENEW = "if it has expired, run hf auth login or set a new HF_TOKEN";
 
     private final HubSettings settings;
     private final HubCache cache;
@@ -223,7 +224,7 @@ public final class Hub {
         URI address = address(at, file);
         HttpResponse<Void> answer;
         try {
-            answer = connections().head(address, settings.headTimeout());
+            answer = headWithOrWithoutToken(address);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
@@ -242,8 +243,29 @@ public final class Hub {
             throw new IllegalArgumentException(
                     "PretrainedModel.of(name) needs a model that you may read, got " + got + " for "
                             + name + "; check the spelling, and for a private or gated model "
-                            + (settings.token().isPresent() ? "your token" : "set HF_TOKEN"));
+                            + tokenAdvice(answer.uri()));
         throw new IOException(got);
+    }
+
+    /** The hub refuses an expired token even for a public model, so after the status 401 it is asked without one. */
+    private HttpResponse<Void> headWithOrWithoutToken(URI address) throws IOException, InterruptedException {
+        HttpResponse<Void> answer = connections().head(address, settings.headTimeout());
+        if (answer.statusCode() != UNAUTHORIZED || !connections().sendsTokenTo(answer.uri())) return answer;
+        Connections anonymous = new Connections(new EnvironmentProxies());
+        HttpResponse<Void> second = anonymous.head(address, settings.headTimeout());
+        if (second.statusCode() == UNAUTHORIZED || second.statusCode() == FORBIDDEN) return answer;
+        UserNotes.print(settings.endpoint() + " refused your token, so " + name + " is loaded without it; " + RENEW);
+        connections = anonymous;
+        return second;
+    }
+
+    /** What to do for a private or gated model that this address has refused. */
+    private String tokenAdvice(URI refusing) {
+        if (settings.token().isEmpty()) return "set HF_TOKEN";
+        if (Connections.sameServer(refusing, settings.endpoint())) return "your token; " + RENEW;
+        return "set HF_ENDPOINT to " + refusing.getScheme() + "://" + refusing.getHost()
+                + (refusing.getPort() < 0 ? "" : ":" + refusing.getPort())
+                + " if you trust it: the mirror redirects there, and your token is not passed on";
     }
 
     private URI address(String at, String file) {

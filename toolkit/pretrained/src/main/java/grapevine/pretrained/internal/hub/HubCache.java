@@ -3,6 +3,7 @@ package grapevine.pretrained.internal.hub;
 import grapevine.internal.files.HeldFiles;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import java.util.UUID;
  * One model in the cache, in the layout of the hub's Python client.
  *
  * <pre>
- *   models--OWNER--NAME/blobs/ETAG                 the contents of a file
+ *   models--OWNER--NAME/blobs/ETAG                 the contents of a file, or Python's link into its shared store
  *                       snapshots/COMMIT/FILE      a link to them
  *                       .no_exist/COMMIT/FILE      the commit has no such file
  *                       refs/BRANCH                its commit
@@ -75,11 +76,21 @@ public final class HubCache {
     public void requireIntact(String commit) {
         ModelFolder files = snapshot(commit);
         for (String shard : files.shards()) {
-            String sha256 = files.sha256(shard),
-                    blob = files.realPath(shard).getFileName().toString();
+            String sha256 = files.sha256(shard), blob = blobName(files.path().resolve(shard));
             if (blob.matches("[0-9a-f]{64}") && !blob.equals(sha256))
                 throw new IllegalArgumentException(name + " needs " + shard + " as it was downloaded, got a file with"
                         + " another checksum; delete " + root + " and call it again");
+        }
+    }
+
+    /** Follows only the snapshot's own link, since the shared store names its files by another hash of 64 digits. */
+    private String blobName(Path file) {
+        try {
+            return (Files.isSymbolicLink(file) ? Files.readSymbolicLink(file) : file)
+                    .getFileName()
+                    .toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(name + " needs a link that can be read, got " + file, e);
         }
     }
 

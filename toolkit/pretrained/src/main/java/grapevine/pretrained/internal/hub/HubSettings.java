@@ -2,10 +2,10 @@ package grapevine.pretrained.internal.hub;
 
 import grapevine.core.Quoted;
 import grapevine.data.DataFolder;
+import grapevine.data.internal.io.HubEndpoint;
 import grapevine.data.internal.io.Reading;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,20 +86,9 @@ public final class HubSettings {
         return Duration.ofSeconds(Math.min(MAX_SECONDS, Long.parseLong(value)));
     }
 
-    /** The hub's address, without a slash at its end. The error does not repeat it, since it may hold a password. */
+    /** The hub's address, without a slash at its end. */
     URI endpoint() {
-        String needs = "HF_ENDPOINT needs an address such as https://huggingface.co, without a password, got another";
-        try {
-            URI address = new URI(
-                    variable("HF_ENDPOINT").orElse("https://huggingface.co").replaceAll("/+$", ""));
-            if (address.getHost() == null
-                    || !Set.of("http", "https").contains(String.valueOf(address.getScheme()))
-                    || address.getUserInfo() != null
-                    || address.getQuery() != null) throw new IllegalArgumentException(needs);
-            return address;
-        } catch (URISyntaxException malformed) {
-            throw new IllegalArgumentException(needs);
-        }
+        return HubEndpoint.of(variables.apply("HF_ENDPOINT"));
     }
 
     /** The token in HF_TOKEN, or else the one that {@code hf auth login} has stored. */
