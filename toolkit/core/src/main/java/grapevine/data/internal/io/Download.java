@@ -27,7 +27,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Downloads a file to NAME.part, which is renamed to NAME if the checksum is right. It continues where the last attempt
- * stopped, and shows its progress on {@link System#err}.
+ * stopped, and shows its progress, its total and the time left as a note.
  */
 public final class Download {
     private static final int MEGABYTE = 1_000_000;
@@ -63,36 +63,63 @@ public final class Download {
 
     /** Tries all addresses, each a few times. */
     public void to(Path target) throws IOException {
-        Path part = target.resolveSibling(target.getFileName() + ".part");
+        to(target, TimeBudget.UNLIMITED);
+    }
+
+    /**
+     * Tries all addresses, each a few times, unless the download turns out to be slow.
+     *
+     * @throws TimeBudget.ExceededException if it would take longer than the budget allows; a later call goes on
+     */
+    public void to(Path target, TimeBudget budget) throws IOException {
+        Path part = partOf(target);
         if (remote.incompleteChain()) IntermediateCertificates.allow();
         List<String> failures = new ArrayList<>();
         for (String address : remote.addresses())
             try {
                 if (announced)
                     UserNotes.print("Fetching " + remote.name() + " from " + address + "; terms: " + remote.terms());
-                fetch(address, part);
-                if (announced)
-                    UserNotes.stream()
-                            .printf(Locale.ROOT, "\r%s: %.1f MB%n", remote.file(), (double) size(part) / MEGABYTE);
+                fetchWithProgress(address, part, budget);
                 HeldFiles.move(part, target, StandardCopyOption.ATOMIC_MOVE);
                 return;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException();
+            } catch (TimeBudget.ExceededException slow) {
+                throw slow;
             } catch (IOException e) {
                 failures.add("no file from " + address + " (" + connections.reason(URI.create(address), e) + ")");
             }
         throw new IOException(String.join(", then ", failures));
     }
 
-    private void fetch(String address, Path part) throws IOException, InterruptedException {
+    /** The file that holds an unfinished download. */
+    public static Path partOf(Path target) {
+        return target.resolveSibling(target.getFileName() + ".part");
+    }
+
+    private void fetchWithProgress(String address, Path part, TimeBudget budget)
+            throws IOException, InterruptedException {
+        DownloadProgress progress = new DownloadProgress(remote.file(), budget);
+        progress.add(System.nanoTime(), size(part));
+        try {
+            fetch(address, part, progress);
+            if (announced || progress.isShown()) UserNotes.stream().print(progress.finalLine(size(part)));
+        } finally {
+            if (progress.isShown()) UserNotes.stream().println();
+        }
+    }
+
+    private void fetch(String address, Path part, DownloadProgress progress) throws IOException, InterruptedException {
         HttpClient client = connections.client(URI.create(address));
         boolean anew = !Files.exists(part);
         for (int attempt = 1; ; attempt++) {
             long begun = size(part);
             try {
-                receive(client, URI.create(address), part, begun, 0);
+                receive(client, URI.create(address), part, begun, 0, progress);
                 break;
+            } catch (TimeBudget.ExceededException slow) {
+                throw slow;
             } catch (IOException e) {
                 if (tooLarge(part)) {
                     HeldFiles.delete(part);
@@ -107,7 +134,7 @@ public final class Download {
         } catch (IOException e) {
             HeldFiles.delete(part);
             if (anew) throw e;
-            fetch(address, part); // the old part may belong to another file
+            fetch(address, part, progress); // the old part may belong to another file
         }
     }
 
@@ -120,7 +147,8 @@ public final class Download {
     }
 
     /** Appends what is missing, or writes all of it if the server cannot continue. */
-    private void receive(HttpClient client, URI address, Path part, long begun, int redirects)
+    private void receive(
+            HttpClient client, URI address, Path part, long begun, int redirects, DownloadProgress progress)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = connections.request(address, patience);
         if (begun > 0) request.header("Range", "bytes=" + begun + "-");
@@ -128,19 +156,20 @@ public final class Download {
             boolean continued = head.statusCode() == PARTIAL
                     && header(head, "Content-Range").startsWith("bytes " + begun + "-");
             boolean page = header(head, "Content-Type").toLowerCase(Locale.ROOT).startsWith("text/html");
-            if (page || !continued && head.statusCode() != OK) return BodySubscribers.replacing(null);
+            if (page || (!continued && head.statusCode() != OK)) return BodySubscribers.replacing(null);
             if (!continued) write(part, new byte[0]); // which also creates it
+            progress.total(total(head, continued));
             return BodySubscribers.mapping(
                     BodySubscribers.ofByteArrayConsumer(
                             bytes -> bytes.ifPresent(some -> write(part, some, StandardOpenOption.APPEND))),
                     done -> part);
         });
         try {
-            int status = await(answer, part).statusCode();
+            int status = await(answer, part, progress).statusCode();
             Optional<URI> next =
                     Connections.redirect(address, status, answer.join().headers(), redirects);
             if (next.isPresent()) {
-                receive(client, next.get(), part, begun, redirects + 1);
+                receive(client, next.get(), part, begun, redirects + 1, progress);
                 return;
             }
             if (answer.join().body() != null || status == RANGE_NOT_SATISFIABLE) return; // the latter if complete
@@ -167,8 +196,15 @@ public final class Download {
         return head.headers().firstValue(name).orElse("");
     }
 
+    /** The size of the whole file as the server states it, or -1. */
+    private static long total(HttpResponse.ResponseInfo head, boolean continued) {
+        String bytes =
+                continued ? header(head, "Content-Range").replaceFirst(".*/", "") : header(head, "Content-Length");
+        return bytes.matches("\\d{1,18}") ? Long.parseLong(bytes) : -1;
+    }
+
     /** Waits as long as the file grows. */
-    private HttpResponse<Path> await(CompletableFuture<HttpResponse<Path>> answer, Path part)
+    private HttpResponse<Path> await(CompletableFuture<HttpResponse<Path>> answer, Path part, DownloadProgress progress)
             throws IOException, InterruptedException, ExecutionException {
         long seen = size(part), since = System.nanoTime();
         while (true)
@@ -176,9 +212,11 @@ public final class Download {
                 return answer.get(Math.min(1000, patience.toMillis()), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 long size = size(part);
-                UserNotes.stream().printf(Locale.ROOT, "\r%s: %.1f MB", remote.file(), (double) size / MEGABYTE);
+                progress.add(System.nanoTime(), size);
+                UserNotes.stream().append(progress.line()).flush();
                 if (tooLarge(part))
                     throw new IOException("more than the " + remote.megabytes() + " MB that it may have");
+                progress.requireWithinBudget((long) remote.megabytes() * MEGABYTE);
                 if (size != seen) since = System.nanoTime();
                 else if (System.nanoTime() - since > patience.toNanos())
                     throw new IOException("a server that sent nothing for " + patience.toMillis() / 1000.0 + " s");
