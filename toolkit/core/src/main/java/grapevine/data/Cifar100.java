@@ -4,6 +4,7 @@ import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
+import grapevine.data.internal.io.TimeBudget;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,22 @@ public record Cifar100(boolean coarse) implements Source, PublicData {
             "MD5:03b5dce01913d631647c71ecec9e9cb8",
             200,
             "https://www.cs.toronto.edu/~kriz/cifar-100-binary.tar.gz");
+    private static final Map<String, String> TRAIN_FILES =
+            Map.of("f31298fc616915fa142368359df1c4ca2ae984d6915ca468b998a5ec6aeebf29", "train.bin");
+    private static final Map<String, String> TEST_FILES =
+            Map.of("d8b1e6b7b3bee4020055f0699b111f60b1af1e262aeb93a0b659061746f8224a", "test.bin");
+    static final CifarMirror MIRROR = new CifarMirror(
+            FOLDER,
+            "uoft-cs/cifar100/resolve/aadb3af77e9048adbea6b47c21a81e47dd092ae5/cifar100",
+            List.of("coarse_label", "fine_label"),
+            Map.of(
+                    "coarse_label",
+                    "14e28b5b70e3d8a29704b0d9f8c5985cca5f3c3d08ea043dcc87a036df37a2b3",
+                    "fine_label",
+                    "ba1221b025783b34d1f1dfa9e19b076dec5fd43b895d78aeb23083ef12168235"),
+            List.of(
+                    new CifarMirror.Split("train", 50_000, TRAIN_FILES),
+                    new CifarMirror.Split("test", 10_000, TEST_FILES)));
 
     /** With the 100 fine classes. */
     public Cifar100() {
@@ -47,7 +64,9 @@ public record Cifar100(boolean coarse) implements Source, PublicData {
 
     private Dataset read() {
         String names = (coarse ? "coarse" : "fine") + "_label_names.txt";
-        Path train = DataFolder.unpack(REMOTE, Map.of(), FOLDER + "train.bin", FOLDER + FIRST);
+        String[] files = {FOLDER + "train.bin", FOLDER + FIRST};
+        MIRROR.provide(REMOTE, TimeBudget.USUAL, () -> DataFolder.find(files).isPresent());
+        Path train = DataFolder.require(files);
         boolean all = !train.getFileName().toString().startsWith(FIRST);
         List<String> classes = Reading.lines(DataFolder.require(FOLDER + names));
         CifarRecords format = new CifarRecords(2, coarse ? 0 : 1);

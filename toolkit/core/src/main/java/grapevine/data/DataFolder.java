@@ -7,6 +7,7 @@ import grapevine.data.internal.io.FileLocks;
 import grapevine.data.internal.io.MissingDownload;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
+import grapevine.data.internal.io.TimeBudget;
 import grapevine.internal.files.HeldFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -118,16 +119,20 @@ public final class DataFolder {
      */
     static void unpack(String folder, Remote remote, Map<String, String> sums, BooleanSupplier complete) {
         Path archive = path().resolve(folder).resolve(remote.file());
-        provide(remote, archive, complete, () -> {
-            boolean given = Files.exists(archive);
-            if (given) Remote.check(archive, remote.checksum());
-            else new Download(remote).to(archive);
-            try {
-                Archive.unpack(archive, archive.getParent(), sums);
-            } finally {
-                if (!given) HeldFiles.delete(archive);
-            }
-        });
+        provide(remote, archive, complete, () -> fetchAndUnpack(remote, archive, sums, TimeBudget.UNLIMITED));
+    }
+
+    /** Unpacks an archive where it lies, after a download if it is missing. The caller holds the folder's lock. */
+    static void fetchAndUnpack(Remote remote, Path archive, Map<String, String> sums, TimeBudget budget)
+            throws IOException {
+        boolean given = Files.exists(archive);
+        if (given) Remote.check(archive, remote.checksum());
+        else new Download(remote).to(archive, budget);
+        try {
+            Archive.unpack(archive, archive.getParent(), sums);
+        } finally {
+            if (!given) HeldFiles.delete(archive);
+        }
     }
 
     /** The first of some files that exists; if none does, the archive is unpacked first. */
@@ -138,7 +143,7 @@ public final class DataFolder {
     }
 
     /** Completes a data set's folder, one thread of one process at a time. */
-    private static void provide(Remote remote, Path target, BooleanSupplier complete, FileLocks.Work work) {
+    static void provide(Remote remote, Path target, BooleanSupplier complete, FileLocks.Work work) {
         if (complete.getAsBoolean()) return;
         if (READ_ONLY.get())
             throw new IllegalArgumentException(remote.missing(target, "none that can be read as it is"));

@@ -219,7 +219,7 @@ public final class PathsChart {
         List<String> names = figure.path("frames").findValuesAsText("name");
         ObjectNode layout = figure.withObject("/layout").put("height", HEIGHT + CONTROLS);
         layout.putObject("margin").put("b", BELOW + CONTROLS);
-layout.setAll(FilmControls.of(names, 400, -0.04));
+        layout.setAll(FilmControls.of(names, 400, -0.04));
         // The names of the frames are too long to stand below the slider.
         Plot.merge(
                 layout.withObject("/sliders/0").put("active", names.size() - 1),

@@ -87,7 +87,7 @@ public final class Archive {
     }
 
     /** Moves a folder in one step or, if the target exists, file by file. */
-    private static void move(Path from, Path to) throws IOException {
+    public static void move(Path from, Path to) throws IOException {
         if (!Files.isDirectory(from) || !Files.isDirectory(to)) {
             HeldFiles.move(from, to, StandardCopyOption.ATOMIC_MOVE);
             return;

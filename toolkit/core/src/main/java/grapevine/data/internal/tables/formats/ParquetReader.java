@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.data.internal.io.DuckDb;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Declared;
 import grapevine.data.internal.tables.Report;
@@ -58,14 +59,8 @@ record ParquetReader(TableInput input) {
         }
     }
 
-    /** The path as a literal of SQL, in which no character is a wildcard. */
     private String path() {
-        return "'"
-                + input.file()
-                        .toAbsolutePath()
-                        .toString()
-                        .replaceAll("[*?\\[]", "[$0]")
-                        .replace("'", "''") + "'";
+        return DuckDb.literal(input.file());
     }
 
     private TextTable read(Statement sql) throws SQLException, IOException {

@@ -1,18 +1,19 @@
-package grapevine.data.internal.tables.formats;
+package grapevine.data.internal.io;
 
 import grapevine.internal.libraries.MavenJars;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.Properties;
 
 /** Opens DuckDB, which decodes Parquet. Unless it is on the class path, it is fetched into a class loader of its own. */
-final class DuckDb {
+public final class DuckDb {
     /** The tests use the same version, from the module's pom. */
-    static final String COORDINATES = "org.duckdb:duckdb_jdbc:1.5.6.0";
+    public static final String COORDINATES = "org.duckdb:duckdb_jdbc:1.5.6.0";
 
     private static final String DRIVER = "org.duckdb.DuckDBDriver";
     private static final long LEAST_MEMORY = 64 << 20;
@@ -22,7 +23,7 @@ final class DuckDb {
     private DuckDb() {}
 
     /** A database in so many bytes of memory, which writes no files and loads no extensions. */
-    static Connection open(String file, long bytes) throws SQLException {
+    public static Connection open(String file, long bytes) throws SQLException {
         Properties settings = new Properties();
         settings.setProperty("autoinstall_known_extensions", "false");
         settings.setProperty("autoload_known_extensions", "false");
@@ -38,6 +39,12 @@ final class DuckDb {
                             + " needs DuckDB to read Parquet, got a system on which it does not start; save the table as CSV",
                     e);
         }
+    }
+
+    /** A file's path as a literal of SQL, in which no character is a wildcard. */
+    public static String literal(Path file) {
+        return "'"
+                + file.toAbsolutePath().toString().replaceAll("[*?\\[]", "[$0]").replace("'", "''") + "'";
     }
 
     private static synchronized Driver driver(String file) {
