@@ -18,7 +18,7 @@ from tools import FIRST_COMPILER, HERE, MAVEN, SHORT_JVM, installed_jdk, maven_e
 
 MODULES = ["core", "kernel", "studies", "pretrained", "spark", "peers", "benchmarks"]
 PYTHON_TESTS = {
-    "browser": ["jupyterlab"],
+    "browser": ["jupyterlab", "colab_widgets"],
     "homework": ["test_grading", "test_class", "homework", "exercises", "slides", "assignments", "test_student_copy"],
     "site": ["test_site"],
     "commands": ["lab_commands", "slow_downloads", "pip_commands", "edited_cells", "killed_notebook", "maven_downloads", "jdk_download"],

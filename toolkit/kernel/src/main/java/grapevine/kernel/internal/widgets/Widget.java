@@ -18,7 +18,12 @@ final class Widget extends Comm {
     private static final Gson GSON = new Gson();
     private static final String TARGET = "jupyter.widget";
     private static final String MODULE = "@jupyter-widgets/controls";
-    private static final String VERSION = "2.0.0";
+
+    /** Colab draws only the controls of ipywidgets 7. Kaggle inherits its variables, but not its page. */
+    private static final String VERSION =
+            System.getenv("COLAB_RELEASE_TAG") != null && System.getenv("KAGGLE_KERNEL_RUN_TYPE") == null
+                    ? "1.5.0"
+                    : "2.0.0";
 
     private final JsonObject state;
     private Consumer<JsonObject> changed = change -> {};
