@@ -89,7 +89,7 @@ public final class ClassificationReport {
                         .mapToObj(Integer::toString)
                         .toList()
                 : task.classNames();
-        Set<Integer> spare = task instanceof SpareClasses wide ? wide.spareClasses() : Set.of();
+        Set<Integer> spare = SpareClasses.of(task);
         return new ClassificationReport(names, task.labels(), probabilities, spare);
     }
 

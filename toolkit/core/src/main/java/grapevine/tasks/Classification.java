@@ -8,7 +8,6 @@ import ai.djl.nn.Block;
 import ai.djl.training.loss.Loss;
 import grapevine.core.Batch;
 import grapevine.core.Classifier;
-import grapevine.core.internal.SpareClasses;
 import grapevine.core.internal.TimedPoisoning;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
@@ -18,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -27,13 +25,12 @@ import java.util.stream.IntStream;
  * <p>F_i is the mean softmax cross-entropy over client i's examples. All clients start at the same random model.
  * Scores: {@code accuracy} in [0, 1] and {@code loss}, both on the test examples.
  */
-public final class Classification extends BlockTask implements Classifier, TimedPoisoning, SpareClasses {
+public final class Classification extends BlockTask implements Classifier, TimedPoisoning {
     static final Loss LOSS = Loss.softmaxCrossEntropyLoss();
 
     private Classification wanted;
     private Dataset poisoned; // null: the examples are the same in all rounds
     private boolean attacking;
-    private Set<Integer> spare = Set.of();
 
     /**
      * @param data with classes
@@ -179,16 +176,6 @@ public final class Classification extends BlockTask implements Classifier, Timed
     @Override
     public List<String> classNames() {
         return data.classes();
-    }
-
-    @Override
-    public Set<Integer> spareClasses() {
-        return spare;
-    }
-
-    @Override
-    public void declareSpareClasses(Set<Integer> outputs) {
-        spare = Set.copyOf(outputs);
     }
 
     /** As {@link #attacked(Classification)}, with the data for the rounds of a timed attack; null if it is not timed. */

@@ -1,12 +1,24 @@
 package grapevine.core.internal;
 
+import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 
-/** A task whose model may have outputs that stand for no class of the data. */
-public interface SpareClasses {
-    /** The positions of the outputs that stand for no class of the data. */
-    Set<Integer> spareClasses();
+/** The outputs of a task's model that stand for no class of the data. They are kept here, so that tasks need no public method for them. */
+public final class SpareClasses {
 
-    /** Tells the task, before it is used, which outputs stand for no class of the data. */
-    void declareSpareClasses(Set<Integer> outputs);
+    private static final Map<Object, Set<Integer>> BY_TASK = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private SpareClasses() {}
+
+    /** The positions of a task's spare outputs. */
+    public static Set<Integer> of(Object task) {
+        return BY_TASK.getOrDefault(task, Set.of());
+    }
+
+    /** Notes a task's spare outputs, before it is used. */
+    public static void declare(Object task, Set<Integer> outputs) {
+        BY_TASK.put(task, Set.copyOf(outputs));
+    }
 }

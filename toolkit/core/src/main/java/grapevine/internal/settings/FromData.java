@@ -265,7 +265,7 @@ public record FromData(
     public Task task(int clients, boolean pooled, RandomStreams streams, String engine, Attackers attackers) {
         ModelTask task = ofClient(0).modelTask(clients, pooled, streams, engine, attackers);
         SpareOutputs spare = SpareOutputs.of(dataset(streams).classes(), task);
-        if (task instanceof SpareClasses classes) classes.declareSpareClasses(spare.positions());
+        SpareClasses.declare(task, spare.positions());
         if (partition instanceof OwnShare own && own.planned()) task.declareSamples(own.sizes());
         if (localStatistics) task.keepStatisticsLocal();
         if (localStatistics && !mixed() && !task.statistics().local()) {
