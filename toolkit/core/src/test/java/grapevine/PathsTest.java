@@ -17,6 +17,7 @@ import grapevine.tasks.Rastrigin;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Paths on contours, against the closed forms of quadratic losses. */
@@ -47,7 +48,7 @@ class PathsTest {
         assertArrayEquals(BOWLS.optimum(), points(chart, "common optimum").get(0), 1e-3);
         for (int i = 0; i < 3; i++) {
             assertArrayEquals(CENTER[i], points(chart, "a client's own optimum").get(i), 1e-3);
-            List<double[]> steps = points(chart, "local steps of client " + i);
+            List<double[]> steps = points(chart, "latest steps of client " + i);
             assertEquals(6, steps.size());
             for (int h = 0; h <= 5; h++)
                 for (int k = 0; k < 2; k++)
@@ -107,5 +108,19 @@ class PathsTest {
         assertTrue(assertThrows(IllegalArgumentException.class, run::paths)
                 .getMessage()
                 .startsWith("paths() needs models of 2 parameters, got 1;"));
+    }
+
+    @Test
+    void aCrashedClientTakesNoStep() {
+        Chart chart = Experiment.ring(3)
+                .task(BOWLS)
+                .availability(a -> a.crash(1, 1))
+                .run(3)
+                .paths();
+        assertEquals(
+                List.of(2, 0),
+                Stream.of(0, 1)
+                        .map(i -> points(chart, "latest steps of client " + i).size())
+                        .toList());
     }
 }

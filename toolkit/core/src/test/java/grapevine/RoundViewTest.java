@@ -21,9 +21,11 @@ import grapevine.consensus.TrimmedMean;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Consensus;
 import grapevine.core.Federation;
+import grapevine.core.Task;
 import grapevine.data.Digits;
 import grapevine.graph.Topology;
 import grapevine.metrics.ClassificationReport;
+import grapevine.tasks.Agreement;
 import grapevine.tasks.Architectures;
 import grapevine.tasks.Quadratic;
 import grapevine.training.LocalLayers;
@@ -127,6 +129,8 @@ class RoundViewTest {
         assertHas(crashed.inspect(0), "client 3 was absent");
         assertHas(crashed.inspect(3), "took no part");
         assertFalse(crashed.inspect(3).toString().contains("sent:"));
+        assertFalse(crashed.inspect(3).toString().contains("gradient"));
+        assertHas(ALL.availability(a -> a.split(0, 9, 3)).run(1).inspect(0), "client 3 was beyond a network partition");
     }
 
     @Test
@@ -189,5 +193,29 @@ class RoundViewTest {
             assertEquals(ALL.run(3).inspect(2).html(), playground.session().clientCard());
             assertEquals("", playground.choose("client", "none").session().clientCard());
         }
+    }
+
+    @Test
+    void aClippedMessageIsNotCalledDiscardedAndShowsItsPull() {
+        // Its weight 1/4 times the radius 1.
+        Task far = Agreement.from(new double[][] {{1, 1}, {1, 1}, {1, 1}, {3e6, 4e6}});
+        assertHas(
+                Experiment.complete(4)
+                        .task(far)
+                        .consensus(new CentredClipping(1))
+                        .run(1)
+                        .inspect(0),
+                "discarded 0 % 0 % 0 % 0 %",
+                "< 1 %",
+                "moves by 0 0 0.25");
+    }
+
+    @Test
+    void aTieIsShownAsTheDefenceBrokeIt() {
+        Run run = Experiment.complete(3)
+                .task(Agreement.from(0, 1, 2))
+                .consensus(new NearestNeighbours(1))
+                .run(1);
+        assertHas(run.inspect(1), "[0] 0 1 (2) 0.5");
     }
 }

@@ -1,5 +1,7 @@
 package grapevine.charts;
 
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
 import grapevine.charts.internal.card.Cards;
 import grapevine.charts.internal.play.PlayHost;
 import grapevine.charts.internal.play.PlayScreen;
@@ -109,15 +111,17 @@ public final class Notebook implements Extension {
                     data.putData(MIMEType.IMAGE_PNG, png, size(pictures.width(), pictures.height()));
                     context.getOutputContainer().assign(data);
                 });
-        renderer.createRegistration(Object.class)
-                .preferring(MIMEType.TEXT_HTML, MIMEType.TEXT_PLAIN)
-                .register((value, context) -> Cards.of(value).ifPresent(card -> {
-                    session.collapse();
-                    context.getOutputContainer().putHTML(card.html());
-                    // The text of a Java array keeps all its digits.
-                    if (!value.getClass().isArray())
-                        context.getOutputContainer().putText(card.text());
-                }));
+        // Arrays are named, so that no renderer of all objects asks for their slow toString.
+        for (Class<?> type : List.of(NDArray.class, NDList.class, Object.class))
+            renderer.createRegistration(type)
+                    .preferring(MIMEType.TEXT_HTML, MIMEType.TEXT_PLAIN)
+                    .register((value, context) -> Cards.of(value).ifPresent(card -> {
+                        session.collapse();
+                        context.getOutputContainer().putHTML(card.html());
+                        // The text of a Java array keeps all its digits.
+                        if (!value.getClass().isArray())
+                            context.getOutputContainer().putText(card.text());
+                    }));
         renderer.createRegistration(Table.class)
                 .preferring(MIMEType.TEXT_HTML)
                 .register((table, context) -> context.renderIfRequested(MIMEType.TEXT_HTML, () -> TablePage.of(table)));

@@ -129,7 +129,8 @@ public record ExampleTable(List<Integer> shape, List<String> classes, Metadata m
         float[] numbers = new float[count];
         for (int k = 0; k < count; k++) numbers[k] = (float) pixel.applyAsDouble(k);
         int height = shape.get(1), width = shape.get(2);
-        return ExampleImages.thumbnail(numbers, List.of(count / (height * width), height, width));
+        return ExampleImages.thumbnail(numbers, List.of(count / (height * width), height, width))
+                .asText("(image)");
     }
 
     private Stream<CardCell> each(Function<Samples, CardCell> cell) {

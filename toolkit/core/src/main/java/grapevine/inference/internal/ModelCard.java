@@ -62,7 +62,8 @@ public final class ModelCard {
         ModelDescription about = model.description();
         if (about.base() != null) return CardPart.note("generate(prompt, tokens) continues a text.");
         if (model.examples().isEmpty())
-            return CardPart.note("A model's file has no examples; predict(...) takes yours.");
+            return CardPart.note(
+                    "It keeps no examples, since it is from a file or a run with a shift; predict(...) takes yours.");
         if (model.size() > QUICK || about.encoder() != null || about.imageSize() != null)
             return CardPart.note("This model is too large to predict at once; call predict(...).");
         ExampleTable shown = model.examples().get();

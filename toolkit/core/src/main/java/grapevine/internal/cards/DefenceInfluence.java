@@ -6,14 +6,17 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
+import grapevine.core.Promise;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.links.Links;
 import grapevine.simulation.internal.network.DefenceInput;
 import java.util.Arrays;
+import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
 import java.util.random.RandomGenerator;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * Measures what a defence makes of each message, by changing the message slightly and merging again in float64. So it
@@ -22,7 +25,8 @@ import java.util.stream.DoubleStream;
 final class DefenceInfluence {
 
     private static final double APART = 1e-6, CHANGE = 1e-10; // relative to the size of a column
-    private static final double UNNOTICED = 1e-4; // of a change: rounding stays far below it
+    private static final double ROUNDING = 1e-14;
+    private static final int TRIES = 30; // to break ties as the defence did
     private static final int ONE_BY_ONE = 8; // up to so many numbers are changed separately
 
     private final DefenceInput input;
@@ -49,11 +53,46 @@ final class DefenceInfluence {
         Arrays.setAll(sizes, this::medianSize);
         double usual = DoubleStream.of(sizes).average().orElse(0);
         Arrays.setAll(sizes, k -> usual == 0 ? 1 : sizes[k] + usual / 10);
-        RandomGenerator random = new SplittableRandom(0);
         apart = new double[rows.length][result.length];
-        for (int j = 0; j < rows.length; j++)
-            for (int k = 0; k < result.length; k++) apart[j][k] = rows[j][k] + APART * sizes[k] * random.nextDouble();
-        baseline = merge(apart);
+        baseline = moveApart();
+    }
+
+    /** Fills {@link #apart} so that the defence makes the same choices as with the true numbers, and returns its result. */
+    private double[] moveApart() {
+        RandomGenerator random = new SplittableRandom(0);
+        for (int tried = 0; tried < TRIES; tried++) {
+            for (int j = 0; j < rows.length; j++)
+                for (int k = 0; k < result.length; k++)
+                    apart[j][k] = rows[j][k] + APART * size(j, k) * random.nextDouble();
+            double[] merged = merge(apart);
+            if (IntStream.range(0, merged.length)
+                    .noneMatch(k -> Math.abs(merged[k] - result[k]) > 100 * APART * sizes[k])) return merged;
+        }
+        throw new IllegalArgumentException("its result jumps at the smallest change of the messages");
+    }
+
+    /** A huge number needs a larger change, or what clipping leaves of it would be lost in rounding. */
+    private double size(int row, int column) {
+        return Double.isFinite(rows[row][column])
+                ? Math.max(sizes[column], Math.abs(rows[row][column]))
+                : sizes[column];
+    }
+
+    /** How far the result would move if a message were dropped; empty for a row that the defence needs as its centre. */
+    OptionalDouble effect(int row) {
+        boolean aroundOwn =
+                input.centre().isEmpty() && !input.operator().promises().contains(Promise.OWN_LIKE_OTHERS);
+        if (aroundOwn && row == 0) return OptionalDouble.empty();
+        int[] others = IntStream.range(0, rows.length).filter(j -> j != row).toArray();
+        double freed = input.rows().get(row).weight();
+        double[] weights = IntStream.of(others)
+                .mapToDouble(j -> input.rows().get(j).weight() / (aroundOwn ? 1 : 1 - freed))
+                .toArray();
+        if (aroundOwn) weights[0] += freed;
+        double[] without = merge(IntStream.of(others).mapToObj(j -> rows[j]).toArray(double[][]::new), weights);
+        return OptionalDouble.of(Math.sqrt(IntStream.range(0, result.length)
+                .mapToDouble(k -> Math.pow(without[k] - result[k], 2))
+                .sum()));
     }
 
     private double medianSize(int column) {
@@ -73,17 +112,24 @@ final class DefenceInfluence {
             double[][] changed = apart.clone();
             changed[row] = apart[row].clone();
             for (int k = from; k < from + atOnce; k++)
-                changed[row][k] += CHANGE * sizes[k] * (random.nextBoolean() ? 1 : -1);
+                changed[row][k] += CHANGE * size(row, k) * (random.nextBoolean() ? 1 : -1);
             double[] merged = merge(changed);
             for (int k = from; k < from + atOnce; k++) {
                 double slope = (merged[k] - baseline[k]) / (changed[row][k] - apart[row][k]);
-                slopes[k] = Math.abs(slope) > UNNOTICED ? slope : 0;
+                slopes[k] =
+                        Math.abs(merged[k] - baseline[k]) > ROUNDING * sizes[k] && Double.isFinite(slope) ? slope : 0;
             }
         }
         return slopes;
     }
 
     private double[] merge(double[][] messages) {
+        return merge(
+                messages,
+                input.rows().stream().mapToDouble(DefenceInput.Row::weight).toArray());
+    }
+
+    private double[] merge(double[][] messages, double[] weights) {
         if (Thread.currentThread().isInterrupted()) throw new CancellationException("interrupted");
         try (NDManager scope = manager.newSubManager()) {
             NDList parts = new NDList();
@@ -95,8 +141,7 @@ final class DefenceInfluence {
                 parts.add(scope.create(flat, new Shape(1, messages.length, part.length)));
                 from += part.length;
             }
-            double[] weights =
-                    input.rows().stream().mapToDouble(DefenceInput.Row::weight).toArray();
+
             NDArray centre = input.centre()
                     .map(numbers -> scope.create(numbers, new Shape(1, numbers.length)))
                     .orElse(null);

@@ -7,6 +7,7 @@ import ai.djl.ndarray.NDManager;
 import grapevine.charts.internal.card.CardCell;
 import grapevine.charts.internal.card.CardPart;
 import grapevine.charts.internal.card.CardTable;
+import grapevine.charts.internal.figure.Quantity;
 import grapevine.core.Engines;
 import grapevine.core.internal.NumberText;
 import grapevine.simulation.internal.network.DefenceInput;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -45,8 +47,8 @@ final class DefenceSection {
                 "its result jumps at the smallest change of a message");
     }
 
-    static CardPart of(DefenceInput input, String defence, IntPredicate attackers, String engine) {
-        String heading = "What " + defence + " kept" + (input.name().isEmpty() ? "" : " of " + input.name());
+    static CardPart of(
+            DefenceInput input, String heading, IntPredicate attackers, Optional<double[]> before, String engine) {
         double count = input.rows().size();
         if (count < 2) return CardPart.section(heading, CardPart.note("It had nothing to choose from."));
         if (count
@@ -59,7 +61,11 @@ final class DefenceSection {
                     heading, CardPart.note("These messages are too many or too large to measure that quickly."));
         try (NDManager manager = Engines.manager(engine)) {
             DefenceSection section = new DefenceSection(input, attackers, manager);
-            return CardPart.section(heading, section.bySender(), section.sortedNumbers(), section.bias());
+            return CardPart.section(
+                    heading,
+                    section.bySender(),
+                    section.sortedNumbers(before.filter(model -> model.length == section.merge.result.length)),
+                    section.bias());
         } catch (IllegalArgumentException | UnsupportedOperationException | EngineException unmeasurable) {
             return CardPart.section(
                     heading, CardPart.note("That cannot be measured: " + unmeasurable.getMessage() + "."));
@@ -90,11 +96,16 @@ final class DefenceSection {
                             : CardCell.words("" + senders[row]))
                     .bold()
                     .centred()));
-            table.row("numbers discarded", some.stream().map(row -> CardCell.words(CardCell.percent(discarded(row)))
+            table.row("numbers capped or discarded", some.stream().map(row -> CardCell.words(
+                            CardCell.percent(discarded(row)))
                     .centred()));
             table.row("share in the result", some.stream().map(row -> CardCell.words(CardCell.percent(influence(row)))
                     .centred()
                     .shaded(Math.sqrt(influence(row)))));
+            table.row("without it, the result moves by", some.stream().map(row -> merge.effect(row).stream()
+                    .mapToObj(far -> CardCell.words(Quantity.number(far, 3)).centred())
+                    .findAny()
+                    .orElse(CardCell.EMPTY)));
         }
         return table.part();
     }
@@ -106,11 +117,12 @@ final class DefenceSection {
     }
 
     /** Large numbers on which the honest clients differ say the most. */
-    private CardPart sortedNumbers() {
+    private CardPart sortedNumbers(Optional<double[]> before) {
         List<String> header = new ArrayList<>(List.of("number"));
         rows().forEach(rank -> header.add(
                 senders.length > WRITTEN ? "" : rank == 0 ? "lowest" : rank == senders.length - 1 ? "highest" : ""));
         header.addAll(List.of("result", "honest mean"));
+        if (before.isPresent()) header.add("model before");
         if (senders.length > 5 * WRITTEN || honest.length == 0) return CardPart.NONE;
         CardTable table = new CardTable(header);
         int[] columns = VectorColumns.largest(merge.result.length, NUMBERS, k -> {
@@ -125,11 +137,14 @@ final class DefenceSection {
                     "[" + k + "]",
                     Stream.concat(
                             sorted,
-                            Stream.of(
-                                    CardCell.number(merge.result[k]).bold(),
-                                    CardCell.number(honestValues(k).getAverage()))));
+                            Stream.concat(
+                                    Stream.of(
+                                            CardCell.number(merge.result[k]).bold(),
+                                            CardCell.number(honestValues(k).getAverage())),
+                                    before.stream().map(model -> CardCell.number(model[k])))));
         }
-        String sentence = "Each row sorts the values that the messages have for one number. ";
+        String sentence = "Each row sorts the messages' values of "
+                + (merge.result.length > NUMBERS ? "a large number on which honest clients differ. " : "one number. ");
         CardPart legend = new CardPart(
                 CardPart.note(sentence
                                 + (honest.length < senders.length
@@ -153,12 +168,13 @@ final class DefenceSection {
 
     /** Where the result lies among the honest values, over all numbers on which these differ. */
     private CardPart bias() {
-        double differing = 0, atEdge = 0, shrunk = 0;
+        double differing = 0, atEdge = 0, outside = 0, shrunk = 0;
         for (int k = 0; k < merge.result.length && honest.length > 2; k++) {
             DoubleSummaryStatistics values = honestValues(k);
             if (!(values.getMin() < values.getMax())) continue;
             differing++;
             if (merge.result[k] <= values.getMin() || merge.result[k] >= values.getMax()) atEdge++;
+            if (merge.result[k] < values.getMin() || merge.result[k] > values.getMax()) outside++;
             if (Math.abs(merge.result[k]) < Math.abs(values.getAverage()) * (1 - 1e-12)) shrunk++;
         }
         return CardPart.note(
@@ -166,7 +182,8 @@ final class DefenceSection {
                         ? ""
                         : "The honest clients differ in " + NumberText.count((long) differing, "number") + ". In "
                                 + CardCell.percent(atEdge / differing)
-                                + " of them, the result lies at or beyond an end of their range, and in "
+                                + " of them, the result lies at" + (outside > 0 ? " or beyond" : "")
+                                + " an end of their range, and in "
                                 + CardCell.percent(shrunk / differing) + " it is nearer to 0 than their mean.");
     }
 }

@@ -31,12 +31,13 @@ public final class ExperimentCard {
         Optional<Dataset> data = Optional.empty();
         if (setup.learning() instanceof FromData from) {
             data = loaded.of(from.data());
-            pictures.add(data.map(ExperimentCard::examples)
+            pictures.add(data.map(read -> examples(read, from.shift() != null))
                     .orElse(CardPart.section(
                             "Data", CardPart.note("They are not in memory; labelsChart() loads them."))));
             data.filter(read -> !read.masked())
-                    .ifPresent(read ->
-                            pictures.add(CardPart.section("Training examples by class", split(setup, from, read))));
+                    .ifPresent(read -> pictures.add(CardPart.section(
+                            "Training examples by " + (read.numeric() ? "target" : "class"),
+                            split(setup, from, read))));
         }
         return CardPart.card(title, CardPart.column(pictures), SettingsTable.of("Settings", setup, data));
     }
@@ -72,9 +73,9 @@ public final class ExperimentCard {
                         ""));
     }
 
-    private static CardPart examples(Dataset data) {
+    private static CardPart examples(Dataset data, boolean shifted) {
         return CardPart.section(
-                "Data: " + data.name(),
+                "Data: " + data.name() + (shifted ? ", before the shift" : ""),
                 ExampleTable.training(data, EXAMPLES),
                 CardPart.note(NumberText.count(data.train().size(), "training example")),
                 CardPart.note(NumberText.count(data.test().size(), "test example")),

@@ -52,7 +52,14 @@ final class InboxSection {
             IntPredicate available = execution.available(loop.round() - 1);
             for (int j : plan.mixing().usual().topology().neighbors(client))
                 if (!inbox.bySender.containsKey(j))
-                    inbox.addWithout(j, available.test(j) ? "sent it nothing" : "was absent", false);
+                    inbox.addWithout(
+                            j,
+                            !available.test(j)
+                                    ? "was absent"
+                                    : plan.mixing().availability().joined(j, client, loop.round() - 1)
+                                            ? "sent it nothing"
+                                            : "was beyond a network partition",
+                            false);
         }
         int missed = Optional.ofNullable(plan.mixing().timeline().rounds().get(loop.round() - 1))
                 .map(TimedRound::missed)
@@ -120,7 +127,7 @@ final class InboxSection {
         List<List<CardCell>> rows =
                 bySender.values().stream().flatMap(List::stream).toList();
         if (rows.isEmpty()) return CardPart.note("Nothing was sent to it.");
-        CardTable table = columns.table("from", "", "", "weight in W");
+        CardTable table = columns.table("from", "", "", "link's weight");
         for (int k : CardTable.ends(rows.size(), ROWS))
             table.row(k == CardTable.GAP ? List.of(CardCell.GAP) : rows.get(k));
         return CardPart.column(List.of(

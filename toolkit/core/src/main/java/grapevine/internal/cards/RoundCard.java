@@ -52,11 +52,19 @@ public final class RoundCard {
         Simulation<?> loop = logged.orElse(run.loop);
         return CardPart.card(
                 "Client " + client + (attackers(loop).test(client) ? ", an attacker," : "")
-                        + (logged.isPresent() ? " in round " + loop.round() : " before round " + (loop.round() + 1)),
+                        + (logged.isPresent() ? " in round " + loop.round() : " before round " + (loop.round() + 1))
+                        + attack(Execution.of(loop).plan()),
                 CardPart.column(List.of(RecallSection.of(loop, run.dataset, client))),
                 logged.isPresent()
                         ? new RoundCard(loop, client).sections()
                         : CardPart.note("Its steps and messages are shown after the next round."));
+    }
+
+    private static String attack(RunPlan plan) {
+        return plan.attackers() == null
+                ? ""
+                : ", with " + NumberText.count(plan.attackers().clients(), "attacker") + ": "
+                        + Text.of(plan.attackers().attack()).replaceFirst("^new ", "");
     }
 
     private static IntPredicate attackers(Simulation<?> loop) {
@@ -106,10 +114,10 @@ public final class RoundCard {
     }
 
     private String work() {
-        boolean took = plan.pairwise()
-                ? log.details().start(client).isPresent()
-                : plan.mixing().participating(plan.streams(), loop.round() - 1)[client];
-        if (!took) return "It took no part in this round.";
+        if (!log.details().tookPart(client))
+            return plan.mixing().timeline().selects()
+                    ? "It was not drawn, or had not finished when the round ended."
+                    : "It took no part in this round.";
         List<int[]> batches = log.batchesOf(client);
         if (batches.isEmpty()) return "It took no gradient on a mini-batch of its own.";
         return "It took " + NumberText.count(batches.size(), "gradient")
@@ -145,7 +153,7 @@ public final class RoundCard {
 
     /** The task's gradient on the client's first mini-batch. Fast steps keep no gradients, so it is computed again. */
     private Optional<double[]> gradient(double[] model) {
-        if (plan.training().loss() != null) return Optional.empty();
+        if (plan.training().loss() != null || !log.details().tookPart(client)) return Optional.empty();
         return log.firstBatch(client).flatMap(all -> {
             int row = IntStream.of(all.clients()).boxed().toList().indexOf(client);
             if (all.samples()[row].length == 0) return Optional.empty(); // a private batch may be empty
@@ -178,7 +186,19 @@ public final class RoundCard {
         return CardPart.column(IntStream.of(CardTable.ends(merges.size(), MERGES))
                 .mapToObj(k -> k == CardTable.GAP
                         ? CardPart.note("…")
-                        : DefenceSection.of(merges.get(k), name, attackers(loop), plan.engine()))
+                        : DefenceSection.of(
+                                merges.get(k),
+                                "What " + name + " kept" + which(merges, k),
+                                attackers(loop),
+                                log.details().start(client),
+                                plan.engine()))
                 .toList());
+    }
+
+    private static String which(List<DefenceInput> merges, int position) {
+        String name = merges.get(position).name();
+        return !name.isEmpty()
+                ? " of " + name
+                : merges.size() > 1 ? " in merge " + (position + 1) + " of " + merges.size() : "";
     }
 }

@@ -48,6 +48,7 @@ record VectorColumns(int size, List<Integer> shown) {
         cells.add(CardCell.number(
                 Math.sqrt(DoubleStream.of(vector).map(x -> x * x).sum())));
         if (vector.length == size) shown.forEach(k -> cells.add(CardCell.number(vector[k])));
+        else if (vector.length == 1) cells.add(CardCell.number(vector[0]));
         return cells;
     }
 }

@@ -49,12 +49,16 @@ record Landscape(LossGrid grid, List<double[]> contours, Optional<double[]> opti
             contours.addAll(grid.contour(mean, grid.quantile(mean, Math.pow(k / (LEVELS + 0.3), 2))));
         double rise = optima.entrySet().stream()
                 .mapToDouble(one -> grid.quantile(losses -> losses[one.getKey()], FLATTEST)
-                        - surface.at(one.getValue())[one.getKey()])
+                        - lossOf(grid, one.getKey(), one.getValue()))
                 .min()
                 .orElse(0);
         Map<Integer, OwnOptimum> own = new LinkedHashMap<>();
         optima.forEach((i, point) ->
-                own.put(i, new OwnOptimum(point, grid.contour(losses -> losses[i], surface.at(point)[i] + rise))));
+                own.put(i, new OwnOptimum(point, grid.contour(losses -> losses[i], lossOf(grid, i, point) + rise))));
         return new Landscape(grid, contours, optimum, own);
+    }
+
+    private static double lossOf(LossGrid grid, int client, double[] point) {
+        return grid.near(point, losses -> losses[client]).applyAsDouble(point);
     }
 }

@@ -41,9 +41,19 @@ final class LossGrid {
         double extent = Math.max(x.getMax() - x.getMin(), y.getMax() - y.getMin());
         across = range(x, extent).widened(air);
         up = range(y, extent).widened(air);
-        losses = IntStream.range(0, SIDE * SIDE)
-                .mapToObj(k -> surface.at(node(k)))
-                .toArray(double[][]::new);
+        losses = new double[SIDE * SIDE][];
+        losses[0] = surface.at(node(0));
+        for (int k = 1; k < losses.length; k++) {
+            int before = k % SIDE == 0 ? k - SIDE : k - 1;
+            losses[k] = surface.at(node(k), node(before), losses[before]);
+        }
+    }
+
+    /** A function of the clients' losses at any point, which is most exact near this one. */
+    ToDoubleFunction<double[]> near(double[] centre, ToDoubleFunction<double[]> loss) {
+        int k = (int) (Math.round(up.clampedShare(centre[1]) * (SIDE - 1)) * SIDE
+                + Math.round(across.clampedShare(centre[0]) * (SIDE - 1)));
+        return point -> loss.applyAsDouble(surface.at(point, node(k), losses[k]));
     }
 
     /** Both axes have the same length, so that angles are roughly true, unless one would then be almost empty. */
@@ -90,7 +100,7 @@ final class LossGrid {
     /** The lowest point that a search from some guesses and the grid's deepest hollows finds; empty if the loss has no single minimum there. */
     Optional<double[]> minimum(ToDoubleFunction<double[]> loss, Stream<double[]> guesses) {
         double[] values = values(loss);
-        ToDoubleFunction<double[]> at = point -> loss.applyAsDouble(surface.at(point));
+
         Stream<double[]> hollows = IntStream.range(0, values.length)
                 .filter(k -> Double.isFinite(values[k])
                         && IntStream.of(k - 1, k + 1, k - SIDE, k + SIDE)
@@ -100,10 +110,11 @@ final class LossGrid {
                 .limit(STARTS)
                 .map(this::node);
         return Stream.concat(guesses, hollows)
-                .map(start -> search(at, start))
+                .map(start -> search(near(start, loss), start).getPoint())
+                .map(rough -> search(near(rough, loss), rough))
                 .min(Comparator.comparingDouble(PointValuePair::getValue))
                 .map(PointValuePair::getPoint)
-                .filter(point -> curvesUpwards(at, point));
+                .filter(point -> curvesUpwards(near(point, loss), point));
     }
 
     /** A finer grid around a point, since this one may have missed narrow hollows. */

@@ -17,24 +17,23 @@ import org.apache.commons.math3.analysis.integration.gauss.GaussIntegratorFactor
 /** Each client's loss on all its examples, as a function of two parameters. */
 final class LossSurface {
 
-    private static final GaussIntegrator ALONG = new GaussIntegratorFactory().legendre(8, 0, 1);
+    private static final GaussIntegrator ALONG = new GaussIntegratorFactory().legendre(4, 0, 1);
 
     private final Task task;
     private final NDArray like;
     private final Batch all;
-    private final double[] anchor;
+
     private final boolean tellsLosses;
 
     /**
      * The losses of a task.
      *
      * @param like has the type of its models, and a manager that lasts as long as this is used
-     * @param anchor if the task has only gradients, they are integrated from this point
      */
-    LossSurface(Task task, NDArray like, double[] anchor) {
+    LossSurface(Task task, NDArray like) {
         this.task = task;
         this.like = like;
-        this.anchor = anchor.clone();
+
         all = new Batch(
                 IntStream.range(0, task.clients())
                         .mapToObj(i -> IntStream.range(0, task.samples(i)).toArray())
@@ -44,10 +43,15 @@ final class LossSurface {
                 .noneMatch(method -> method.getName().equals("losses") && method.getDeclaringClass() == Task.class);
     }
 
-    /** The loss of each client at a point. */
+    /** The losses at a first point. If the task has only gradients, they count as 0 there. */
     double[] at(double[] point) {
+        return at(point, point, new double[task.clients()]);
+    }
+
+    /** The losses at a point. If the task has only gradients, these are integrated from a near point with known losses. */
+    double[] at(double[] point, double[] anchor, double[] known) {
         if (tellsLosses) return computed(task::losses, point[0], point[1]);
-        double[] losses = new double[task.clients()];
+        double[] losses = known.clone();
         double dx = point[0] - anchor[0], dy = point[1] - anchor[1];
         for (int k = 0; k < ALONG.getNumberOfPoints(); k++) {
             double[] G =

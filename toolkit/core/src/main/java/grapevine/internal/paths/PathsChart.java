@@ -72,7 +72,8 @@ public final class PathsChart {
         marks();
         Words.subtitle(
                 plot.layout,
-                "grey: contours of " + mean + (rings ? "; shaded: a client's own loss is low" : "")
+                (landscape.contours().isEmpty() ? mean + " is flat" : "grey: contours of " + mean)
+                        + (rings ? "; shaded: a client's own bowl, narrow where it is steep" : "")
                         + (paths.clients().size() < loop.task().clients()
                                 ? "; " + paths.clients().size() + " of "
                                         + loop.task().clients() + " clients"
@@ -96,8 +97,8 @@ public final class PathsChart {
         for (int i : honest) weights[i] = W.topology().participants() > 0 ? W.weight(0, i) : 1;
         boolean equal = IntStream.of(honest).allMatch(i -> weights[i] == weights[honest[0]]);
 
-        Landscape landscape = RunViews.measured(
-                run.loop, now -> Landscape.of(new LossSurface(task, now.models(), paths.end()), weights, paths));
+        Landscape landscape =
+                RunViews.measured(run.loop, now -> Landscape.of(new LossSurface(task, now.models()), weights, paths));
         return new PathsChart(
                 paths,
                 landscape,
@@ -135,7 +136,7 @@ public final class PathsChart {
                 onto.silent("first rounds' local steps", rounded(earlySteps(done, k)), Css.faded(look.color(), 0.45), 1)
                         .put("showlegend", k == 0 && now.hasSteps());
             if (few || together)
-                onto.curve("local steps of client " + client, Plot.BOTH, rounded(steps), look, together ? 1.8 : 1, 4)
+                onto.curve("latest steps of client " + client, Plot.BOTH, rounded(steps), look, together ? 1.8 : 1, 4)
                         .put("showlegend", few && together);
             if (!together)
                 onto.curve("client " + client, Plot.LINES, rounded(models), look, few ? 2.2 : 0.8, 4)

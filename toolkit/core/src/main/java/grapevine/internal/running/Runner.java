@@ -300,9 +300,10 @@ public final class Runner implements AutoCloseable {
         ModelDescription description =
                 describe.get(client.orElse(0) % describe.size()).get();
         WholeModel model = ((ModelTask) loop.task()).whole(row, client);
-        TrainedModel trained = new TrainedModel(
-                Predictor.of(description, from.ofClient(client.orElse(0)).blocks(description), model, setup.runsOn())
-                        .showing(dataset.orElseThrow()));
+        Predictor predictor =
+                Predictor.of(description, from.ofClient(client.orElse(0)).blocks(description), model, setup.runsOn());
+        TrainedModel trained =
+                new TrainedModel(from.shift() == null ? predictor.showing(dataset.orElseThrow()) : predictor);
         if (client.isEmpty() && setup.training().keepsLayersLocal() && !setup.centralized())
             UserNotes.print("model() also averages the local layers; model(client) is the model that a client uses.");
         if (ClientRun.hasOwnPrediction(setup.algorithm()))

@@ -53,7 +53,7 @@ public final class ParameterNames {
         var children = block.getChildren();
         if (own.isEmpty() && children.isEmpty()) byLayer.put(owner(prefix), List.of());
         String kind = block instanceof LambdaBlock function
-                ? function.getName()
+                ? function.getName().replace(LambdaBlock.DEFAULT_NAME, "function")
                 : block.getClass().getSimpleName();
         byLayer.forEach(
                 (name, parameters) -> layers.add(new Layer(name, name.equals(owner(prefix)) ? kind : "", parameters)));

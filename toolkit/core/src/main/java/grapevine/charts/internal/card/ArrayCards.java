@@ -124,10 +124,12 @@ final class ArrayCards {
                 CardPart.note("W has the shape (" + n + ", " + n
                         + "). Row i has the weights that client i gives to the senders."),
                 CardPart.note(
-                        n > FEW
-                                ? ""
-                                : "Its " + sums(W) + " sum to 1, and its spectral gap is "
-                                        + Quantity.number(Math.rint(1e12 * W.spectralGap()) / 1e12, 4) + "."));
+                        W.topology().participants() > 0
+                                ? "A server divides the weights of a round's participants by their sum."
+                                : n > FEW
+                                        ? ""
+                                        : "Its " + sums(W) + " sum to 1, and its spectral gap is "
+                                                + Quantity.number(Math.rint(1e12 * W.spectralGap()) / 1e12, 4) + "."));
     }
 
     private static String sums(MixingMatrix W) {

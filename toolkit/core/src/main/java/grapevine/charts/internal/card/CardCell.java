@@ -28,7 +28,7 @@ public record CardCell(String html, String text, String style, boolean numeric) 
 
     /** A whole number with all its digits, and any other with four. */
     public static CardCell number(double value) {
-        return digits(Quantity.number(value, 4));
+        return digits(Quantity.number(Math.abs(value) >= 1000 ? Math.rint(value) : value, 4));
     }
 
     /** A number that is formatted already. */
@@ -38,8 +38,8 @@ public record CardCell(String html, String text, String style, boolean numeric) 
 
     /** A share as a whole percentage, which is 0 or 100 only for nothing or all. */
     public static String percent(double share) {
-        return (share <= 0 || share >= 1 ? Math.round(100 * share) : Math.max(1, Math.min(99, Math.round(100 * share))))
-                + " %";
+        long whole = Math.round(100 * share);
+        return (whole == 0 && share > 0 ? "< 1" : whole == 100 && share < 1 - 1e-4 ? "> 99" : "" + whole) + " %";
     }
 
     public static CardCell of(CardPart part) {

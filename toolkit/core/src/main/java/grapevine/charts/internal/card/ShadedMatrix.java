@@ -43,7 +43,7 @@ public final class ShadedMatrix {
                 .max()
                 .orElse(0);
         CardTable table = new CardTable(
-                Stream.concat(Stream.of(corner), IntStream.of(across).mapToObj(c -> columns.name(c, 12)))
+                Stream.concat(Stream.of(corner), IntStream.of(across).mapToObj(c -> columns.name(c, 16)))
                         .toList());
         for (int r = 0; r < down.length; r++)
             table.row(

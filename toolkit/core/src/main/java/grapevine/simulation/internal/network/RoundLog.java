@@ -9,6 +9,7 @@ import grapevine.simulation.internal.links.Post;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +33,7 @@ public final class RoundLog {
 
     private final RunPlan plan;
     private final NDManager copying;
+    private final BitSet participants = new BitSet();
     private final Map<Integer, List<double[]>> points = new HashMap<>();
     private final List<IntFunction<Optional<Sent>>> sent = new ArrayList<>();
     private final List<IntFunction<Stream<Missing>>> missing = new ArrayList<>();
@@ -56,7 +58,8 @@ public final class RoundLog {
     }
 
     /** The round begins with these models of some clients, who work on a server's model of these ages. */
-    public void began(int[] clients, NDArray models, int[] ages) {
+    public void began(int[] clients, NDArray models, int[] ages, IntPredicate taking) {
+        IntStream.of(clients).filter(taking).forEach(participants::set);
         start = rows(clients, new NDList(models));
         staleness = client -> Arrays.binarySearch(clients, client) < 0 ? 0 : ages[Arrays.binarySearch(clients, client)];
     }
@@ -142,7 +145,12 @@ public final class RoundLog {
 
     /** Where a client took gradients and ended local steps, if its model has two parameters. */
     public List<double[]> points(int client) {
-        return points.getOrDefault(client, List.of());
+        return tookPart(client) ? points.getOrDefault(client, List.of()) : List.of();
+    }
+
+    /** Whether a client took part. The steps of others may be computed too, but do not count. */
+    public boolean tookPart(int client) {
+        return participants.get(client);
     }
 
     public List<Sent> sentBy(int client) {

@@ -212,7 +212,8 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
 
         private void steps(double time, DivergenceSearch search) {
             int[] clients = event.clients();
-            logged.ifPresent(log -> log.details.began(clients, before.models(), new int[clients.length]));
+            logged.ifPresent(
+                    log -> log.details.began(clients, before.models(), new int[clients.length], client -> true));
             if (event.talk()) exchange = Optional.of(exchange(sent, before::models, scope, logged));
             boolean learning = learns(event);
             StepCounts counts = learning

@@ -203,7 +203,8 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         int last = plan.calls(local.counts().most()) - 1;
         NDArray first =
                 cohort == null ? state.models() : Rows.view(start.models(), here); // it outlives the local steps
-        page.ifPresent(log -> log.details.began(active, start.models(), clock.staleness(active)));
+        page.ifPresent(log ->
+                log.details.began(active, start.models(), clock.staleness(active), client -> participating()[client]));
         S now = last == 0 ? start : localSteps(start, last, search);
         beginExchange(
                 cohort == null ? links.post(round, 0) : links.post(round, active, cohort.weights(), cohort.taking()),
