@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  *
  * <p>All processors share the strips. Each number is sum_j w_ij a_j, added in ascending order of j, so the result
  * depends neither on the number of processors nor on the strips. A library's matrix product adds in another order and
- * differs in the last bits.
+ * differs in the last bits. On a GPU, the engine gathers and adds the rows, in an order of its own.
  */
 public final class RowSums {
     /** A strip of fewer columns would be read from memory in pieces too short. */
@@ -36,6 +36,7 @@ public final class RowSums {
     private final double[][] weights;
     private final long terms;
     private Slots slots; // made when first needed
+    private GatheredSums gathered; // likewise
 
     /** @param W shape (n, n) */
     public RowSums(double[][] W) {
@@ -71,6 +72,10 @@ public final class RowSums {
      * @param A shape (n, d)
      */
     public Optional<NDArray> of(NDArray A) {
+        if (many() && !RawMemory.usable(A) && fits(A) && !(A instanceof OnHeap)) {
+            if (gathered == null) gathered = new GatheredSums(senders, weights);
+            return Optional.of(gathered.of(A));
+        }
         if (manyShortRows(A) || (many() && !RawMemory.usable(A))) return Optional.of(rowByRow(A));
         return large(A) ? inOnePass(A) : Optional.empty();
     }
