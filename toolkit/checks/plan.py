@@ -21,7 +21,8 @@ PYTHON_TESTS = {
     "browser": ["jupyterlab", "colab_widgets"],
     "homework": ["test_grading", "test_class", "homework", "exercises", "slides", "assignments", "test_student_copy"],
     "site": ["test_site"],
-    "commands": ["lab_commands", "slow_downloads", "pip_commands", "edited_cells", "killed_notebook", "maven_downloads", "jdk_download"],
+    "commands": ["lab_commands", "slow_downloads", "pip_commands", "edited_cells", "killed_notebook", "maven_downloads", "jdk_download",
+                 "gpu_download"],
 }
 LONG_PYTHON_TESTS = {"peers": ["peer_network"]}
 DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb"]  # the test of verify runs a paper

@@ -125,7 +125,7 @@ class Package(Case):
 
     def test_help_lists_every_command(self):
         listed = re.findall(r"^  grapevine ([a-z]+)", self.grapevine(), re.MULTILINE)
-        self.assertEqual({"lab", "install", "notebooks", "run", "figures", "verify", "exec", "grade", "job", "peer"}, set(listed))
+        self.assertEqual({"lab", "install", "notebooks", "run", "figures", "verify", "exec", "grade", "gpu", "job", "peer"}, set(listed))
         for name in listed:
             self.assertIn(f"usage: grapevine {name}", self.grapevine(name, "--help"))
 

@@ -32,6 +32,7 @@ usage: grapevine COMMAND [OPTION ...]
   grapevine exec FILE.jsh          runs a JShell script with the toolkit, and prints its last value; - reads it from standard input
   grapevine grade DOWNLOAD.zip|FOLDER [ASSIGNMENT.ipynb]
                                    grades a class, and writes points.csv and the files for Moodle or Canvas
+  grapevine gpu                    fetches PyTorch's libraries for this machine's NVIDIA GPU
   grapevine job FILE N             does the N-th run of a sweep that Cluster.file(path) wrote to FILE
   grapevine peer PLAN --key FILE   runs one client of a plan as a real peer
 
@@ -200,6 +201,12 @@ def execute(installation: Installation, arguments: Sequence[str]) -> int:
     replace_process([*installation.java(), "grapevine.kernel.Exec", script])
 
 
+def gpu(installation: Installation, arguments: Sequence[str]) -> int:
+    from .gpu import main as fetch_libraries
+
+    return fetch_libraries(f"{installation.program} gpu", arguments)
+
+
 def job(installation: Installation, arguments: Sequence[str]) -> int:
     if {"-h", "--help"} & set(arguments):
         print(f"usage: {installation.program} job FILE N\n\nDoes the N-th run, from 0, that Cluster.file(path) wrote to FILE.")
@@ -258,6 +265,7 @@ COMMANDS = {
     "verify": verify,
     "exec": execute,
     "grade": grade,
+    "gpu": gpu,
     "job": job,
     "peer": peer,
     "lab": lab,

@@ -35,7 +35,7 @@ def usable_command(command: list[str]) -> list[str]:
 
     Also changes the environment, so that Java and the processes that it starts can load the libraries that they unpack.
     """
-    _move_native_libraries()
+    move_native_libraries()
     at = command.index("-cp") + 1
     jars, main, *arguments = command[at:]
     if not all(map(fits, jars.split(os.pathsep))):
@@ -45,7 +45,7 @@ def usable_command(command: list[str]) -> list[str]:
     return [*command[:at], jars, DECODER, main, *(quote(argument, safe="") for argument in arguments)]
 
 
-def _move_native_libraries() -> None:
+def move_native_libraries() -> None:
     """DJL unpacks them into its cache, which is in UserCache.java's folder by default. Others use the temporary folder."""
     cache = os.environ.get("DJL_CACHE_DIR") or os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache"
     if not fits(os.environ.get("ENGINE_CACHE_DIR") or cache):
