@@ -77,7 +77,7 @@ public final class Engines {
                 || ClassLoaderUtils.getContextClassLoader()
                                 .getResource("native/lib/" + engine.toLowerCase(Locale.ROOT) + ".properties")
                         != null
-                || Utils.getEnvOrSystemProperty(engine.toUpperCase(Locale.ROOT) + "_LIBRARY_PATH") != null;
+                || Devices.libraryNamed(engine);
     }
 
     /** The names of the engines that run on this machine, in alphabetical order. */

@@ -1,9 +1,11 @@
 package grapevine.heap;
 
+import ai.djl.Device;
 import ai.djl.engine.Engine;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
+import grapevine.machine.internal.gpu.Devices;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -37,7 +39,8 @@ record Lender(HeapArray array) implements InvocationHandler {
     /** Calls a method on the other engine, of the array or of its NDArrayEx. */
     static Object lend(HeapArray array, Function<NDManager, Object> target, Method method, Object[] arguments)
             throws Throwable {
-        try (NDManager scope = Engine.getEngine(engine(method)).newBaseManager()) {
+        Devices.prepareCpu();
+        try (NDManager scope = Engine.getEngine(engine(method)).newBaseManager(Device.cpu())) {
             Object[] there = arguments == null ? new Object[0] : arguments.clone();
             for (int k = 0; k < there.length; k++) there[k] = copied(there[k], scope);
             return copied(method.invoke(target.apply(scope), there), array.getManager());

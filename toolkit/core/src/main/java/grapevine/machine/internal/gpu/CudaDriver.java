@@ -5,12 +5,14 @@ import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** NVIDIA's driver, asked directly: DJL counts no GPU unless the CUDA toolkit is installed, and does not say why. */
 public final class CudaDriver {
     private static final String LIBRARY = Platform.isWindows() ? "nvcuda" : "libcuda.so.1";
     private static final int OLDEST = 12_000; // 1000 major + 10 minor
     private static final int NO_DEVICE = 100, LONGEST_NAME = 256;
+    private static final int MAJOR = 75, MINOR = 76; // the attributes of a device that give its compute capability
 
     private CudaDriver() {}
 
@@ -25,6 +27,8 @@ public final class CudaDriver {
         int cuDeviceGet(int[] device, int index);
 
         int cuDeviceGetName(byte[] name, int length, int device);
+
+        int cuDeviceGetAttribute(int[] value, int attribute, int device);
 
         int cuDeviceTotalMem_v2(long[] bytes, int device);
     }
@@ -73,6 +77,22 @@ public final class CudaDriver {
         check(driver.cuDeviceGet(device, index));
         check(driver.cuDeviceGetName(name, name.length, device[0]));
         return Native.toString(name, StandardCharsets.UTF_8);
+    }
+
+    /**
+     * The compute capability of a GPU that {@link #name} has found, such as 75 for 7.5.
+     *
+     * @throws NoGpu if no build of PyTorch supports it
+     */
+    static int capability(Api driver, int index) {
+        int[] device = {0}, major = {0}, minor = {0};
+        check(driver.cuDeviceGet(device, index));
+        check(driver.cuDeviceGetAttribute(major, MAJOR, device[0]));
+        check(driver.cuDeviceGetAttribute(minor, MINOR, device[0]));
+        int capability = 10 * major[0] + minor[0];
+        if (Stream.of(CudaBuild.values()).noneMatch(build -> build.supports(capability)))
+            throw new NoGpu("one of compute capability " + major[0] + "." + minor[0] + "; PyTorch needs 5.0 or more");
+        return capability;
     }
 
     /** The bytes of memory of a GPU that {@link #name} has found; infinity if the driver does not say. */

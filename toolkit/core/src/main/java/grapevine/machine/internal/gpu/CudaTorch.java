@@ -3,7 +3,7 @@ package grapevine.machine.internal.gpu;
 import ai.djl.util.Utils;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.Platform;
-import java.io.File;
+import grapevine.internal.files.CacheFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,66 +11,78 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A CUDA build of PyTorch, as pip installs it; Maven has none of this version.
+ * A CUDA build of PyTorch, from its wheels; Maven has none of this version.
  *
  * @param folder the folder of its native libraries, {@code torch/lib}
  */
 record CudaTorch(Path folder) {
-    /** The version and the build for which DJL has bindings. */
-    static final String VERSION = "2.7.1", FLAVOR = "cu128";
+    /** The bindings of DJL for a GPU. They call only PyTorch, so they serve its build for CUDA 12.6 too. */
+    static final String FLAVOR = "cu128";
 
-    private static final String PATH = "PYTORCH_LIBRARY_PATH", LIBRARY = System.mapLibraryName("torch");
-    private static final String INSTALL =
-            "pip install torch==" + VERSION + "+" + FLAVOR + " --index-url https://download.pytorch.org/whl/" + FLAVOR;
+    private static final String FETCH = "run grapevine gpu, or ./lab gpu in a checkout";
     private static final String WHERE = "import importlib.util as u, sys; s = u.find_spec('torch');"
             + " s and sys.stdout.buffer.write(s.submodule_search_locations[0].encode())";
 
-    /** Refuses a build that DJL cannot use on a GPU. */
-    CudaTorch {
-        if (!Files.exists(folder.resolve(System.mapLibraryName("torch_cuda"))))
-            throw new NoGpu("a build of PyTorch without CUDA in " + folder + "; run " + INSTALL);
-        String version = version(folder.resolveSibling("version.py"));
-        if (!version.equals(VERSION))
-            throw new NoGpu("PyTorch " + version + " in " + folder + " instead of " + VERSION + "; run " + INSTALL);
+    /**
+     * The build for a card: that in {@code PYTORCH_LIBRARY_PATH}, which DJL would load in any case, or else one that
+     * the command {@code gpu} has fetched, or else that of the Python on the path.
+     *
+     * @param capability the card's compute capability, such as 75 for 7.5
+     * @throws NoGpu if DJL cannot use it on that card
+     */
+    static CudaTorch find(int capability) {
+        TorchFolder.misnamed().ifPresent(fault -> {
+            throw new IllegalStateException(fault);
+        });
+        Optional<TorchFolder> named = TorchFolder.named();
+        if (named.isEmpty() && System.getenv(TorchFolder.VARIABLE) != null)
+            throw new NoGpu("an empty " + TorchFolder.VARIABLE + ", which hides the libraries for it; unset it");
+        TorchFolder found = named.or(
+                        () -> fetched(capability).or(CudaTorch::ofPython).map(TorchFolder::new))
+                .orElseThrow(() -> new NoGpu("no libraries of PyTorch for this card; " + FETCH));
+        fault(found, capability).ifPresent(fault -> {
+            throw new NoGpu(
+                    fault + "; " + (named.isPresent() ? "unset " + TorchFolder.VARIABLE + " and " : "") + FETCH);
+        });
+        return new CudaTorch(found.path());
     }
 
-    private static String version(Path file) {
-        if (!Files.exists(file)) return VERSION; // libtorch without Python
-        try {
-            Matcher version = Pattern.compile("__version__ = .([\\d.]*\\d)").matcher(Files.readString(file));
-            return version.find() ? version.group(1) : "of an unknown version";
-        } catch (IOException e) {
-            throw new NoGpu("a PyTorch that cannot be read: " + e, e);
-        }
+    private static Optional<String> fault(TorchFolder torch, int capability) {
+        if (!hasCuda(torch.path())) return Optional.of("a build of PyTorch without CUDA in " + torch.path());
+        if (!torch.version().equals(TorchFolder.VERSION))
+            return Optional.of(
+                    "PyTorch " + torch.version() + " in " + torch.path() + " instead of " + TorchFolder.VERSION);
+        String version = torch.fullVersion();
+        return Stream.of(CudaBuild.values())
+                .filter(build -> version.endsWith(build.suffix()) && !build.supports(capability))
+                .findFirst()
+                .map(build -> "PyTorch " + version + " in " + torch.path()
+                        + ", which is not meant for compute capability " + capability / 10 + "." + capability % 10);
     }
 
-    /** The build in {@code PYTORCH_LIBRARY_PATH}, or else that of the Python on the path. */
-    static CudaTorch find() {
-        return named().or(() -> Stream.of("python3", "python")
-                        .flatMap(python -> installedFor(python).stream())
-                        .findFirst())
-                .map(CudaTorch::new)
-                .orElseThrow(() -> new NoGpu("no PyTorch in the Python on the PATH; run " + INSTALL + ", or let " + PATH
-                        + " name the folder torch/lib of another Python"));
+    private static boolean hasCuda(Path folder) {
+        return Files.exists(folder.resolve(System.mapLibraryName("torch_cuda")));
     }
 
-    /** The folder in {@code PYTORCH_LIBRARY_PATH}. DJL would pass over a wrong one and load its CPU build. */
-    static Optional<Path> named() {
-        String named = Utils.getEnvOrSystemProperty(PATH);
-        if (named == null || named.isBlank()) return Optional.empty();
-        for (String entry : named.split(File.pathSeparator, -1)) {
-            Path path = Path.of(entry).toAbsolutePath();
-            if (path.endsWith(LIBRARY) && Files.isRegularFile(path)) return Optional.of(path.getParent());
-            if (Files.isRegularFile(path.resolve(LIBRARY))) return Optional.of(path);
-        }
-        Path below = Path.of(named, "lib");
-        throw new IllegalStateException(PATH + " needs a folder with " + LIBRARY + ", got " + named
-                + (Files.exists(below.resolve(LIBRARY)) ? "; set it to " + below : ""));
+    /** Looks where cuda_cache.py writes. Spark's workers have a temporary cache of engines, hence the second place. */
+    private static Optional<Path> fetched(int capability) {
+        return Stream.of(Utils.getEngineCacheDir(), CacheFolder.of("djl"))
+                .flatMap(cache -> Stream.of(CudaBuild.values())
+                        .filter(build -> build.supports(capability))
+                        .map(build ->
+                                cache.resolve("cuda/" + TorchFolder.VERSION + "-" + build.suffix() + "/torch/lib")))
+                .filter(CudaTorch::hasCuda)
+                .map(Path::toAbsolutePath)
+                .findFirst();
+    }
+
+    private static Optional<Path> ofPython() {
+        return Stream.of("python3", "python")
+                .flatMap(python -> installedFor(python).stream())
+                .findFirst();
     }
 
     private static Optional<Path> installedFor(String python) {
@@ -88,11 +100,12 @@ record CudaTorch(Path folder) {
         }
     }
 
-    /** Makes DJL load this build, and find the CUDA runtime that pip put beside it. */
+    /** Makes DJL load this build, and find the CUDA runtime that lies beside it. */
     void prefer() {
-        System.setProperty(PATH, folder.toString());
-        System.setProperty("PYTORCH_VERSION", VERSION);
+        System.setProperty(TorchFolder.VARIABLE, folder.toString());
+        System.setProperty("PYTORCH_VERSION", TorchFolder.VERSION);
         System.setProperty("PYTORCH_FLAVOR", FLAVOR);
+        new TorchFolder(folder).addToDllSearch();
         if (Platform.isLinux())
             NativeLibrary.addSearchPath(
                     "cudart",

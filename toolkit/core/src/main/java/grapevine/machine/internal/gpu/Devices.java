@@ -24,6 +24,7 @@ public final class Devices {
     private static final Map<Device, String> TRIED = new ConcurrentHashMap<>();
 
     private static boolean torchStarted;
+    private static volatile boolean namedForCpu; // with a CUDA build, DJL would then choose a GPU that nobody has tried
     private static CudaTorch torch;
 
     private Devices() {}
@@ -66,15 +67,33 @@ public final class Devices {
         if (!engine.equals("PyTorch")) return load.get();
         synchronized (Devices.class) {
             chosen().filter(Device::isGpu).ifPresent(gpu -> requireGpu(gpu, load));
-            if (!torchStarted) CudaTorch.named(); // refuses a wrong folder
-            torchStarted = true;
+            prepareCpu();
         }
         return load.get();
+    }
+
+    /** Readies PyTorch's start on the CPU, unless it has started or a GPU is chosen. */
+    public static synchronized void prepareCpu() {
+        if (torchStarted || chosen().filter(Device::isGpu).isPresent()) return;
+        TorchFolder.misnamed()
+                .ifPresent(fault -> System.err.println("Warning: " + fault + ". Runs on the CPU ignore it."));
+        Optional<TorchFolder> named = TorchFolder.named();
+        named.ifPresent(TorchFolder::useOnCpu);
+        namedForCpu = named.isPresent();
+        torchStarted = true;
+    }
+
+    /** Whether a variable such as {@code PYTORCH_LIBRARY_PATH} gives the engine's native library. */
+    public static boolean libraryNamed(String engine) {
+        return engine.equals("PyTorch")
+                ? TorchFolder.named().isPresent()
+                : Utils.getEnvOrSystemProperty(engine.toUpperCase(Locale.ROOT) + "_LIBRARY_PATH") != null;
     }
 
     /** The device of an engine that {@link #load} gave. The engine Java has only the CPU. */
     public static Device of(Engine engine) {
         Optional<Device> chosen = chosen();
+        if (chosen.isEmpty() && namedForCpu && engine.getEngineName().equals("PyTorch")) return Device.cpu();
         if (chosen.isEmpty() || engine.getEngineName().equals("Java")) return engine.defaultDevice();
         Device device = chosen.get();
         if (device.isGpu() && !engine.getEngineName().equals("PyTorch") && device.getDeviceId() >= engine.getGpuCount())
@@ -104,7 +123,7 @@ public final class Devices {
         if (TRIED.containsKey(gpu)) return;
         try {
             String name = CudaDriver.name(CudaDriver::load, gpu.getDeviceId());
-            prepareTorch();
+            prepareTorch(CudaDriver.capability(CudaDriver.load(), gpu.getDeviceId()));
             compute(gpu, load);
             TRIED.put(gpu, name);
         } catch (NoGpu cause) {
@@ -114,9 +133,9 @@ public final class Devices {
         }
     }
 
-    private static void prepareTorch() {
-        if (torch != null || (cudaFlavor() && CudaTorch.named().isEmpty())) return; // the latter: DJL's own download
-        CudaTorch found = CudaTorch.find();
+    private static void prepareTorch(int capability) {
+        if (torch != null || (cudaFlavor() && TorchFolder.named().isEmpty())) return; // the latter: DJL's own download
+        CudaTorch found = CudaTorch.find(capability);
         if (torchStarted)
             throw new NoGpu("a process that has loaded PyTorch for the CPU; restart the kernel and call"
                     + " Engines.useDevice(\"gpu\") before the first run, or set " + VARIABLE + "=gpu");

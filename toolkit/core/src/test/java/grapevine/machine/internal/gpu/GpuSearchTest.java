@@ -56,6 +56,13 @@ class GpuSearchTest {
             return status;
         }
 
+        /** Its cards are a T4 and a K80. */
+        @Override
+        public int cuDeviceGetAttribute(int[] value, int attribute, int device) {
+            value[0] = new int[][] {{7, 5}, {3, 7}}[device][attribute - 75];
+            return status;
+        }
+
         String name(int index) {
             return CudaDriver.name(() -> this, index);
         }
@@ -69,6 +76,7 @@ class GpuSearchTest {
     @AfterEach
     void forget() {
         System.clearProperty("PYTORCH_LIBRARY_PATH");
+        System.clearProperty("ENGINE_CACHE_DIR");
     }
 
     @Test
@@ -85,23 +93,69 @@ class GpuSearchTest {
         Path lib = Files.createDirectory(torch.resolve("lib"));
         Files.createFile(lib.resolve(System.mapLibraryName("torch")));
         System.setProperty("PYTORCH_LIBRARY_PATH", torch.toString());
-        String wrongFolder =
-                assertThrows(IllegalStateException.class, CudaTorch::find).getMessage();
+        String wrongFolder = assertThrows(IllegalStateException.class, () -> CudaTorch.find(75))
+                .getMessage();
         assertTrue(wrongFolder.endsWith("; set it to " + lib), wrongFolder);
 
         System.setProperty("PYTORCH_LIBRARY_PATH", lib.toString());
-        says("a build of PyTorch without CUDA in " + lib + "; run pip install torch==2.7.1", CudaTorch::find);
+        says(
+                "a build of PyTorch without CUDA in " + lib + "; unset PYTORCH_LIBRARY_PATH and run grapevine gpu",
+                () -> CudaTorch.find(75));
         Files.createFile(lib.resolve(System.mapLibraryName("torch_cuda")));
         Files.writeString(torch.resolve("version.py"), "__version__ = '2.9.0+cu128'\n");
-        says("PyTorch 2.9.0 in " + lib + " instead of 2.7.1", CudaTorch::find);
+        says("PyTorch 2.9.0 in " + lib + " instead of 2.7.1", () -> CudaTorch.find(75));
         Files.writeString(torch.resolve("version.py"), "__version__ = '2.7.1+cu126'\n");
-        assertEquals(lib, CudaTorch.find().folder());
+        assertEquals(lib, CudaTorch.find(75).folder());
+    }
+
+    private Path fetched(String build) throws IOException {
+        Path lib = Files.createDirectories(torch.resolve("cuda/2.7.1-" + build + "/torch/lib"));
+        Files.createFile(lib.resolve(System.mapLibraryName("torch")));
+        Files.createFile(lib.resolve(System.mapLibraryName("torch_cuda")));
+        Files.writeString(lib.resolveSibling("version.py"), "__version__ = '2.7.1+" + build + "'\n");
+        return lib;
+    }
+
+    @Test
+    void eachCardGetsItsBuildFromTheCache() throws IOException {
+        System.setProperty("ENGINE_CACHE_DIR", torch.toString());
+        Path newer = fetched("cu128");
+        assertEquals(newer, CudaTorch.find(75).folder());
+        Path older = fetched("cu126");
+        for (int card : new int[] {50, 61, 70, 75, 90})
+            assertEquals(older, CudaTorch.find(card).folder());
+        for (int card : new int[] {100, 120})
+            assertEquals(newer, CudaTorch.find(card).folder());
+    }
+
+    @Test
+    void aBuildWithoutCodeForTheCardIsRefused() throws IOException {
+        Path lib = fetched("cu128");
+        System.setProperty("PYTORCH_LIBRARY_PATH", lib.toString());
+        says(
+                "PyTorch 2.7.1+cu128 in " + lib + ", which is not meant for compute capability 7.0; unset",
+                () -> CudaTorch.find(70));
+        assertEquals(75, CudaDriver.capability(new Driver(0, 12_000, 2), 0));
+        says(
+                "one of compute capability 3.7; PyTorch needs 5.0",
+                () -> CudaDriver.capability(new Driver(0, 12_000, 2), 1));
+    }
+
+    @Test
+    void anotherVersionIsRefusedOnTheCpuBeforeItIsLoaded() throws IOException {
+        Path lib = fetched("cpu");
+        Files.writeString(lib.resolveSibling("version.py"), "__version__ = '2.9.0+cpu'\n");
+        assertEquals(
+                "PYTORCH_LIBRARY_PATH needs PyTorch 2.7.1, got PyTorch 2.9.0 in " + lib
+                        + "; unset it, and Grapevine uses its own libraries",
+                assertThrows(IllegalStateException.class, new TorchFolder(lib)::useOnCpu)
+                        .getMessage());
     }
 
     @Test
     void djlHasBindingsForTheBuildThatIsAskedFor() throws IOException {
         try (InputStream in = ClassLoaderUtils.getResourceAsStream("jnilib/pytorch.properties")) {
-            assertTrue(new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("=" + CudaTorch.VERSION + "-"));
+            assertTrue(new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("=" + TorchFolder.VERSION + "-"));
         }
         assertTrue(
                 ClassLoaderUtils.getResource("jnilib/linux-x86_64/" + CudaTorch.FLAVOR + "/libdjl_torch.so") != null);
