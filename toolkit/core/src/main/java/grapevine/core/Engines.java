@@ -9,6 +9,7 @@ import grapevine.machine.MxnetSettings;
 import grapevine.machine.internal.JdkAdvice;
 import grapevine.machine.internal.OpenBlas;
 import grapevine.machine.internal.gpu.Devices;
+import grapevine.machine.internal.vector.Accelerate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -154,6 +155,7 @@ public final class Engines {
         if (EngineFetcher.canFetch(engine) && !isInstalled(engine)) EngineFetcher.load(engine);
         Engine loaded = Engine.getEngine(engine);
         if (engine.equals("MXNet")) OpenBlas.useOneThread();
+        if (engine.equals("PyTorch")) Accelerate.replaceNnpack();
         return loaded;
     }
 

@@ -181,7 +181,7 @@ class DirectNetworkTest {
 
     @Test
     void theProductsAreThereOnLinuxAndOnWindowsForX86() {
-        boolean tried = Platform.isLinux() || (Platform.isWindows() && Platform.isIntel());
+        boolean tried = Platform.isLinux() || Platform.isMac() || (Platform.isWindows() && Platform.isIntel());
         assertEquals(
                 tried,
                 Products.availableFor(manager),

@@ -208,7 +208,7 @@ public final class Matrix {
     }
 
     /** The stride as BLAS wants it, also for a single row. */
-    long leadingDimension() {
+    int leadingDimension() {
         return Math.max(stride, columns);
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Binds {@code at::native::cpublas::brgemm} and fbgemm's transpose for floats, after PyTorch was loaded. Their symbols
  * spell out the types of all arguments, so a routine that takes others is not found.
  *
- * <p>Only systems on which they have run are listed. On macOS, brgemm's symbol has an x for each l of Linux's.
+ * <p>Only systems on which they have run are listed. A Mac multiplies with {@link Accelerate} instead.
  */
 final class NativeRoutines {
     private static final String BRGEMM = "_ZN2at6native7cpublas6brgemmEllllllbPKfS3_Pfb",
@@ -29,7 +29,7 @@ final class NativeRoutines {
             WINDOWS_TRANSPOSE = "??$transpose_simd@M@fbgemm@@YAX_J0PEBM0PEAM0@Z";
 
     /** Whether there is a routine for transposes; PyTorch for ARM has no fbgemm. */
-    static final boolean TRANSPOSES = Platform.isIntel();
+    static final boolean TRANSPOSES = Platform.isIntel() && !Accelerate.USED;
 
     private static volatile boolean narrow;
 
@@ -42,6 +42,7 @@ final class NativeRoutines {
 
     /** Binds them, or says why they cannot be called. */
     static Optional<String> bind() {
+        if (Accelerate.USED) return Accelerate.bind();
         boolean linux = Platform.isLinux(), x86 = Platform.isIntel();
         if (!Platform.is64Bit() || !(x86 ? linux || Platform.isWindows() : linux && Platform.isARM()))
             return Optional.of("the routines for that have never been tried on this system");
@@ -58,6 +59,12 @@ final class NativeRoutines {
         } catch (LinkageError | IOException | UncheckedIOException missing) {
             return Optional.of("this version of PyTorch lacks a routine: " + missing.getMessage());
         }
+    }
+
+    /** C = A B, or C + A B, for the addresses of matrices that are stored row by row. A has the shape (m, k). */
+    static void multiply(int m, int n, int k, int lda, int ldb, int ldc, boolean adds, long A, long B, long C) {
+        if (Accelerate.USED) Accelerate.multiply(m, n, k, lda, ldb, ldc, adds, A, B, C);
+        else Product.brgemm(m, n, k, lda, ldb, ldc, adds ? 1 : 0, A, B, C, 0);
     }
 
     private static void bind(Class<?> owner, String library, String symbol) {

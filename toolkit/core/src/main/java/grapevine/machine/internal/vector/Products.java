@@ -12,11 +12,12 @@ import java.util.function.IntBinaryOperator;
 /**
  * Products and transposes of matrices, by two {@link NativeRoutines} in PyTorch's library. On x86, oneDNN's brgemm
  * generates code for each shape and repacks nothing. Unlike PyTorch's BLAS, it uses AVX-512 on AMD's processors too,
- * and its results do not depend on where in memory the factors begin. On ARM, it calls OpenBLAS.
+ * and its results do not depend on where in memory the factors begin. On Linux for ARM, it calls OpenBLAS. A Mac
+ * multiplies with {@link Accelerate}.
  */
 public final class Products {
     /** Whether a product may be left to BLAS, which takes PyTorch's number of threads. */
-    public static final boolean THREADED = !(Platform.isLinux() && Platform.isIntel());
+    public static final boolean THREADED = Accelerate.USED || !(Platform.isLinux() && Platform.isIntel());
 
     private static final int PANEL = 1 << 16; // numbers of B that stay in the cache while all rows of A pass
     private static final int LEAST_ROWS = 32; // of such a panel
@@ -55,22 +56,21 @@ public final class Products {
     private static Matrix product(Matrix A, Matrix B, boolean adds, Matrix C) {
         if (A.rows != C.rows || A.columns != B.rows || B.columns != C.columns)
             throw new IllegalStateException("Bug: the shapes of matrices do not fit");
-        ProductCache.note(key(key(key(adds ? 1 : 0, A), B), C));
+        if (!Accelerate.USED) ProductCache.note(key(key(key(adds ? 1 : 0, A), B), C));
         int panel = Math.max(LEAST_ROWS, PANEL / B.columns);
         try {
             for (int k = 0; k < B.rows; k += panel)
-                NativeRoutines.Product.brgemm(
+                NativeRoutines.multiply(
                         C.rows,
                         C.columns,
                         Math.min(panel, B.rows - k),
                         A.leadingDimension(),
                         B.leadingDimension(),
                         C.leadingDimension(),
-                        adds || k > 0 ? 1 : 0,
+                        adds || k > 0,
                         A.address() + (long) k * Float.BYTES,
                         B.address() + (long) k * B.stride * Float.BYTES,
-                        C.address(),
-                        0);
+                        C.address());
         } finally { // their memory is freed with them
             Reference.reachabilityFence(A);
             Reference.reachabilityFence(B);
@@ -109,7 +109,10 @@ public final class Products {
         private static final int ROWS = 3, INNER = 9, COLUMNS = 17;
 
         static final Optional<String> MISSING = NativeRoutines.bind()
-                .or(() -> work() ? Optional.empty() : Optional.of("a routine of PyTorch gives wrong numbers here"));
+                .or(() -> work()
+                        ? Optional.empty()
+                        : Optional.of("a routine of " + (Accelerate.USED ? "Accelerate" : "PyTorch")
+                                + " gives wrong numbers here"));
 
         /** With A_ik = i + k and B_kj = j - k, it computes (2 A B)'. */
         private static boolean work() {
