@@ -55,6 +55,7 @@ class ColabWidgets(unittest.TestCase):
             page.set_default_timeout(1000 * PATIENCE)
             page.goto(address)
             page.wait_for_function("window.Jupyter?.notebook?.kernel?.info_reply?.status && Jupyter.WidgetManager?._managers[0] && true")
+            page.wait_for_timeout(10_000)  # the page loses widgets that open while it still asks for earlier ones
             page.evaluate("Jupyter.notebook.execute_all_cells()")
             page.get_by_role("button", name="Play", exact=True).click()
             self.assertEqual({"1.5.0"}, set(page.evaluate(VERSIONS)))

@@ -211,6 +211,15 @@ class RoundViewTest {
     }
 
     @Test
+    void attackersWhoStandInForEachOtherShowTheirJointEffect() {
+        // The median of -5, -4, 1, 2 and 3 is 1, and that of the honest values is 2.
+        Experiment e =
+                Experiment.complete(5).task(Agreement.from(1, 2, 3, 4, 5)).attack(2, new SignFlip().by(3, 4));
+        assertHas(
+                e.consensus(new CoordinateMedian()).run(1).inspect(0), "Without all attackers, the result moves by 1.");
+    }
+
+    @Test
     void aTieIsShownAsTheDefenceBrokeIt() {
         Run run = Experiment.complete(3)
                 .task(Agreement.from(0, 1, 2))

@@ -24,6 +24,12 @@ record Isolated(ClientAlgorithm algorithm) implements ClientAlgorithm {
             + "|java/lang/(reflect/|invoke/|Thread|Process|System\\.\\w+Propert)"
             + "|ai/djl/ndarray/\\w+\\.(getParentManager|getManagedArrays|setName|load)\\(");
 
+    /** Calls whose results do not follow from the run's seed. */
+    private static final Pattern UNSEEDED =
+            Pattern.compile("java/lang/(\\w*Math\\.random|System\\.(nanoTime|currentTimeMillis))\\("
+                    + "|java/util/(\\w*Random\\.<init>\\(\\)|concurrent/ThreadLocalRandom|Collections\\.shuffle\\(Ljava/util/List;\\))"
+                    + "|java/security/SecureRandom|ai/djl/ndarray/NDManager\\.(random|truncatedNormal)");
+
     /** Checks all that can be known before a run. What a phase captures is checked when it starts. */
     static Isolated of(ClientAlgorithm algorithm) {
         if (ClientRun.hasOwnPrediction(algorithm))
@@ -42,6 +48,8 @@ record Isolated(ClientAlgorithm algorithm) implements ClientAlgorithm {
     }
 
     private static void checkCall(String call) {
+        if (UNSEEDED.matcher(call).lookingAt())
+            throw refusal("to repeat with its seed", describe(call), "draw from me.random()");
         if (DATA.matcher(call).lookingAt())
             throw refusal(
                     "to use its data only for plain gradients",

@@ -188,4 +188,19 @@ class IsolatedTest {
         refused("a call of new Digits", new Draws());
         refused("a call of System.getProperty", new Asks());
     }
+
+    record Unseeded() implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            all.clients(me -> me.model().train(Math.random()));
+        }
+    }
+
+    @Test
+    void anEntryWhoseGradeWouldNotRepeatIsRefused() {
+        assertEquals(
+                "the algorithm needs to repeat with its seed, got a call of Math.random; draw from me.random()",
+                assertThrows(IllegalArgumentException.class, () -> Laws.isolated(new Unseeded()))
+                        .getMessage());
+    }
 }

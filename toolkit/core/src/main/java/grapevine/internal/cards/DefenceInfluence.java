@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -78,13 +79,17 @@ final class DefenceInfluence {
                 : sizes[column];
     }
 
-    /** How far the result would move if a message were dropped; empty for a row that the defence needs as its centre. */
-    OptionalDouble effect(int row) {
+    /** How far the result would move if some messages were dropped; empty if the defence cannot do without them. */
+    OptionalDouble effect(IntPredicate dropped) {
         boolean aroundOwn =
                 input.centre().isEmpty() && !input.operator().promises().contains(Promise.OWN_LIKE_OTHERS);
-        if (aroundOwn && row == 0) return OptionalDouble.empty();
-        int[] others = IntStream.range(0, rows.length).filter(j -> j != row).toArray();
-        double freed = input.rows().get(row).weight();
+
+        int[] others = IntStream.range(0, rows.length).filter(dropped.negate()).toArray();
+        if (others.length == 0 || (aroundOwn && dropped.test(0))) return OptionalDouble.empty();
+        double freed = IntStream.range(0, rows.length)
+                .filter(dropped)
+                .mapToDouble(j -> input.rows().get(j).weight())
+                .sum();
         double[] weights = IntStream.of(others)
                 .mapToDouble(j -> input.rows().get(j).weight() / (aroundOwn ? 1 : 1 - freed))
                 .toArray();

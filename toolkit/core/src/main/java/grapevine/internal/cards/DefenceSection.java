@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -96,13 +97,12 @@ final class DefenceSection {
                             : CardCell.words("" + senders[row]))
                     .bold()
                     .centred()));
-            table.row("numbers capped or discarded", some.stream().map(row -> CardCell.words(
-                            CardCell.percent(discarded(row)))
+            table.row("numbers " + unused(), some.stream().map(row -> CardCell.words(CardCell.percent(discarded(row)))
                     .centred()));
             table.row("share in the result", some.stream().map(row -> CardCell.words(CardCell.percent(influence(row)))
                     .centred()
                     .shaded(Math.sqrt(influence(row)))));
-            table.row("without it, the result moves by", some.stream().map(row -> merge.effect(row).stream()
+            table.row("without it, the result moves by", some.stream().map(row -> merge.effect(j -> j == row).stream()
                     .mapToObj(far -> CardCell.words(Quantity.number(far, 3)).centred())
                     .findAny()
                     .orElse(CardCell.EMPTY)));
@@ -150,9 +150,9 @@ final class DefenceSection {
                                 + (honest.length < senders.length
                                         ? "Attackers' values are orange, honest ones blue, and those"
                                         : "Those")
-                                + " that count have a frame.")
+                                + " that the result follows have a frame.")
                         .html(),
-                sentence + "Attackers' values have a !, and discarded ones are in brackets.");
+                sentence + "Attackers' values have a !, and " + unused() + " ones are in brackets.");
         return CardPart.column(List.of(table.part(), legend));
     }
 
@@ -168,6 +168,10 @@ final class DefenceSection {
 
     /** Where the result lies among the honest values, over all numbers on which these differ. */
     private CardPart bias() {
+        OptionalDouble far = senders.length - honest.length > 1 ? merge.effect(attacks) : OptionalDouble.empty();
+        String together = far.isEmpty()
+                ? ""
+                : "Without all attackers, the result moves by " + Quantity.number(far.getAsDouble(), 3) + ". ";
         double differing = 0, atEdge = 0, outside = 0, shrunk = 0;
         for (int k = 0; k < merge.result.length && honest.length > 2; k++) {
             DoubleSummaryStatistics values = honestValues(k);
@@ -179,11 +183,17 @@ final class DefenceSection {
         }
         return CardPart.note(
                 differing <= NUMBERS
-                        ? ""
-                        : "The honest clients differ in " + NumberText.count((long) differing, "number") + ". In "
+                        ? together
+                        : together + "The honest clients differ in " + NumberText.count((long) differing, "number")
+                                + ". In "
                                 + CardCell.percent(atEdge / differing)
                                 + " of them, the result lies at" + (outside > 0 ? " or beyond" : "")
                                 + " an end of their range, and in "
                                 + CardCell.percent(shrunk / differing) + " it is nearer to 0 than their mean.");
+    }
+
+    /** A clipped vector still gives its direction, but a clipped single number cannot be told from a discarded one. */
+    private String unused() {
+        return merge.result.length == 1 ? "capped or discarded" : "discarded";
     }
 }

@@ -116,8 +116,8 @@ public final class RoundCard {
     private String work() {
         if (!log.details().tookPart(client))
             return plan.mixing().timeline().selects()
-                    ? "It was not drawn, or had not finished when the round ended."
-                    : "It took no part in this round.";
+                    ? "It had finished no work when the round ended."
+                    : "It took no part in this round." + (plan.served() ? " Its model is the server's." : "");
         List<int[]> batches = log.batchesOf(client);
         if (batches.isEmpty()) return "It took no gradient on a mini-batch of its own.";
         return "It took " + NumberText.count(batches.size(), "gradient")

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /** The chart and the film of the clients' paths over the contours of their loss. */
 public final class PathsChart {
 
-    private static final int MOST_CLIENTS = 1000, NAMED = 8, FRAMES = 24, HEIGHT = 560, CONTROLS = 80, BELOW = 58;
+    private static final int MOST_CLIENTS = 1000, NAMED = 8, FRAMES = 24, HEIGHT = 560;
     private static final int EARLY = 3; // rounds whose local steps stay in the picture
     private static final String BLACK = "#000000", GREY = "#777777";
 
@@ -218,8 +218,8 @@ public final class PathsChart {
             addFrame(figure, position, true);
         }
         List<String> names = figure.path("frames").findValuesAsText("name");
-        ObjectNode layout = figure.withObject("/layout").put("height", HEIGHT + CONTROLS);
-        layout.putObject("margin").put("b", BELOW + CONTROLS);
+        ObjectNode layout = figure.withObject("/layout");
+
         layout.setAll(FilmControls.of(names, 400, -0.04));
         // The names of the frames are too long to stand below the slider.
         Plot.merge(

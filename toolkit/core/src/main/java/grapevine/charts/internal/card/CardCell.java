@@ -39,7 +39,7 @@ public record CardCell(String html, String text, String style, boolean numeric) 
     /** A share as a whole percentage, which is 0 or 100 only for nothing or all. */
     public static String percent(double share) {
         long whole = Math.round(100 * share);
-        return (whole == 0 && share > 0 ? "< 1" : whole == 100 && share < 1 - 1e-4 ? "> 99" : "" + whole) + " %";
+        return (whole == 0 && share != 0 ? "< 1" : whole == 100 && share < 1 - 1e-4 ? "> 99" : "" + whole) + " %";
     }
 
     public static CardCell of(CardPart part) {

@@ -20,6 +20,7 @@ public final class Labels {
     private static final int TICKS = 34; // pixels that the numbers at the left take
     private static final int LEGEND_SYMBOL = 50; // pixels of an entry besides its name
     private static final int LEGEND_EDGES = 12; // above and below all entries
+    private static final int FILM_CONTROLS = 80; // which the still image lacks
     private static final int OVERHANG = 12; // by which the title of an axis may be longer than the axis
     private static final int USUAL_DEPTH = 44; // of an axis with a line of numbers and a line of title
 
@@ -78,7 +79,7 @@ public final class Labels {
         int around = margin.path("t").asInt() + margin.path("b").asInt() + more + (under ? legend : 0);
         int least = under ? 2 * (legend + LEGEND_EDGES) : legend > 0 ? around + legend + 2 * LEGEND_EDGES : 0;
         if (under) least = Math.max(least, around + USUAL_DEPTH + more / 2); // at most two plots below the plot
-        int height = Math.max(still.height(), least);
+        int height = Math.max(still.height(), least) + (figure.has("frames") ? FILM_CONTROLS : 0);
         layout.put("height", height);
         if (title > 1 || (title > 0 && below > 0)) placeTitle(layout, size, sized ? 4 : 14);
         axes(figure, across, height - around);
