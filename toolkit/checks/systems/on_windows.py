@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import shutil
 import socket
@@ -56,6 +57,17 @@ class User(unittest.TestCase):
         self.python("cells.py", "cells.json", "answers.json")
         return json.loads((self.folder / "answers.json").read_text("utf-8"))
 
+    def without_java(self) -> dict[str, str]:
+        """The variables of a new Windows. conda's folders are not on the PATH, since they have Microsoft's C++ runtime."""
+        return {"JAVA_HOME": "", "WINEPATH": rf"{self.windows.windows_home}\venv\Scripts", "XDG_CACHE_HOME": self.windows_folder}
+
+    def with_fetched_jdk(self) -> dict[str, str]:
+        """Puts the JDK into the cache as release 0.6.0 left it, and returns the variables of a new Windows."""
+        cache = self.folder / f"grapevine/jdk/{wine.JDK}-win-64"
+        shutil.copytree(wine.BUILD / "conda/Library", cache / "env/Library", copy_function=os.link)
+        (cache / "complete").touch()
+        return self.without_java() | {"GRAPEVINE_OFFLINE": "1"}
+
     def test_java_runs_in_the_users_folder_with_the_western_code_page(self) -> None:
         said = self.java("""
             for (var name : List.of("os.name", "sun.jnu.encoding", "user.home", "user.dir"))
@@ -77,15 +89,22 @@ class User(unittest.TestCase):
         self.assertIn("equal: true", (self.folder / "build/notebooks/quickstart.html").read_text("utf-8"))
 
     def test_lab_fetches_a_jdk_once_and_its_kernel_trains(self) -> None:
-        home = self.windows.windows_home
         trusted = "-Djavax.net.ssl.trustStore=Z:" + str(wine.BUILD / "conda/Library/lib/jvm/lib/security/cacerts")
-        without_java = {"JAVA_HOME": "", "WINEPATH": rf"{home}\venv\Scripts;{home}\conda", "XDG_CACHE_HOME": self.windows_folder}
+        without_java = self.without_java()
         without_java["JAVA_TOOL_OPTIONS"] = f'{self.windows.environment["JAVA_TOOL_OPTIONS"]} "{trusted}"'
         code = "Experiment.ring(8).dirichlet(0.1).klAdam().run(2).rounds() * 1111111"
         for fetches in True, False:
             said = self.python("lab_cell.py", code, GRAPEVINE_OFFLINE=str(not fetches), CONDA_CHANNEL_ALIAS=wine.mirror(), **without_java)
             self.assertEqual(fetches, "fetching OpenJDK" in said, said)
             self.assertRegex(said, "(?s)/lab/tree/quickstart.ipynb.*2222222")
+
+    def test_a_jdk_that_was_fetched_earlier_gets_the_cpp_runtime_for_both_engines(self) -> None:
+        variables = self.with_fetched_jdk()
+        (java,) = self.folder.glob("grapevine/jdk/*/env/Library/lib/jvm/bin/java.exe")
+        refused = self.windows.run(str(java), "-version", folder=self.folder, status=53, WINEDEBUG="-all,err+module", **variables)
+        self.assertRegex(refused, "VCRUNTIME140.dll .* not found")
+        code = TWO_CLIENTS + '"rounds: " + two.engine("PyTorch").run(2).rounds() + two.engine("MXNet").run(3).rounds()'
+        self.assertIn("rounds: 23", self.java(code, status=0, **variables))
 
     def test_direct_networks_give_the_weights_of_the_general_path(self) -> None:
         check_direct_networks(self, self.java)

@@ -20,7 +20,8 @@ from pathlib import Path
 from harness import PYTHON, ROOT, call, checksum, emptied, need_debian, once, wheel
 
 BUILD = ROOT / "build/windows"
-CONDA = ["python=3.12", "openjdk=21.0.10"]  # the version of jdk_cache.py
+JDK = "21.0.10"  # the version of jdk_cache.py
+CONDA = ["python=3.12", f"openjdk={JDK}"]
 PINS = [ROOT / "toolkit/kernel/src/lab" / name for name in ("jupyter.txt", "tests.txt", "jdk.txt")]
 HOST_CERTIFICATES = Path("/etc/ssl/certs/java/cacerts")
 JAVA_OPTIONS = [
@@ -30,6 +31,9 @@ JAVA_OPTIONS = [
 UNUSED = "mscoree,mshtml,winemenubuilder.exe,winedbg.exe="
 # Wine: with the first, the kernel dies of a missing function. The second keeps the pipe of java -version open for ever.
 HARMFUL = "winedevice.exe,explorer.exe"
+# Microsoft's C++ runtime, which a new Windows lacks. Wine's own copies would hide that.
+CPP_RUNTIME = ("vcruntime1*.dll", "msvcp1*.dll", "msvcr1*.dll", "vcomp*.dll", "concrt1*.dll", "vccorlib1*.dll")
+ONLY_NATIVE = "vcruntime140,vcruntime140_1,msvcp140,msvcp140_1,msvcp140_2,msvcp140_atomic_wait,vcomp140,concrt140=n"
 
 
 class Windows:
@@ -44,7 +48,7 @@ class Windows:
         self.environment = {name: value for name, value in os.environ.items() if not name.startswith(inherited)} | {
             "WINEPREFIX": str(self.prefix),
             "WINEDEBUG": "-all",
-            "WINEDLLOVERRIDES": f"{HARMFUL},{UNUSED}",
+            "WINEDLLOVERRIDES": f"{HARMFUL},{UNUSED};{ONLY_NATIVE}",
             "WINEPATH": rf"{home}\venv\Scripts;{home}\conda;{home}\conda\Library\bin",
             "USER": user,
             "LANG": "C.UTF-8",
@@ -59,6 +63,9 @@ class Windows:
 
     def start(self) -> None:
         once(BUILD / f"{self.prefix.name}.done", _downloads(), self._create)
+        for pattern in CPP_RUNTIME:
+            for library in self.drive.glob(f"windows/system32/{pattern}"):
+                library.unlink()
         self._boot()
         once(self.prefix / "wheel.done", checksum(wheel()), self._install_wheel)
 

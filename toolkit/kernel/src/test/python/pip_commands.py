@@ -301,6 +301,25 @@ class Package(Case):
             self.assertRegex(said, r"\Ajob: yes [ -~]*/ProgramData/[ -~]*/djl\n\Z")
         self.assertEqual(1, len(list(self.folder.glob("ProgramData/*/jdk/*"))))
 
+    def test_on_windows_a_jdk_that_was_fetched_and_copied_earlier_gets_the_cpp_runtime(self) -> None:
+        self.environment["XDG_CACHE_HOME"] = str(self.as_windows_user("Łukasz"))
+        windows = f"{AS_ON_WINDOWS}; import platform; platform.system = lambda: 'Windows'; "
+        cache = Path(self.python(windows + "print(jdk.jdk_cache.folder(), end='')"))
+        library = cache / "env/Library"
+        for name in "bin", "lib/jvm/bin", "lib/jvm/lib":
+            (library / name).mkdir(parents=True)
+        self.fake_jdk("")
+        for name in "java", "javac":
+            (self.folder / name).rename(library / "lib/jvm/bin" / name)
+        for file in cache / "complete", library / "lib/jvm/lib/modules", library / "bin/zlib.dll":
+            file.touch()
+        for runtime in [], ["msvcp140.dll", "vcomp140.dll", "vcruntime140.dll", "vcruntime140_1.dll"]:
+            for name in runtime:
+                (library / "bin" / name).touch()
+            java = Path(self.python(windows + "print(jdk.find_java().java, end='')"))
+            self.assertIn("ProgramData", java.parts)
+            self.assertEqual(["java", "javac", *runtime], sorted(os.listdir(java.parent)))
+
     def test_on_windows_java_finds_a_script_and_the_toolkit_outside_the_code_page(self):
         script = self.as_windows_user("Łukasz 李") / "1+1 100%.jsh"
         script.write_text("""

@@ -74,6 +74,7 @@ def _copy_of_jdk(home: Path) -> Path:
     modules = (home / "lib/modules").stat()
     copy = launch_folder.subfolder("jdk") / _digest(f"{home} {modules.st_size} {modules.st_mtime_ns}")
     launch_folder.make_once(copy, lambda new: shutil.copytree(home, new, ignore=shutil.ignore_patterns("jmods")))
+    launch_folder.copy_missing(home.glob("bin/*.dll"), copy / "bin")  # jdk_cache.py may have added some since
     return copy
 
 

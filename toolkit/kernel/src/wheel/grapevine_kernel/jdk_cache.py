@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 
 from .install_advice import install_command
+from .launch_folder import copy_missing
 
 VERSION = "21.0.10"
 PACKAGES = {"rattler": "py-rattler", "filelock": "filelock"}  # by their modules; the extra lab has them
@@ -35,7 +36,21 @@ def home() -> Path:
             _fetch(folder())
         except OSError as error:
             raise Unavailable(f"The download of a JDK failed: {error}\nCheck the network and the disk, and try again.") from error
-    return folder() / ("env/Library/lib/jvm" if os.name == "nt" else "env/lib/jvm")
+    if platform.system() != "Windows":
+        return folder() / "env/lib/jvm"
+    _add_cpp_runtime(folder() / "env/Library")
+    return folder() / "env/Library/lib/jvm"
+
+
+def _add_cpp_runtime(library: Path) -> None:
+    """Puts Microsoft's C++ runtime beside java.exe, where Windows looks first, for Java and for the engines.
+
+    A new Windows has none, and conda-forge keeps it in a folder that only an activated environment has on its PATH.
+    """
+    try:
+        copy_missing(library.glob("bin/*140*.dll"), library / "lib/jvm/bin")
+    except OSError as error:  # the system may have its own
+        print(f"Warning: Microsoft's C++ runtime could not be copied into the JDK: {error}", file=sys.stderr)
 
 
 def _platform() -> str:

@@ -12,7 +12,8 @@ import secrets
 import shutil
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
+from functools import partial
 from pathlib import Path
 
 CODE_PAGE = "mbcs"  # Python's name for that of the system
@@ -65,6 +66,12 @@ def make_once(path: Path, make: Callable[[Path], object]) -> None:
             shutil.rmtree(new, ignore_errors=True)  # what stays is never used, and must not stop the start
         else:
             new.unlink(missing_ok=True)
+
+
+def copy_missing(files: Iterable[Path], folder: Path) -> None:
+    """Copies the files whose names the folder lacks. Those that it has may be in use."""
+    for file in files:
+        make_once(folder / file.name, partial(shutil.copyfile, file))
 
 
 def _rename(new: Path, path: Path) -> None:
