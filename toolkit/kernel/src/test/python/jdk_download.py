@@ -137,7 +137,7 @@ class Download(Case):
             "": "The download of a JDK failed: .*127.0.0.1.*try again.\n",
             "import os; os.environ['GRAPEVINE_OFFLINE'] = '1';": "No JDK is fetched while GRAPEVINE_OFFLINE is set.\n",
             "import sys; sys.modules['rattler'] = None;": "With the extra lab, .*",
-            "import sys; sys.version_info = (3, 9);": "",
+            "import sys; sys.version_info = (3, 9);": "The download of a JDK needs Python 3.10 or later, got Python 3.9; .*",
         }.items():
             self.assertRegex(self.find(before, status=1), rf"(?s)got none on the PATH[^\n]*\n +\w+ install [^\n]*\n{reason}\Z")
 

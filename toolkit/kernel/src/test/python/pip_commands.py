@@ -506,7 +506,9 @@ class WithoutJava(FromCheckout):
 class InstallAdvice(Case):
     """The folders are like those that uv and pipx make."""
 
-    def advice(self, installer: str, marks: list[str], call: str = "'grading'", origin: object = None) -> str:
+    GRADING = "install_command('grading')"
+
+    def advice(self, installer: str, marks: list[str], call: str = GRADING, origin: object = None, minor: int = 12) -> str:
         top = Path(tempfile.mkdtemp(dir=self.folder))
         info = top / "env/grapevine_kernel-1.dist-info"
         info.mkdir(parents=True)
@@ -520,24 +522,48 @@ class InstallAdvice(Case):
             sys.path[:0] = sys.argv[1:]
             sys.prefix, sys.executable, sys.argv = sys.argv[1], "python", ["bin/grapevine", "grade", "my class"]
             sys.modules["nbgrader"] = None
-            from grapevine_kernel.install_advice import install_command
-            print(install_command({call}), end="")"""
+            import packaging.requirements, urllib.request
+            from grapevine_kernel.install_advice import *
+            from grapevine_kernel.jdk_cache import refusal
+            sys._base_executable, sys.version_info = "/opt/python", (3, {minor})
+            if {minor} < 10:
+                sys.modules["rattler"] = None
+            print({call}, end="")"""
         return self.call(sys.executable, "-c", script, info.parent, SOURCES)
 
     def test_it_names_the_tool_that_installed_grapevine_and_keeps_the_other_extra(self) -> None:
         wheel, cache, pipx = "'/my files/g.whl[grading,lab]'", "CACHEDIR.TAG", "env/pipx_metadata.json"
         self.assertEqual("python -m pip install 'nbgrader>=0.9'", self.advice("pip", []))
         self.assertEqual("uv pip install --python python 'nbgrader>=0.9'", self.advice("uv", ["env/CACHEDIR.TAG"]))
-        self.assertEqual(f"uv tool install {wheel}", self.advice("uv", ["env/uv-receipt.toml"]))
-        self.assertEqual(f"uvx --from {wheel} grapevine grade 'my class'", self.advice("uv", [cache]))
+        self.assertEqual(f"uv tool install --python '>=3.10' {wheel}", self.advice("uv", ["env/uv-receipt.toml"]))
+        self.assertEqual(f"uvx --python '>=3.10' --from {wheel} grapevine grade 'my class'", self.advice("uv", [cache]))
         for installer in "pip", "uv":
             self.assertEqual("pipx inject env 'nbgrader>=0.9'", self.advice(installer, [pipx]))
-            self.assertEqual(f"pipx run --spec {wheel} grapevine grade 'my class'", self.advice(installer, [cache, pipx]))
+            again = f"pipx run --python /opt/python --spec {wheel} grapevine grade 'my class'"
+            self.assertEqual(again, self.advice(installer, [cache, pipx]))
+
+    def test_an_old_python_is_named_with_a_line_that_takes_a_newer_one_and_keeps_the_extra_lab(self) -> None:
+        self.assertIn("[grading,lab]", self.advice("uv", ["CACHEDIR.TAG"], minor=9))
+        for mark, line in {
+            "CACHEDIR.TAG": "uvx --python '>=3.10' --from '/my files/g.whl[lab]' grapevine grade 'my class'",
+            "env/uv-receipt.toml": "uv tool install --python '>=3.10' '/my files/g.whl[lab]'",
+        }.items():
+            self.assertRegex(self.advice("uv", [mark], "refusal()", minor=9), rf"3.10 or later, got Python 3.9;.*\n +{re.escape(line)}$")
+
+    def test_another_command_is_named_as_the_user_has_to_type_it(self) -> None:
+        self.assertEqual("grapevine lab", self.advice("pip", [], "own_command('lab')"))
+        self.assertRegex(self.advice("uv", ["CACHEDIR.TAG"], "own_command('lab')"), r"^uvx .*\[lab]' grapevine lab$")
+
+    def test_every_line_for_uv_in_the_manual_asks_for_a_python_that_can_fetch_a_jdk(self) -> None:
+        (oldest,) = re.findall(r"py-rattler.*python_version >= '(.*?)'", (ROOT / "pyproject.toml").read_text("utf-8"))
+        text = "".join(page.read_text("utf-8") for page in (ROOT / "README.md", *ROOT.glob("docs/**/*.md")))
+        lines = re.findall(r"(?:uvx|uv tool install) [^`\n]*\.whl", text)
+        self.assertEqual({True}, {f'--python ">={oldest}"' in line for line in lines}, lines)
 
     def test_a_permanent_installation_comes_from_the_same_commit(self) -> None:
         origin = {"url": "file:///repo", "vcs_info": {"vcs": "git", "commit_id": "abc"}}
-        advice = self.advice("uv", ["CACHEDIR.TAG"], "permanent=True", origin)
-        self.assertEqual("uv tool install 'grapevine-kernel[lab] @ git+file:///repo@abc'", advice)
+        advice = self.advice("uv", ["CACHEDIR.TAG"], "install_command(permanent=True)", origin)
+        self.assertEqual("uv tool install --python '>=3.10' 'grapevine-kernel[lab] @ git+file:///repo@abc'", advice)
 
     def test_no_other_module_words_its_own_advice(self) -> None:
         command = re.compile(r"\b(pipx?|uv tool) install\b")

@@ -14,6 +14,8 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 NAME = "grapevine-kernel"
+PYTHON = (3, 10)  # the oldest for which the extra lab has all its packages
+UV_PYTHON = ("--python", ">={}.{}".format(*PYTHON))  # otherwise uv takes the first that it finds, such as Apple's 3.9
 # The modules of each extra in pyproject.toml, with their packages. The empty name stands for what every installation has.
 EXTRAS = {
     "": {"zmq": "pyzmq"},
@@ -33,19 +35,18 @@ def install_command(extra: str = "", permanent: bool = False) -> str:
     Under uvx and pipx run, it repeats the present command with the extra, unless the installation is to be permanent.
     """
     prefix, installed = Path(sys.prefix), _installed()
-    by_uv = installed is not None and (installed.read_text("INSTALLER") or "").strip() == "uv"
-    by_pipx = (prefix / "pipx_metadata.json").exists()
+    by_uv, by_pipx = _by_uv(installed), _by_pipx()
     packages = _packages(installed, extra)
     if installed and is_temporary() and (by_uv or by_pipx or permanent):
         requirement = _requirement(installed, extra)
         if permanent:
-            return _line([*(["uv", "tool"] if by_uv and not by_pipx else ["pipx"]), "install", requirement])
-        arguments = sys.argv[1:] if Path(sys.argv[0]).stem == "grapevine" else ["lab"]  # a kernel has other arguments
-        return _line([*(["pipx", "run", "--spec"] if by_pipx else ["uvx", "--from"]), requirement, "grapevine", *arguments])
+            tool = ["uv", "tool", "install", *UV_PYTHON] if by_uv and not by_pipx else ["pipx", "install", *_same_python()]
+            return _line([*tool, requirement])
+        return _run_line(requirement, _arguments(), by_pipx)
     if by_pipx:
         return _line(["pipx", "inject", prefix.name, *packages])
     if installed and (prefix / "uv-receipt.toml").exists():
-        return _line(["uv", "tool", "install", _requirement(installed, extra)])
+        return _line(["uv", "tool", "install", *UV_PYTHON, _requirement(installed, extra)])
     if by_uv:
         return _line(["uv", "pip", "install", "--python", sys.executable, *packages])
     return _line([sys.executable, "-m", "pip", "install", *packages])
@@ -54,6 +55,56 @@ def install_command(extra: str = "", permanent: bool = False) -> str:
 def needs_extra(what: str, package: str, extra: str) -> str:
     """The error for a command that lacks a package."""
     return f"{what} needs {package}, which comes with the extra [{extra}]; run\n    {install_command(extra)}"
+
+
+def own_command(*arguments: str) -> str:
+    """The line for a terminal that runs grapevine, which uvx and pipx run do not put on the PATH."""
+    installed = _installed()
+    if installed and is_temporary() and (_by_uv(installed) or _by_pipx()):
+        return _run_line(_requirement(installed, ""), arguments, _by_pipx())
+    return _line(["grapevine", *arguments])
+
+
+def needs_newer_python(what: str) -> str:
+    """The error for a Python that is older than PYTHON. Only uv fetches another one by itself."""
+    cause = "{} needs Python {}.{} or later, got Python {}.{}".format(what, *PYTHON, *sys.version_info[:2])
+    installed = _installed()
+    if installed is None:
+        return f"{cause}; use a newer one."
+    requirement = _requirement(installed, "lab")
+    if Path(sys.prefix, "uv-receipt.toml").exists():
+        line = _line(["uv", "tool", "install", *UV_PYTHON, requirement])
+    else:
+        line = _run_line(requirement, _arguments(), by_pipx=False)
+    return f"{cause}; install Grapevine with a newer one, or let uv find or fetch one:\n    {line}"
+
+
+def _run_line(requirement: str, arguments: Sequence[str], by_pipx: bool) -> str:
+    tool = ["pipx", "run", *_same_python(), "--spec"] if by_pipx else ["uvx", *UV_PYTHON, "--from"]
+    return _line([*tool, requirement, "grapevine", *arguments])
+
+
+def _arguments() -> list[str]:
+    return sys.argv[1:] if Path(sys.argv[0]).stem == "grapevine" else ["lab"]  # a kernel has other arguments
+
+
+def _same_python() -> list[str]:
+    """The option for pipx that names the Python from which this environment was made. pipx knows no ranges of versions."""
+    base = getattr(sys, "_base_executable", sys.executable)
+    return ["--python", os.path.realpath(base) if base == sys.executable else base]
+
+
+def _by_uv(installed: metadata.Distribution | None) -> bool:
+    return installed is not None and (installed.read_text("INSTALLER") or "").strip() == "uv"
+
+
+def _by_pipx() -> bool:
+    return Path(sys.prefix, "pipx_metadata.json").exists()
+
+
+def _has(extra: str) -> bool:
+    modules = ["jupyterlab"] if extra == "lab" and sys.version_info < PYTHON else list(EXTRAS[extra])
+    return all(map(importlib.util.find_spec, modules))
 
 
 def _installed() -> metadata.Distribution | None:
@@ -76,7 +127,7 @@ def _requirement(installed: metadata.Distribution, extra: str) -> str:
     """Grapevine with its extras, from the file or the repository that it came from."""
     from urllib.request import url2pathname  # slow to import
 
-    kept = [name for name, modules in EXTRAS.items() if name and (name == extra or all(map(importlib.util.find_spec, modules)))]
+    kept = [name for name in EXTRAS if name and (name == extra or _has(name))]
     extras = f"[{','.join(kept)}]" if kept else ""
     origin = json.loads(installed.read_text("direct_url.json") or "{}")
     if "url" not in origin:

@@ -10,7 +10,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from .install_advice import install_command
+from .install_advice import PYTHON, install_command, needs_newer_python
 from .launch_folder import copy_missing
 
 VERSION = "21.0.10"
@@ -19,7 +19,7 @@ AUTHORITIES = ("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bund
 
 
 class Unavailable(Exception):
-    """Its text is a sentence that says why, or empty for a Python that is too old for the download."""
+    """Its text is a sentence that says why."""
 
 
 def folder() -> Path:
@@ -64,8 +64,8 @@ def _platform() -> str:
 
 def refusal() -> str | None:
     """Why no JDK can be fetched, as the text of Unavailable; or None."""
-    if sys.version_info < (3, 10):
-        return ""
+    if sys.version_info < PYTHON:
+        return needs_newer_python("The download of a JDK")
     if os.environ.get("GRAPEVINE_OFFLINE", "").lower() in ("1", "true"):
         return "No JDK is fetched while GRAPEVINE_OFFLINE is set."
     if not all(map(importlib.util.find_spec, PACKAGES)):
@@ -117,4 +117,4 @@ if __name__ == "__main__":
     except KeyboardInterrupt:
         sys.exit(130)
     except Unavailable as reason:
-        sys.exit(str(reason) or "The download of a JDK needs Python 3.10 or later.")
+        sys.exit(str(reason))
