@@ -106,6 +106,12 @@ class User(unittest.TestCase):
         code = TWO_CLIENTS + '"rounds: " + two.engine("PyTorch").run(2).rounds() + two.engine("MXNet").run(3).rounds()'
         self.assertIn("rounds: 23", self.java(code, status=0, **variables))
 
+    def test_doctor_passes_and_names_a_missing_cpp_runtime(self) -> None:
+        self.java("1")  # fetches PyTorch
+        self.assertRegex(self.grapevine("doctor"), r"(?s)\nok +fast path .*\nok +kernel .*Nothing failed")
+        said = self.grapevine("doctor", status=1, WINEPATH=self.without_java()["WINEPATH"])
+        self.assertRegex(said, r"FAILED Java .*0xC0000135\n +remedy: install Microsoft's")
+
     def test_direct_networks_give_the_weights_of_the_general_path(self) -> None:
         check_direct_networks(self, self.java)
 

@@ -90,6 +90,17 @@ class Commands(LabCase):
         self.assertIn("takes no options", self.lab("setup", "--all", status=1))
         self.assertEqual("lab: JupyterLab and the whole toolkit are ready\n", self.lab("setup"))
 
+    def test_doctor_tries_the_build_and_the_installed_kernel(self):
+        self.lab("install")
+        self.assertRegex(self.lab("doctor"), r"(?s)\nok +engine +PyTorch 2.*\nok +kernel [^\n]*my notebooks.*java.args.*Nothing failed")
+        self.environment["JAVA_HOME"] = str(self.folder)
+        self.assertRegex(self.lab("doctor", status=1), r"(?s)FAILED Java .*correct or unset it.*\nok +cache")
+
+    def test_doctor_sets_up_nothing_in_a_new_checkout(self):
+        copy = self.copy_of_the_project()
+        self.assertRegex(self.call(copy / "lab", "doctor", status=1), r"FAILED toolkit .*run ./lab setup")
+        self.assertEqual([], list(copy.glob("build/*")))
+
     def test_a_mistyped_command_is_refused(self):
         self.assertIn("unknown command 'rnu'", self.lab("rnu", status=1))
         self.assertIn("site takes no options, got --fast", self.lab("site", "--fast", status=1))

@@ -84,7 +84,7 @@ class Case(unittest.TestCase):
         return name
 
 
-class Package(Case):
+class PackageCase(Case):
     """The Python package beside the jars that ./lab has built, without the engines' native libraries."""
 
     command = (sys.executable, "-c", "import sys; from grapevine_kernel.cli import main; sys.exit(main())")
@@ -123,9 +123,12 @@ class Package(Case):
         self.program("javac", "")
         self.program("java", f"""[ "$*" != '-XshowSettings:properties -version' ] || {{ {settings}; exit; }}\n{script}""")
 
+
+class Package(PackageCase):
     def test_help_lists_every_command(self):
         listed = re.findall(r"^  grapevine ([a-z]+)", self.grapevine(), re.MULTILINE)
-        self.assertEqual({"lab", "install", "notebooks", "run", "figures", "verify", "exec", "grade", "gpu", "job", "peer"}, set(listed))
+        commands = {"lab", "install", "notebooks", "run", "figures", "verify", "exec", "grade", "gpu", "job", "peer", "doctor"}
+        self.assertEqual(commands, set(listed))
         for name in listed:
             self.assertIn(f"usage: grapevine {name}", self.grapevine(name, "--help"))
 
@@ -501,6 +504,91 @@ class WithoutJava(FromCheckout):
     def install(cls, *requirements):
         cls.shared.pop("JAVA_HOME", None)
         super().install(*requirements)
+
+
+class Doctor(PackageCase):
+    def doctor(self, **variables: str) -> str:
+        """The report of a machine on which something fails."""
+        self.environment.update(variables)
+        said = self.grapevine("doctor", status=1)
+        for failure in re.findall(r"(?m)^FAILED.*(?:\n {18}.*)*", said):
+            self.assertIn("remedy: ", failure)
+        self.assertIn("\nFailed: ", said)
+        return said
+
+    def test_a_device_that_fails_leaves_the_engine_to_be_tried_on_the_cpu(self) -> None:
+        said = self.doctor(GRAPEVINE_DEVICE="gpu:999", JJAVA_STARTUP_SCRIPT="System.exit(7);")
+        self.assertRegex(said, r"(?s)FAILED device .*gpu:999.*\nok +engine +PyTorch 2.*\nok +training .*fast path.*\nFailed: device\.")
+
+    def test_a_missing_engine_is_not_downloaded(self) -> None:
+        asked = []
+
+        class Repository(BaseHTTPRequestHandler):
+            def do_GET(self) -> None:
+                asked.append(self.path)
+                self.send_error(404)
+
+        server = HTTPServer(("127.0.0.1", 0), Repository)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        mirror = f"<id>ours</id><mirrorOf>*</mirrorOf><url>http://127.0.0.1:{server.server_port}</url>"
+        (self.folder / ".m2").mkdir()
+        (self.folder / ".m2/settings.xml").write_text(f"<settings><mirrors><mirror>{mirror}</mirror></mirrors></settings>")
+        said = self.doctor(JAVA_TOOL_OPTIONS=f'"-Duser.home={self.folder}"', GRAPEVINE_OFFLINE="", no_proxy="127.0.0.1")
+        self.assertRegex(said, r"(?s)FAILED engine .*this fetches the engine:\s+grapevine lab\n.*not tried +training, fast path")
+        self.assertEqual([], asked)
+
+    def test_without_java_it_fetches_none_and_still_checks_caches_and_cards(self) -> None:
+        self.program("nvidia-smi", "echo Tesla T4, 550.54")
+        said = self.doctor(GRAPEVINE_DATASETS="nvidia-smi/data", GRAPEVINE_OFFLINE="")
+        self.assertRegex(said, r"(?s)Tesla T4.*FAILED Java .*grapevine lab\n.*FAILED cache +data sets.*let GRAPEVINE_DATASETS name")
+        self.assertFalse((self.top / "cache/grapevine/jdk").exists())
+
+    def test_a_crash_or_a_hang_is_reported_with_its_step_and_its_last_words(self) -> None:
+        begun = r"printf 'doctor\tbegun\tengine\t\nin libtorch\n'; "
+        self.fake_jdk(begun + "kill -9 $$")
+        self.assertRegex(self.doctor(), r"FAILED engine +Java was ended by signal 9\n +in libtorch")
+        self.fake_jdk(begun + "exec /bin/sleep 600")
+        self.command = (*self.command[:2], "from grapevine_kernel.doctor import finding; finding.PATIENCE = 2; " + self.command[2])
+        self.assertRegex(self.doctor(), r"FAILED engine +Java did not end within 2 s\n +in libtorch")
+
+    def test_options_that_stop_java_are_named_without_their_password(self) -> None:
+        said = self.doctor(JAVA_TOOL_OPTIONS="-Xmx1g -Dhttps.proxyPassword=open sesame")
+        self.assertRegex(said, r"(?s)-Xmx1g.*Unrecognized option: \*\*\*.*correct or unset [^\n]*JAVA_TOOL_OPTIONS")
+        self.assertNotIn("sesame", said)
+
+    def test_no_secret_of_the_settings_or_of_an_error_is_printed(self) -> None:
+        error = "xyz1 xyz2@ xyz3/a@b xyz4 xyz5 xyz7 https://me:xyz8@hub.invalid/a?s=xyz9 Bearer xyzA -Dmy.password=xyzB hf_" + "xyz" * 11
+        self.fake_jdk(f"echo 'refused {error}'; exit 1")
+        said = self.doctor(
+            HF_TOKEN="xyz1",
+            https_proxy="http://me:xyz2%40@proxy.invalid:8080",
+            http_proxy="me:xyz3/a@b@proxy.invalid:80",
+            JDK_JAVA_OPTIONS="-Dhttp.proxyPassword='xyz4 xyz5' -Dunknown=xyz6 \"-Djava.a.keyStorePassword=xyz\" -Dhttp.proxyPort=81",
+            AWS_SECRET_ACCESS_KEY="xyz7",
+            CONDA_CHANNEL_ALIAS="https://mirror.invalid/t/xyzC/",
+        )
+        self.assertNotIn("xyz", said)
+        for kept in "HF_TOKEN=***", "http://***@proxy.invalid:8080", "-Dhttp.proxyPort=81", "refused ***", "hub.invalid/a":
+            self.assertIn(kept, said)
+
+    def test_each_registration_is_checked(self) -> None:
+        self.program("bare", f'exec "{sys.executable}" -I -S "$@"')
+        module = ["-m", "grapevine_kernel"]
+        cases = [
+            ({"argv": ["python", *module]}, "ok", "starts "),
+            ({"argv": ["/pruned/python", *module]}, "FAILED", "needs /pruned/python, which is gone"),
+            ({"argv": ["python", *module], "env": {"JAVA_HOME": "/old/jdk"}}, "FAILED", "needs /old/jdk"),
+            ({"argv": ["bare", *module]}, "FAILED", "starts .*\n.*No module named"),
+            ([], "FAILED", "cannot be read"),
+        ]
+        for number, (spec, _, _) in enumerate(cases):
+            (self.folder / f"{number}/kernels/grapevine").mkdir(parents=True)
+            (self.folder / f"{number}/kernels/grapevine/kernel.json").write_text(json.dumps(spec))
+        said = self.doctor(JUPYTER_PATH="0:1:2:3:4")
+        for number, (_, status, text) in enumerate(cases):
+            self.assertRegex(said, rf"{status} +kernel +{number}/kernels/grapevine\n +{text}")
 
 
 class InstallAdvice(Case):

@@ -1,4 +1,4 @@
-"""The command grapevine. ./lab calls the same code for run, figures, verify, exec, grade, job and peer."""
+"""The command grapevine. ./lab calls the same code for run, figures, verify, exec, grade, job, peer and doctor."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from pathlib import Path
 
 from . import copies, front_ends, launcher
 from .arguments import Parser
-from .install_advice import needs_extra
+from .install_advice import needs_extra, own_command
 from .process import replace_process
 
 USAGE = """\
@@ -35,6 +35,7 @@ usage: grapevine COMMAND [OPTION ...]
   grapevine gpu                    fetches PyTorch's libraries for this machine's NVIDIA GPU
   grapevine job FILE N             does the N-th run of a sweep that Cluster.file(path) wrote to FILE
   grapevine peer PLAN --key FILE   runs one client of a plan as a real peer
+  grapevine doctor                 tries Java, the engine, the caches and the kernel, and prints what a bug report needs
 
 COMMAND --help lists its options. The kernel is named Grapevine (Java)."""
 
@@ -48,6 +49,8 @@ class Installation:
     notebooks: Path  # where run looks for names, and for the quick start
     output: Path  # where run writes
     before_kernels: Callable[[], None] = lambda: None
+    line: Callable[[str], str] = own_command  # what users type for one of its commands
+    setup: str = "lab"  # the command that fetches what is missing
 
 
 def lab(installation: Installation, arguments: Sequence[str]) -> int:
@@ -78,6 +81,15 @@ def install(installation: Installation, arguments: Sequence[str]) -> int:
     launcher.fetch_missing()
     front_ends.register_kernel(chosen)
     return 0
+
+
+def doctor(installation: Installation, arguments: Sequence[str]) -> int:
+    about = "Tries this installation, and prints what a bug report needs. It downloads nothing."
+    Parser(f"{installation.program} doctor", about).parse_args(arguments)
+
+    from .doctor.report import report
+
+    return int(not report(installation.java, installation.line(installation.setup), installation.line("install")))
 
 
 def run(installation: Installation, arguments: Sequence[str]) -> int:
@@ -270,6 +282,7 @@ COMMANDS = {
     "peer": peer,
     "lab": lab,
     "install": install,
+    "doctor": doctor,
 }
 
 

@@ -22,8 +22,11 @@ class Jdk(NamedTuple):
     processor: str  # Java's os.arch, which need not be Python's
 
 
-def find_java() -> Jdk:
-    """The installed JDK, or else that of the user's cache, which then becomes JAVA_HOME. Exits without one."""
+def find_java(fetched_by: str = "") -> Jdk:
+    """The installed JDK, or else that of the user's cache, which then becomes JAVA_HOME. Exits without one.
+
+    With fetched_by, nothing is fetched, and the error names that command.
+    """
     home = os.environ.get("JAVA_HOME") or None
     got = _look(home)
     if isinstance(got, Jdk):
@@ -31,7 +34,7 @@ def find_java() -> Jdk:
     reason = ""
     if not home or got != "none":  # a JAVA_HOME without any Java is a mistake, whereas other programs may need an old one
         try:
-            return _cached()
+            return _cached(fetched_by)
         except jdk_cache.Unavailable as error:
             reason = str(error)
     where = f"in JAVA_HOME={home}; correct or unset it" if home else "on the PATH"
@@ -45,7 +48,15 @@ def is_installed() -> bool:
     return isinstance(_look(os.environ.get("JAVA_HOME") or None), Jdk)
 
 
-def _cached() -> Jdk:
+def program(home: str | None) -> str | None:
+    """The java in this folder, or on the PATH for None."""
+    java = shutil.which("java", path=home and os.path.join(home, "bin"))
+    return usable_java(java) if java and sys.platform == "win32" else java
+
+
+def _cached(fetched_by: str) -> Jdk:
+    if fetched_by and not jdk_cache.is_fetched():
+        raise jdk_cache.Unavailable(f"This fetches one, or says why it cannot:\n    {fetched_by}")
     os.environ["JAVA_HOME"] = home = str(jdk_cache.home())
     jdk = _look(home)
     if not isinstance(jdk, Jdk):
@@ -55,8 +66,8 @@ def _cached() -> Jdk:
 
 def _look(home: str | None) -> Jdk | str:
     """The JDK in this folder, or on the PATH for None; or in words what is there instead."""
-    java = shutil.which("java", path=home and os.path.join(home, "bin"))
-    jdk = _ask(usable_java(java) if sys.platform == "win32" else java) if java else None
+    java = program(home)
+    jdk = _ask(java) if java else None
     if not jdk:
         return "none"
     if jdk.version < OLDEST:

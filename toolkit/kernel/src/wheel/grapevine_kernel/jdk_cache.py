@@ -27,9 +27,13 @@ def folder() -> Path:
     return cache / "grapevine/jdk" / f"{VERSION}-{_platform()}"
 
 
+def is_fetched() -> bool:
+    return (folder() / "complete").exists()
+
+
 def home() -> Path:
     """The folder for JAVA_HOME. The first call fetches the JDK."""
-    if not (folder() / "complete").exists():
+    if not is_fetched():
         if (reason := refusal()) is not None:
             raise Unavailable(reason)
         try:

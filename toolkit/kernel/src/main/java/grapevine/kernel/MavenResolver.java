@@ -49,11 +49,10 @@ public final class MavenResolver implements BiFunction<List<String>, List<String
 
     private static Map<String, Path> resolve(
             List<String> coordinates, List<String> repositories, DownloadMonitor monitor) {
-        ContextOverrides settings = ContextOverrides.create()
-                .withUserSettings(true)
-                .checksumPolicy(ContextOverrides.ChecksumPolicy.FAIL)
-                .build();
-        try (Context context = Runtimes.INSTANCE.getRuntime().create(settings)) {
+        ContextOverrides.Builder settings =
+                ContextOverrides.create().withUserSettings(true).checksumPolicy(ContextOverrides.ChecksumPolicy.FAIL);
+        if (Boolean.getBoolean("grapevine.maven.offline")) settings.offline(true); // for the command doctor
+        try (Context context = Runtimes.INSTANCE.getRuntime().create(settings.build())) {
             RepositorySystemSession session =
                     Proxies.add(monitor.watch(withoutPlainHttp(context.repositorySystemSession())));
             List<RemoteRepository> searched = searched(context, session, repositories);
