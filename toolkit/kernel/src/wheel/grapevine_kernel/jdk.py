@@ -61,6 +61,8 @@ def _cached(fetched_by: str) -> Jdk:
     jdk = _look(home)
     if not isinstance(jdk, Jdk):
         raise jdk_cache.Unavailable(f"The JDK that was fetched does not start; delete {jdk_cache.folder()} to fetch it again.")
+    if sys.platform == "win32":  # JNA, which loads MXNet, does not look for the C++ runtime beside java.exe
+        os.environ["PATH"] = os.pathsep.join(filter(None, (os.environ.get("PATH"), os.path.dirname(jdk.java))))
     return jdk
 
 
