@@ -225,6 +225,18 @@ class Western(User):
 
     user, course, platform = "Zoë Müller", "Übungen", made_up.Canvas
 
+    def test_pips_pytorch_loads_as_for_a_gpu(self) -> None:
+        self.train_on_pips_pytorch((PROGRAMS / "prefer_torch.jsh").read_text("utf-8"))
+
+    def test_pips_pytorch_loads_where_a_variable_names_it(self) -> None:
+        self.train_on_pips_pytorch("", PYTORCH_LIBRARY_PATH=rf"{self.windows_folder}\torch\lib")
+
+    def train_on_pips_pytorch(self, before: str, **variables: str) -> None:
+        shutil.copytree(wine.pip_torch(), self.folder / "torch", copy_function=os.link)
+        code = 'System.out.println(two.engine("PyTorch").run(2).rounds() + " rounds on " + ai.djl.pytorch.jni.LibUtils.getLibtorchPath());'
+        said = self.java(before + TWO_CLIENTS + code, status=0, **self.with_fetched_jdk(), **variables)
+        self.assertIn(rf"2 rounds on {self.windows_folder}\torch\lib", said)
+
     def test_files_of_linux_are_reused_on_windows(self) -> None:
         self.exchange(lambda code: on_linux(self.folder, code), self.java)
 

@@ -13,6 +13,7 @@ import shutil
 import subprocess
 import sys
 import threading
+import zipfile
 from functools import cache, partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
@@ -22,6 +23,7 @@ from harness import PYTHON, ROOT, call, checksum, emptied, need_debian, once, wh
 BUILD = ROOT / "build/windows"
 JDK = "21.0.10"  # the version of jdk_cache.py
 CONDA = ["python=3.12", f"openjdk={JDK}"]
+TORCH = "torch==2.7.1"  # the version of TorchFolder.java
 PINS = [ROOT / "toolkit/kernel/src/lab" / name for name in ("jupyter.txt", "tests.txt", "jdk.txt")]
 HOST_CERTIFICATES = Path("/etc/ssl/certs/java/cacerts")
 JAVA_OPTIONS = [
@@ -133,6 +135,21 @@ def mirror() -> str:
     server = ThreadingHTTPServer(("127.0.0.1", 0), partial(Quiet, directory=str(BUILD / "mirror")))
     threading.Thread(target=server.serve_forever, daemon=True).start()
     return f"http://127.0.0.1:{server.server_port}"
+
+
+def pip_torch() -> Path:
+    """The folder torch with the libraries of PyPI's wheel for Windows, which is built for the CPU."""
+
+    def fetch() -> None:
+        folder = emptied(BUILD / "torch")
+        call(PYTHON, "-m", "pip", "download", "-q", "--no-deps", "--platform", "win_amd64", "--python-version", "3.12", "-d", folder, TORCH)
+        (file,) = folder.glob("*.whl")
+        with zipfile.ZipFile(file) as archive:
+            archive.extractall(folder, [name for name in archive.namelist() if name.endswith((".dll", "torch/version.py"))])
+        file.unlink()
+
+    once(BUILD / "torch.done", TORCH, fetch)
+    return BUILD / "torch/torch"
 
 
 def _fill_mirror() -> None:
