@@ -549,9 +549,11 @@ class Doctor(PackageCase):
         begun = r"printf 'doctor\tbegun\tengine\t\nin libtorch\n'; "
         self.fake_jdk(begun + "kill -9 $$")
         self.assertRegex(self.doctor(), r"FAILED engine +Java was ended by signal 9\n +in libtorch")
-        self.fake_jdk(begun + "exec /bin/sleep 600")
+        self.fake_jdk(begun + '[ "$1" = -version ] || exec /bin/sleep 600')
         self.command = (*self.command[:2], "from grapevine_kernel.doctor import finding; finding.PATIENCE = 2; " + self.command[2])
         self.assertRegex(self.doctor(), r"FAILED engine +Java did not end within 2 s\n +in libtorch")
+        self.program("java", "exec /bin/sleep 600")
+        self.assertRegex(self.doctor(), r"FAILED Java .*java did not end within 2 s")
 
     def test_options_that_stop_java_are_named_without_their_password(self) -> None:
         said = self.doctor(JAVA_TOOL_OPTIONS="-Xmx1g -Dhttps.proxyPassword=open sesame")

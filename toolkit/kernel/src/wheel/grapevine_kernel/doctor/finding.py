@@ -32,6 +32,7 @@ def reason(error: BaseException) -> str:
 class Answer(NamedTuple):
     output: str  # of both streams
     fault: str  # how the program ended, in words; empty if it succeeded
+    hung: bool = False
 
 
 def ask(command: Sequence[str], typed: bytes = b"", environment: Mapping[str, str] | None = None) -> Answer:
@@ -39,7 +40,7 @@ def ask(command: Sequence[str], typed: bytes = b"", environment: Mapping[str, st
     try:
         done = subprocess.run(command, input=typed, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=PATIENCE)
     except subprocess.TimeoutExpired as late:
-        return Answer(_text(late.output or b""), f"did not end within {PATIENCE:g} s")
+        return Answer(_text(late.output or b""), f"did not end within {PATIENCE:g} s", hung=True)
     except OSError as error:
         return Answer("", f"could not be started: {error}")
     status = f"0x{done.returncode:X}" if done.returncode > 255 else done.returncode  # Windows' codes are known in this form

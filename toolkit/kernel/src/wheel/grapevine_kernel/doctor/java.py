@@ -30,6 +30,9 @@ def check(command: Callable[[], list[str]], setup: str) -> Iterator[Finding]:
 
 
 def _jdk(setup: str) -> Finding:
+    installed = jdk.program(os.environ.get("JAVA_HOME") or None)
+    if installed and (answer := ask([installed, "-version"])).hung:  # the launcher would wait for ever
+        return failed("Java", f"{installed} {answer.fault}\n{answer.output}", "unset Java's options, or let JAVA_HOME name another JDK")
     try:
         java = jdk.find_java(fetched_by=setup).java
     except SystemExit as refusal:
