@@ -226,7 +226,8 @@ class Western(User):
     user, course, platform = "Zoë Müller", "Übungen", made_up.Canvas
 
     def test_pips_pytorch_loads_as_for_a_gpu(self) -> None:
-        self.train_on_pips_pytorch((PROGRAMS / "prefer_torch.jsh").read_text("utf-8"))
+        """At the scale quick, as on a machine with NVIDIA's driver, WarmUp does not load PyTorch before the first cell."""
+        self.train_on_pips_pytorch((PROGRAMS / "prefer_torch.jsh").read_text("utf-8"), GRAPEVINE_SCALE="quick")
 
     def test_pips_pytorch_loads_where_a_variable_names_it(self) -> None:
         self.train_on_pips_pytorch("", PYTORCH_LIBRARY_PATH=rf"{self.windows_folder}\torch\lib")

@@ -15,6 +15,14 @@ from .finding import Finding, ask, failed, reason
 from .redaction import JAVA_OPTIONS
 
 STEPS = ("toolkit", "device", "engine", "training", "fast path")  # of trial.jsh
+VARIABLES = {
+    "GRAPEVINE_OFFLINE": "1",
+    "DJL_OFFLINE": "true",
+    "JJAVA_STARTUP_SCRIPT": "",  # such scripts may download
+    "JJAVA_STARTUP_SCRIPTS_PATH": "",
+    "GRAPEVINE_CHARTS": "none",
+    "GRAPEVINE_SCALE": "quick",  # otherwise WarmUp loads the engine, and its crash would be blamed on an earlier step
+}
 MOST_LINES = 25  # of Java's other output
 CPP_RUNTIME = "install Microsoft's newest C++ runtime: winget install Microsoft.VCRedist.2015+.x64"
 
@@ -66,8 +74,7 @@ def _trial(command: Callable[[], list[str]], setup: str) -> Iterator[Finding]:
     line = [java, "-Dgrapevine.maven.offline=true", *options, "grapevine.kernel.Exec", "-"]
     if sys.platform == "win32":
         line = usable_command(line)
-    offline = {"GRAPEVINE_OFFLINE": "1", "DJL_OFFLINE": "true", "JJAVA_STARTUP_SCRIPT": "", "JJAVA_STARTUP_SCRIPTS_PATH": ""}
-    answer = ask(line, Path(__file__).with_name("trial.jsh").read_bytes(), {**os.environ, **offline, "GRAPEVINE_CHARTS": "none"})
+    answer = ask(line, Path(__file__).with_name("trial.jsh").read_bytes(), {**os.environ, **VARIABLES})
     topic, others = STEPS[0], []
     for said in answer.output.splitlines():
         if said.startswith("doctor\t"):
