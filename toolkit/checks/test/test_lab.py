@@ -61,7 +61,7 @@ class LabTest(ProjectTest):
         self.write("toolkit/checks/test/test_tool.py", PYTHON_TEST)
         teaching = "test_grading", "test_class", "homework", "exercises", "slides", "assignments", "test_student_copy"
         commands = "lab_commands", "pip_commands", "edited_cells", "killed_notebook", "jdk_download", "gpu_download"
-        for name in "jupyterlab", *teaching, "test_site", *commands, "peer_network":
+        for name in "jupyterlab", "colab_widgets", *teaching, "test_site", *commands, "slow_downloads", "peer_network":
             self.write(f"toolkit/kernel/src/test/python/{name}.py", PYTHON_TEST)
         self.write("toolkit/kernel/src/test/python/maven_downloads.py", PYTHON_TEST)
         self.write("toolkit/kernel/src/wheel/maven_monitor.py", "import os, sys; os.execvp(sys.argv[1], sys.argv[1:])")
@@ -103,7 +103,7 @@ class LabTest(ProjectTest):
         self.lab("test", "--all")
         both = self.jobs()
         self.assertEqual(len(both), len(set(both)))
-        self.assertEqual(["4", "23"], re.findall(r"^(\d+) passed, 0 failed$", self.lab(program=".ci/run"), re.MULTILINE))
+        self.assertEqual(["4", "25"], re.findall(r"^(\d+) passed, 0 failed$", self.lab(program=".ci/run"), re.MULTILINE))
         self.assertEqual(both, self.jobs())
         for log in "core.log", "rest/core-slow.log":
             self.assertTrue((self.root / "build/test-logs" / log).exists())
@@ -129,7 +129,7 @@ class LabTest(ProjectTest):
         stages = "browser checks commands format homework notebooks quickstart set-up site".split()
         stages += [module + tier for module in "benchmarks core kernel peers pretrained spark studies".split() for tier in ("", "-slow")]
         self.assertEqual(sorted(stages), sorted(re.findall(r"^ok +(\S+)", said, re.MULTILINE)))
-        self.assertTrue(said.endswith("\n27 passed, 0 failed\n"), said)
+        self.assertTrue(said.endswith("\n29 passed, 0 failed\n"), said)
         self.assertNotIn("round 1/20", said)
         self.assertNotIn("new in the public API", said)
         self.assertIn("round 1/20", (self.root / "build/test-logs/core.log").read_text("utf-8"))
@@ -165,7 +165,7 @@ class LabTest(ProjectTest):
 
     def test_any_part_that_fails_is_named_and_fails_the_run(self):
         for part, name in ("ruff", "ruff"), ("homework", "homework.Case.test_it"), ("1-a.ipynb", "course/1-a.ipynb"):
-            self.assertRegex(self.lab("test", "--all", failing=part, status=1), rf"(?s)failed: {name}\n.*\n26 passed, 1 failed\n\Z")
+            self.assertRegex(self.lab("test", "--all", failing=part, status=1), rf"(?s)failed: {name}\n.*\n28 passed, 1 failed\n\Z")
         self.assertRegex(self.lab("test", failing="toolkit/spark -am", status=1), r"failed: spark\n +\[ERROR\] Maven's")
 
     def test_unformatted_code_fails_the_run(self):

@@ -96,6 +96,11 @@ class Commands(LabCase):
         self.environment["JAVA_HOME"] = str(self.folder)
         self.assertRegex(self.lab("doctor", status=1), r"(?s)FAILED Java .*correct or unset it.*\nok +cache")
 
+    def test_gpu_needs_its_download(self):
+        """gpu_download.py tests the download itself."""
+        self.environment.update(GRAPEVINE_OFFLINE="1", ENGINE_CACHE_DIR=str(self.folder))
+        self.assertRegex(self.lab("gpu", "--cuda", "12.6", status=1), "lab gpu needs (to download PyTorch|an NVIDIA|Linux or Windows)")
+
     def test_doctor_sets_up_nothing_in_a_new_checkout(self):
         copy = self.copy_of_the_project()
         self.assertRegex(self.call(copy / "lab", "doctor", status=1), r"FAILED toolkit .*run ./lab setup")
