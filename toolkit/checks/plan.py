@@ -18,13 +18,13 @@ from tools import FIRST_COMPILER, HERE, MAVEN, SHORT_JVM, installed_jdk, maven_e
 
 MODULES = ["core", "kernel", "studies", "pretrained", "spark", "peers", "benchmarks"]
 PYTHON_TESTS = {
-    "browser": ["jupyterlab", "colab_widgets"],
+    "browser": ["jupyterlab"],
     "homework": ["test_grading", "test_class", "homework", "exercises", "slides", "assignments", "test_student_copy"],
     "site": ["test_site"],
     "commands": ["lab_commands", "slow_downloads", "pip_commands", "edited_cells", "killed_notebook", "maven_downloads", "jdk_download",
                  "gpu_download"],
 }
-LONG_PYTHON_TESTS = {"peers": ["peer_network"]}
+LONG_PYTHON_TESTS = {"peers": ["peer_network"], "browser": [*PYTHON_TESTS["browser"], "colab_widgets"]}
 DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb"]  # the test of verify runs a paper
 COSTLY_NOTEBOOK = "pretrained.ipynb"  # it downloads models, and computes for minutes
 QUICK_START = "quickstart.ipynb"

@@ -13,7 +13,7 @@ import nbformat
 from jupyter_server.serverapp import list_running_servers
 from playwright.sync_api import sync_playwright
 
-from effort import PATIENCE, load_tests, long  # noqa: F401
+from effort import PATIENCE
 
 PACKAGES = "nbclassic==1.3.1", "widgetsnbextension==3.6.10", "ipython_genutils==0.2.0", "nest_asyncio==1.6.0"
 CELLS = (
@@ -47,7 +47,6 @@ class ColabWidgets(unittest.TestCase):
             time.sleep(0.2)
         return f"{running[0]['url']}nbclassic/notebooks/a.ipynb?token={token}"
 
-    @long
     def test_all_kinds_of_controls_work_in_the_version_of_ipywidgets_7(self):
         address = self.serve()
         with sync_playwright() as playwright:

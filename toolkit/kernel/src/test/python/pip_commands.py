@@ -208,7 +208,8 @@ class Package(PackageCase):
             self.assertIn(self.folder / name, followed)
         for name in "docs/homework/nbgrader_config.py", "docs/homework/source/gossip/gossip.ipynb", "quickstart.ipynb":
             source = ROOT / name if name.startswith("docs") else ROOT / "notebooks" / name
-            self.assertEqual(source.read_bytes().replace(b"](../docs/", b"](docs/"), (self.folder / name).read_bytes())
+            moved = source.read_bytes().replace(b"](../docs/", b"](docs/").replace(b"](../datasets/", b"](docs/datasets/")
+            self.assertEqual(moved, (self.folder / name).read_bytes())
         self.assertIn("(`CHANGELOG.md` in Grapevine's sources)", (self.folder / "docs/reference/upgrading.md").read_text("utf-8"))
 
     def test_an_engine_is_fetched_at_its_first_use(self):
