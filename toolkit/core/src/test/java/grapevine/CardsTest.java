@@ -160,4 +160,15 @@ class CardsTest {
                 .seeds(4, 5);
         assertHas(card(sweep).text(), "vary alpha 2 0.1 · 1", "2 combinations × 2 seeds = 4 runs", "adds 6 runs");
     }
+
+    @Test
+    void textsAreShownInsteadOfTheirFeatures(@TempDir Path folder) throws IOException {
+        String rows = IntStream.range(0, 20)
+                .mapToObj(k -> "the cat number " + k + "," + (k % 2 == 0 ? "a" : "b"))
+                .collect(Collectors.joining("\n"));
+        Experiment e = Experiment.ring(3)
+                .data(new Csv(Files.writeString(folder.resolve("t.csv"), "words,y\n" + rows), "y").texts("words"));
+        assertHas(card(e).text(), "text the cat number");
+        assertHas(card(e.run(0).model()).text(), "text the cat number");
+    }
 }

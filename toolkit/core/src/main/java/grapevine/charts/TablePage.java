@@ -45,14 +45,14 @@ final class TablePage {
         for (int k = 0; k < columns.size(); k++) {
             Column<?> column = columns.get(k);
             boolean number = row >= 0 && column instanceof NumericColumn;
-            String side = column instanceof NumericColumn ? "right;white-space:nowrap" : "left";
+            String side = column instanceof NumericColumn ? "right" : "left";
             String text = row < 0 ? column.name() : cell(column, row);
             boolean link = column.name().equals(Scorecard.SECTION) && text.startsWith("#");
             page.append(String.format(
                     Locale.ROOT,
                     "<%s style=\"%s%s\">%s</%1$s>",
                     tag,
-                    CELL,
+                    number ? "white-space:nowrap;" + CELL : CELL,
                     side,
                     link ? link(text) : number ? points.get(k).html(text) : Html.escaped(text)));
         }

@@ -2,6 +2,7 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
+import grapevine.data.internal.text.OriginalTexts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -143,6 +144,7 @@ public record Texts(String name, List<String> classes, List<String> clients, Lis
     private static Samples samples(List<Example> examples, float[] features) {
         Samples samples =
                 new Samples(features, examples.stream().mapToInt(Example::label).toArray());
+        OriginalTexts.note(features, examples.stream().map(Example::text).toList());
         return examples.stream().allMatch(example -> example.client() >= 0)
                 ? samples.of(examples.stream().mapToInt(Example::client).toArray())
                 : samples;

@@ -5,11 +5,13 @@ import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
 import grapevine.core.Server;
 import grapevine.internal.code.StatelessCode;
+import grapevine.internal.stored.Persistent;
 import grapevine.simulation.internal.clients.ClientRun;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** An algorithm whose clients learn only from their mini-batch gradients and their messages; see {@link Laws#isolated}. */
+@Persistent("saved runs, pictures and sweep keys")
 record Isolated(ClientAlgorithm algorithm) implements ClientAlgorithm {
     /** Calls that read examples, or can choose how many of them a gradient has. */
     private static final Pattern DATA = Pattern.compile("grapevine/core/("

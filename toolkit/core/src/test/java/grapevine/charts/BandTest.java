@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import grapevine.Experiment;
 import grapevine.core.History;
 import grapevine.core.Subject;
 import grapevine.fixtures.SampleHistories;
@@ -102,5 +103,14 @@ class BandTest {
                 .readTree(Curves.of(runs, "loss", "rounds").json())
                 .at("/data/0");
         assertEquals("[-1.0,-1.0,null,7.0,7.0,null]", thin.path("y").toString());
+    }
+
+    @Test
+    void fourRunsAreFourLinesAndNotOneForEachClient() throws Exception {
+        Experiment e = Experiment.ring(8).consensusOnly();
+        Chart chart =
+                Experiment.compare(e, e.seed(1), e.seed(2), e.seed(3)).run(2).chart("value");
+        assertEquals(4, chart.figure().path("data").size());
+        assertEquals("mean over the clients", subtitle(chart));
     }
 }

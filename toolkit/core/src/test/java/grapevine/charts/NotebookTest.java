@@ -188,7 +188,7 @@ class NotebookTest {
         Table table = Table.create(
                 DoubleColumn.create("x", fractions),
                 LongColumn.create("n", new long[] {65139200, 0, -1, 1000, 5, 6, 7}));
-        String page = shown(table).getData(MIMEType.TEXT_HTML).toString();
+        String page = shown(table).getData(MIMEType.TEXT_HTML).toString().replaceAll("</?span[^>]*>", "");
         for (String number : "0.78556 2.3688 -1234.6 65,139,200 3.3333E-8 123,457 1,000".split(" "))
             assertTrue(page.contains("right\">" + number + "</td>"), number + " in " + page);
         assertEquals(0.785561234, table.doubleColumn("x").get(0));

@@ -12,6 +12,7 @@ import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
+import grapevine.data.internal.text.OriginalTexts;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Random;
@@ -21,19 +22,28 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A few examples on a card, side by side: their images or their first features, and their labels. */
-public record ExampleTable(List<Integer> shape, List<String> classes, Metadata metadata, Samples examples) {
+/** A few examples on a card, side by side: their images, texts or first features, and their labels. */
+public record ExampleTable(
+        List<Integer> shape, List<String> classes, Metadata metadata, Samples examples, List<String> texts) {
 
     private static final int FEATURES = 5, POINTS = 200;
 
     /** At most so many of some samples, the same in each call. */
     public static ExampleTable of(Dataset data, Samples all, int most) {
-        Samples few = all.at(new Random(0)
+        List<String> texts = OriginalTexts.of(all.features());
+        int[] few = new Random(0)
                 .ints(0, Math.max(1, all.size()))
                 .distinct()
                 .limit(Math.min(most, all.size()))
-                .toArray());
-        return new ExampleTable(data.shape(), data.classes(), data.metadata(), few);
+                .toArray();
+        return new ExampleTable(
+                data.shape(),
+                data.classes(),
+                data.metadata(),
+                all.at(few),
+                texts.size() == all.size()
+                        ? IntStream.of(few).mapToObj(texts::get).toList()
+                        : List.of());
     }
 
     /** Some training examples: a picture of points in the plane, or a table. */
@@ -58,6 +68,10 @@ public record ExampleTable(List<Integer> shape, List<String> classes, Metadata m
     CardTable table() {
         CardTable table = new CardTable();
         if (ExampleImages.fit(shape)) table.row("", each(one -> ExampleImages.thumbnail(one.features(), shape)));
+        else if (!texts.isEmpty())
+            table.row("text", texts.stream().map(text -> CardCell.words(Labels.shortened(text, 50))
+                    .wrapped()
+                    .styled("max-width:100px")));
         else if (metadata.encoding() != null && metadata.encoding().rowWidth() == examples.width()) addColumns(table);
         else
             for (int k : CardTable.ends(examples.width(), FEATURES))

@@ -48,9 +48,11 @@ public final class ModelCard {
                     CardCell.words(layer.name()).pale(),
                     CardCell.words(layer.kind()),
                     CardCell.words(own.stream()
-                                    .map(tensor -> tensor.shape().stream()
-                                            .map(String::valueOf)
-                                            .collect(Collectors.joining(" × ")))
+                                    .map(tensor -> tensor.shape().isEmpty()
+                                            ? "1"
+                                            : tensor.shape().stream()
+                                                    .map(String::valueOf)
+                                                    .collect(Collectors.joining(" × ")))
                                     .collect(Collectors.joining(", ")))
                             .wrapped(),
                     own.isEmpty() ? CardCell.EMPTY : CardCell.number(size).shaded(size / model.size()));
