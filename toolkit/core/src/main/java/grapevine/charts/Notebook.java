@@ -5,6 +5,7 @@ import ai.djl.ndarray.NDList;
 import grapevine.charts.internal.card.Cards;
 import grapevine.charts.internal.play.PlayHost;
 import grapevine.charts.internal.play.PlayScreen;
+import grapevine.graph.MixingMatrix;
 import grapevine.internal.notes.UserNotes;
 import java.lang.reflect.Field;
 import java.util.Base64;
@@ -111,8 +112,8 @@ public final class Notebook implements Extension {
                     data.putData(MIMEType.IMAGE_PNG, png, size(pictures.width(), pictures.height()));
                     context.getOutputContainer().assign(data);
                 });
-        // Arrays are named, so that no renderer of all objects asks for their slow toString.
-        for (Class<?> type : List.of(NDArray.class, NDList.class, Object.class))
+        // Arrays are named, so that no renderer of all objects writes their text first, which is slow.
+        for (Class<?> type : List.of(NDArray.class, NDList.class, MixingMatrix.class, Object.class))
             renderer.createRegistration(type)
                     .preferring(MIMEType.TEXT_HTML, MIMEType.TEXT_PLAIN)
                     .register((value, context) -> Cards.of(value).ifPresent(card -> {
