@@ -35,7 +35,7 @@ final class ExpectedValues {
     private final String prefix;
     private final List<Member> values;
 
-    /** Finds the values that can stand in the place of the name with which some code ends. */
+    /** Finds the values that can replace the name at the end of some code. */
     ExpectedValues(Types types, CompletionFilter filter, String typed) {
         prefix = Cursor.name(typed, typed.length());
         String before = typed.substring(0, typed.length() - prefix.length());
