@@ -12,11 +12,13 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -172,6 +174,24 @@ class HouseTest {
                 List.of(),
                 importedByCells().stream()
                         .filter(name -> name.contains(".internal"))
+                        .toList());
+    }
+
+    /** Such a method would be kept for good, and its internal type with it. */
+    @Test
+    void noPublicMethodOfAnAlgorithmNamesAnInternalType() {
+        assertEquals(
+                List.of(),
+                HOUSE.stream()
+                        .filter(type -> type.getPackageName().equals("grapevine.algorithms"))
+                        .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
+                        .flatMap(type -> Stream.of(type.reflect().getMethods()))
+                        .filter(method -> Stream.concat(
+                                        Stream.of(method.getGenericReturnType()),
+                                        Stream.of(method.getGenericParameterTypes()))
+                                .anyMatch(type -> type.getTypeName().contains(".internal.")))
+                        .map(Method::toGenericString)
+                        .distinct()
                         .toList());
     }
 

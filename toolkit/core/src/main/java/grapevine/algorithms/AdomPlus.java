@@ -15,6 +15,7 @@ import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.List;
 import java.util.Set;
@@ -115,8 +116,8 @@ public record AdomPlus(double smoothness, double convexity, double spectralGap)
         return !(option instanceof LocalOptimizer);
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(MessageShape.of(MessageKind.MODEL, 2L * layout.size()));
     }
 

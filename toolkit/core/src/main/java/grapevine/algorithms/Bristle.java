@@ -23,6 +23,7 @@ import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.LooksAhead;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.internal.stored.Added;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -126,8 +127,8 @@ public record Bristle(
         return prioritiser != null;
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         long body = layout.slices().size() > 1 ? lastLayer(layout.slices()).offset() : 0;
         return List.of(MessageShape.of(MessageKind.MODEL, layout.size() - body));
     }

@@ -16,6 +16,7 @@ import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.internal.stored.Added;
 import java.util.List;
 import java.util.Set;
@@ -102,8 +103,8 @@ public record Cbo(double drift, double noise, double alpha, boolean hopping, @Ad
         return true;
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.MODEL, 1));
     }
 

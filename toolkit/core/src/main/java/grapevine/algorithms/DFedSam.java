@@ -10,6 +10,7 @@ import grapevine.core.Round;
 import grapevine.core.internal.PlainGossip;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import java.util.Collections;
 import java.util.List;
 
@@ -71,8 +72,8 @@ public record DFedSam(double learningRate, double rho, int gossipSteps)
         return true;
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return Collections.nCopies(gossipSteps, MessageShape.of(MessageKind.MODEL, layout.size()));
     }
 

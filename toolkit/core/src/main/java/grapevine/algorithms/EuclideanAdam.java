@@ -12,6 +12,7 @@ import grapevine.core.Round;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.internal.stored.Added;
 import java.util.List;
 
@@ -91,8 +92,8 @@ public record EuclideanAdam(
         return !(option instanceof LocalOptimizer);
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         MessageShape model = MessageShape.of(MessageKind.MODEL, layout.size());
         return secondMomentConsensus
                 ? List.of(model, MessageShape.of(MessageKind.POSITIVE, layout.size()))

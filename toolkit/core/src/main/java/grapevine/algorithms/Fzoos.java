@@ -18,6 +18,7 @@ import grapevine.core.Round;
 import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.List;
@@ -131,8 +132,8 @@ public record Fzoos(
         return true;
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         MessageShape point = MessageShape.of(MessageKind.MODEL, layout.size());
         return queries == null
                 ? List.of(point.and(MessageKind.MODEL, Surrogate.FEATURES))

@@ -22,6 +22,7 @@ import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.Arrays;
 import java.util.List;
@@ -186,8 +187,8 @@ public record GossipLangevin(
                 || option instanceof ClassWeighting);
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.COUNTER, 1));
     }
 

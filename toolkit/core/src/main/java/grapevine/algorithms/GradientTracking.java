@@ -11,6 +11,7 @@ import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.List;
 
@@ -84,8 +85,8 @@ public record GradientTracking(double learningRate) implements Algorithm<Gradien
         return true;
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(
                 MessageShape.of(MessageKind.SHARES, layout.size()), MessageShape.of(MessageKind.MODEL, layout.size()));
     }

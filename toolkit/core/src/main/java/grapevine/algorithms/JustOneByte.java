@@ -20,6 +20,7 @@ import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.RowBuffers;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -108,8 +109,8 @@ public record JustOneByte(double learningRate, double distance, int directions, 
         return true;
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(new MessageShape(
                 List.of(new MessageShape.Part(MessageKind.MODEL, directions, Optional.of(DataType.INT8))), false));
     }

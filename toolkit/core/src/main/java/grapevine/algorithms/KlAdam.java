@@ -17,6 +17,7 @@ import grapevine.core.Round;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -162,8 +163,8 @@ public record KlAdam(
         return !(option instanceof LocalOptimizer);
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         MessageShape model = MessageShape.of(MessageKind.MODEL, layout.size());
         MessageShape first = varianceConsensus ? model.and(MessageKind.POSITIVE, layout.size()) : model;
         return momentumConsensus ? List.of(first, model) : List.of(first);

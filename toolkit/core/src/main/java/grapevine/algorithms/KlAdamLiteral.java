@@ -16,6 +16,7 @@ import grapevine.core.Round;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import java.util.List;
 import java.util.Set;
 
@@ -121,8 +122,8 @@ public record KlAdamLiteral(
         return !(option instanceof LocalOptimizer);
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(MessageShape.of(MessageKind.MODEL, layout.size()).and(MessageKind.MODEL, layout.size()));
     }
 

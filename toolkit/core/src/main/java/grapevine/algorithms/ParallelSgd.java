@@ -11,6 +11,7 @@ import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.UploadEffects;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import java.util.List;
 import java.util.Set;
 
@@ -76,8 +77,8 @@ public record ParallelSgd(double learningRate) implements Algorithm<ParallelSgd.
         return true;
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(MessageShape.of(MessageKind.SHARES, layout.size()));
     }
 

@@ -16,6 +16,7 @@ import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.PlainGossip;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.List;
 import java.util.Set;
@@ -87,8 +88,8 @@ public record PushSum(double learningRate) implements Algorithm<PushSum.State>, 
         return true;
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(MessageShape.of(MessageKind.SHARES, layout.size()).and(MessageKind.COUNTER, 1));
     }
 

@@ -14,6 +14,7 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
 import java.util.List;
@@ -84,8 +85,8 @@ public record RelaySum(double learningRate) implements Algorithm<RelaySum.State>
         return true;
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(MessageShape.of(MessageKind.MODEL, layout.size())
                 .and(MessageKind.COUNTER, 1)
                 .byRelay());

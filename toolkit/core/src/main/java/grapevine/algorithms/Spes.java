@@ -11,6 +11,7 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.internal.stored.Added;
 import java.util.List;
 import java.util.Set;
@@ -86,8 +87,8 @@ public record Spes(
         return warmUp.alpha() == 0 ? Set.of(Promise.CONSENSUS_STAYS) : Set.of();
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(MessageShape.of(
                 MessageKind.MODEL,
                 ExpertLayout.of("Spes", layout, experts, clients).width()));

@@ -21,6 +21,7 @@ import grapevine.core.internal.ClientJobs;
 import grapevine.core.internal.FloatCopy;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.internal.stored.Added;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -108,8 +109,8 @@ public record SybilWall(double learningRate, double decay, boolean gossip)
         return true;
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         MessageShape model = MessageShape.of(MessageKind.MODEL, layout.size());
         return gossip ? List.of(model, KnownHistories.shape(layout.size())) : List.of(model);
     }

@@ -16,6 +16,7 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import java.util.List;
 import java.util.Set;
 
@@ -65,8 +66,8 @@ public record VarianceCorrected(double learningRate) implements Algorithm<Varian
         return true;
     }
 
-    @Override
-    public List<MessageShape> messageShapes(Layout layout, int clients) {
+    @StatesMessages
+    List<MessageShape> messageShapes(Layout layout, int clients) {
         return List.of(MessageShape.of(MessageKind.MODEL, layout.size())
                 .and(MessageKind.POSITIVE, layout.slices().size()));
     }

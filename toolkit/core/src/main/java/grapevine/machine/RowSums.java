@@ -3,6 +3,7 @@ package grapevine.machine;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.types.DataType;
+import grapevine.machine.internal.RowBuffers;
 import java.nio.Buffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -72,6 +73,8 @@ public final class RowSums {
      * @param A shape (n, d)
      */
     public Optional<NDArray> of(NDArray A) {
+        Optional<Buffer[]> apart = A instanceof RowBuffers rows && inPlaceFor(A) ? rows.rowBuffers() : Optional.empty();
+        if (apart.isPresent()) return Optional.of(ofRows(apart.get(), A));
         if (many() && !RawMemory.usable(A) && fits(A) && !(A instanceof OnHeap)) {
             if (gathered == null) gathered = new GatheredSums(senders, weights);
             return Optional.of(gathered.of(A));
@@ -170,7 +173,7 @@ public final class RowSums {
     }
 
     /** W A in A's manager, from a buffer for each row of A, which may lie anywhere. */
-    public NDArray ofRows(Buffer[] rows, NDArray A) {
+    private NDArray ofRows(Buffer[] rows, NDArray A) {
         NDArray sums = A.getManager().create(A.getShape(), A.getDataType());
         pass(rows, Windows.rows(sums), null, A);
         return sums;

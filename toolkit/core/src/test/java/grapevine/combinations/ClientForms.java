@@ -24,6 +24,7 @@ import grapevine.core.Records;
 import grapevine.core.Server;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
+import grapevine.core.internal.messages.StatesMessages;
 import grapevine.training.LocalLayers;
 import java.util.Arrays;
 import java.util.List;
@@ -51,9 +52,9 @@ final class ClientForms {
     }
 
     record Tracking() implements ClientAlgorithm, FixedMessages {
-        @Override
-        public List<MessageShape> messageShapes(Layout layout, int clients) {
-            return new GradientTracking().messageShapes(layout, clients);
+        @StatesMessages
+        List<MessageShape> messageShapes(Layout layout, int clients) {
+            return MessageShape.statedBy(new GradientTracking(), layout, clients);
         }
 
         @Override

@@ -1,7 +1,10 @@
 package grapevine.core.internal.messages;
 
 import ai.djl.ndarray.types.DataType;
+import grapevine.core.Layout;
 import grapevine.core.MessageKind;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,6 +25,25 @@ public record MessageShape(List<Part> parts, boolean relayed) {
     /** A message of one part, which has the type of the models. */
     public static MessageShape of(MessageKind kind, long width) {
         return new MessageShape(List.of(), false).and(kind, width);
+    }
+
+    /** The messages of one exchange of an algorithm, in their order. */
+    public static List<MessageShape> statedBy(FixedMessages algorithm, Layout layout, int clients) {
+        if (algorithm instanceof SendsNothing) return List.of();
+        for (Method method : algorithm.getClass().getDeclaredMethods())
+            if (method.isAnnotationPresent(StatesMessages.class)) return call(method, algorithm, layout, clients);
+        return List.of(of(MessageKind.MODEL, layout.size()));
+    }
+
+    private static List<MessageShape> call(Method method, FixedMessages algorithm, Layout layout, int clients) {
+        try {
+            method.setAccessible(true);
+            List<?> shapes = (List<?>) method.invoke(algorithm, layout, clients);
+            return shapes.stream().map(MessageShape.class::cast).toList();
+        } catch (IllegalAccessException | InvocationTargetException e) {
+            if (e.getCause() instanceof RuntimeException refusal) throw refusal;
+            throw new IllegalStateException("Bug: " + method + " cannot state its messages", e);
+        }
     }
 
     /** This message with a further part, which has the type of the models. */

@@ -16,6 +16,7 @@ import ai.djl.pytorch.engine.PtNDManager;
 import ai.djl.pytorch.jni.JniUtils;
 import grapevine.machine.RawMemory;
 import grapevine.machine.internal.MemoryLimit;
+import grapevine.machine.internal.RowBuffers;
 import grapevine.machine.internal.vector.Matrix;
 import grapevine.machine.internal.vector.RowMatrices;
 import java.nio.Buffer;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
  * operation makes it an ordinary array for good. Its copies are ordinary arrays too, and what {@code get} returns must
  * not be changed.
  */
-public class SparseRows extends DeferredArray implements RowMatrices {
+public class SparseRows extends DeferredArray implements RowMatrices, RowBuffers {
     private Row common;
     private final NavigableMap<Integer, Row> written = new TreeMap<>();
     private volatile boolean sparse = true;
@@ -128,11 +129,12 @@ public class SparseRows extends DeferredArray implements RowMatrices {
         return written.keySet().stream().mapToInt(row -> row).toArray();
     }
 
-    /** The numbers of each row, where they are. */
-    public Buffer[] buffers() {
-        return Arrays.stream(everyRow())
+    @Override
+    public Optional<Buffer[]> rowBuffers() {
+        if (!sparse) return Optional.empty();
+        return Optional.of(Arrays.stream(everyRow())
                 .mapToObj(i -> row(i).array.toByteBuffer(true).asFloatBuffer())
-                .toArray(Buffer[]::new);
+                .toArray(Buffer[]::new));
     }
 
     /** The memory that it takes. */

@@ -167,7 +167,6 @@ public final class Links implements Averages {
         // The engine "Java" adds up each row of a product by itself, so one row has the bits of all.
         boolean rowByRow = A instanceof OnHeap && A.getDataType() == DataType.FLOAT64;
         if (delivery.served && (A.size(1) >= Rows.WIDE || (delivery.oneRow && rowByRow))) return serverMean(A, lazy);
-        if (SparseRows.of(A).isPresent() && sums().inPlaceFor(A)) return sums().ofRows(((SparseRows) A).buffers(), A);
         return sums().of(A).orElseGet(() -> product(A));
     }
 

@@ -133,7 +133,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
     private Optional<List<MessageShape>> shapes() {
         if (shapes == null)
             shapes = algorithm instanceof FixedMessages fixed
-                    ? Optional.of(fixed.messageShapes(plan.task().layout(), plan.clients()))
+                    ? Optional.of(MessageShape.statedBy(fixed, plan.task().layout(), plan.clients()))
                     : rules().messageShapes();
         return shapes;
     }

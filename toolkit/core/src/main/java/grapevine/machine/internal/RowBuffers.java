@@ -1,0 +1,10 @@
+package grapevine.machine.internal;
+
+import java.nio.Buffer;
+import java.util.Optional;
+
+/** An array whose rows may lie apart in memory. */
+public interface RowBuffers {
+    /** The numbers of each row, where they are; empty if the array is an ordinary one. */
+    Optional<Buffer[]> rowBuffers();
+}
