@@ -1,6 +1,6 @@
 """Runs generated experiments on the last release and on this build, and fails on a difference that has no name.
 
-Usage: comparison.py [EXPERIMENTS]. After a release, empty CORRECTIONS and REWORDED.
+Usage: comparison.py [EXPERIMENTS]. .ci/release empties CORRECTIONS and REWORDED.
 """
 
 from __future__ import annotations
@@ -67,7 +67,7 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
     "an undeclared message is judged by its numbers": lambda case: case.has("typed .*") and case.says("By its numbers") and case.changes_only("models"),
 }
 # Patterns, and what replaces them in both warnings before these are compared.
-REWORDED = {
+REWORDED: dict[str, str] = {
     r"has had no effect, since (\w+) has not called": r"has no effect, since \1 does not call",
     r"has had no effect, since (\w+) has sent": r"has no effect, since \1 sends",
     r".* does not say what .* is relative to, .*": "",

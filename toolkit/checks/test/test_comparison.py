@@ -1,6 +1,7 @@
 import unittest
+from unittest import mock
 
-from comparison import UNEXPLAINED, Case, report, verdict
+from comparison import CORRECTIONS, REWORDED, UNEXPLAINED, Case, report, verdict
 
 from . import with_output
 
@@ -12,18 +13,24 @@ def case(traits=("shipped",), warnings=(), said=(), resumed=RESULT, **changes):
     return Case({"result": RESULT, "warnings": warnings}, now)
 
 
+def longer_loop(case):
+    return case.has("typed LONG_LOOP", "data") and case.changes_only("models")
+
+
 class ComparisonTest(unittest.TestCase):
     def test_any_other_number_of_a_shipped_algorithm_fails(self):
         self.assertEqual("equal", verdict(case()))
         for part in RESULT:
             self.assertEqual(UNEXPLAINED, verdict(case(["shipped", "pairs", "timed", "data"], **{part: 9})))
 
+    @mock.patch.dict(CORRECTIONS, {"a longer loop has new mini-batches": longer_loop}, clear=True)
     def test_a_correction_explains_only_what_it_changes(self):
         traits = ["typed LONG_LOOP", "data"]
         self.assertEqual("a longer loop has new mini-batches", verdict(case(traits, models=9)))
         self.assertEqual(UNEXPLAINED, verdict(case(traits, models=9, bytes=9)))
         self.assertEqual(UNEXPLAINED, verdict(case(traits, models=9, resumed=RESULT | {"models": 9})))
 
+    @mock.patch.dict(REWORDED, {r"has had no effect, since (\w+) has sent": r"has no effect, since \1 sends"}, clear=True)
     def test_a_warning_may_be_reworded_but_not_lost(self):
         before = ["drop(0.1) has no effect, since A sends no messages."]
         self.assertEqual("equal", verdict(case(warnings=before, said=["drop(0.1) has had no effect, since A has sent no messages."])))

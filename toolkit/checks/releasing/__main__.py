@@ -1,0 +1,61 @@
+"""Reads the arguments of .ci/release, and takes the steps that are left."""
+
+from __future__ import annotations
+
+import argparse
+import re
+import signal
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+
+from . import edits
+from .progress import Progress
+from .repository import Repository, Stop
+from .steps import Steps
+
+
+def main(root: Path, arguments: Sequence[str]) -> int:
+    """The exit status: 0 once the release is made, 1 if it waits for you, 130 after an interruption."""
+    parser = argparse.ArgumentParser(prog=".ci/release", description="Takes the mechanical steps of RELEASING.md.")
+    parser.add_argument("version", type=_version, help="of the new release, such as 1.2.0")
+    parser.add_argument("--list", action="store_true", help="only shows the steps, and which of them are done")
+    parser.add_argument("--skip", nargs="+", action="extend", default=[], metavar="STEP", help="leaves these out in this call")
+    options = parser.parse_args(arguments)
+    try:
+        _release(Repository(root), options.version, options.skip, options.list)
+    except Stop as stop:
+        print(f"release: {stop}", file=sys.stderr)
+        return 1
+    except KeyboardInterrupt:
+        print("\nrelease: interrupted; the same command goes on from here", file=sys.stderr)
+        return 130
+    return 0
+
+
+def _version(text: str) -> str:
+    if not re.fullmatch(r"(0|[1-9][0-9]*)(\.(0|[1-9][0-9]*)){2}", text):
+        raise argparse.ArgumentTypeError(f"needs three numbers such as 1.2.0, got {text}")
+    return text
+
+
+def _release(repository: Repository, version: str, skip: Sequence[str], only_list: bool) -> None:
+    last = edits.last_release(repository)
+    if version != last.version:
+        if [*map(int, version.split("."))] < [*map(int, last.version.split("."))]:
+            raise Stop(f"needs a version after the last release, {last.version}, got {version}")
+        steps = Steps(repository, version, last)
+        progress = Progress(repository, version, steps.all(), skip)
+        if only_list:
+            print(*progress.lines(), sep="\n")
+            return
+        edits.require_changelog(repository, version)
+        progress.take_steps()
+    print(f"Release {version} is commit {edits.last_release(repository).commit[:8]}. Publish it as RELEASING.md says.")
+
+
+if __name__ == "__main__":
+    for ending in signal.SIGTERM, signal.SIGHUP:
+        if signal.getsignal(ending) != signal.SIG_IGN:  # as under nohup
+            signal.signal(ending, signal.default_int_handler)
+    sys.exit(main(Path(__file__).resolve().parents[3], sys.argv[1:]))

@@ -1,0 +1,150 @@
+"""What a release does, in its order. RELEASING.md describes each step."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import tempfile
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from functools import partial
+from pathlib import PurePosixPath
+
+from . import edits
+from .progress import Step
+from .repository import Repository, Stop
+
+SHIPPED = [":(glob)toolkit/*/src/main/**", "toolkit/kernel/src/lab", "toolkit/kernel/src/wheel"]
+CODE = [*SHIPPED, "*pom.xml", "pyproject.toml", "environment.yml", "lab"]
+RESULTS = ":(glob)notebooks/**/results/**"
+NOTEBOOKS = ["notebooks", ":!notebooks/*.md", ":!notebooks/*.png", ":!notebooks/*verified.txt"]  # with all that they read
+JUDGED, RECORDED = "notebooks/systems/results/claims", "toolkit/studies/src/test/resources/grapevine/claims"
+STORED = "toolkit/core/src/test/resources/stored"
+STORED_RELEASES = "toolkit/core/src/test/java/grapevine/fixtures/StoredFiles.java"
+IMAGES = "docs/images"
+
+
+@dataclass(frozen=True)
+class Steps:
+    """The steps from the last release to this version."""
+
+    repository: Repository
+    version: str
+    last: edits.LastRelease
+
+    def all(self) -> list[Step]:
+        return [*self._numbers(), *self._results(), *self._outputs(), *self._checks(), *self._release()]
+
+    def _numbers(self) -> list[Step]:
+        version = partial(edits.set_version, self.repository, self.version)
+        revision = partial(edits.set_revision, self.repository, self.version, self.last)
+        return [
+            Step("version", version, (), [*edits.VERSIONS], f"Set the version to {self.version}", optional=False),
+            Step("revision", revision, (), [edits.CORRECTIONS], f"Raise the revision of results for {self.version}", optional=False),
+        ]
+
+    def _results(self) -> list[Step]:
+        judged = [RESULTS, RECORDED, "notebooks/systems/verdicts.md", f"{IMAGES}/verdicts.svg"]
+        return [
+            Step("results", self._compute_missing, [*CODE, *NOTEBOOKS], judged, f"Compute the missing results with {self.version}"),
+            Step("verify", self._verify, [*CODE, *NOTEBOOKS], ["notebooks/*verified.txt"], f"List the results that hold in {self.version}"),
+        ]
+
+    def _outputs(self) -> list[Step]:
+        stored = [f":(glob)toolkit/*/src/test/resources/stored/{self.version}/**"]
+        shown = [*CODE, *NOTEBOOKS, "docs/guide", "docs/how-to"]
+        return [
+            *map(self._notebook, self.repository.files("notebooks/*.ipynb")),
+            Step("pictures", self._draw, shown, [IMAGES], f"Draw the manual's pictures with {self.version}"),
+            Step("stored", self._store, [*CODE, f"{STORED}/scripts"], stored, f"Write the stored files of {self.version}"),
+            Step("review", lambda: None, shown, pause=self._review),
+        ]
+
+    def _checks(self) -> list[Step]:
+        tests = [":(glob)toolkit/*/src/test/**", "toolkit/checks", "toolkit/site", "docs/homework"]
+        systems = [*CODE, ".ci", "toolkit/checks/systems", "notebooks/quickstart.ipynb"]
+        return [
+            Step("tests", self._test, [*CODE, *NOTEBOOKS, *tests]),
+            *(Step(f"bare:{debian}", self._bare(debian), systems) for debian in ("bookworm", "trixie")),
+            Step("windows", self._commands([".ci/windows"]), systems),
+            Step("arm", self._commands([".ci/arm"]), systems),
+            Step("manual", self._commands(["./lab", "test", "ManualTest", "ReadmeTest"], ["./lab", "site"]), ["."]),
+            Step("packages", self._package, ["."]),
+        ]
+
+    def _release(self) -> list[Step]:
+        heading = partial(edits.name_release, self.repository, self.version)
+        guard = partial(edits.guard, self.repository, self.version, self.last)
+        return [
+            Step("release", heading, (), [edits.CHANGELOG], f"Release {self.version}", optional=False),
+            Step("guard", guard, (), edits.GUARDS, f"Let the API check guard release {self.version}", optional=False),
+        ]
+
+    def _commands(self, *commands: Sequence[str]) -> Callable[[], None]:
+        def run() -> None:
+            for command in commands:
+                self.repository.run(*command)
+
+        return run
+
+    def _compute_missing(self) -> None:
+        """A paper's notebook computes only the runs that no file has."""
+        claims = [PurePosixPath(name) for name in self.repository.files(RECORDED)]
+        if missing := [claim.stem for claim in claims if not (self.repository.root / JUDGED / claim.name).exists()]:
+            self.repository.run("./lab", "claims", *missing)
+        self.repository.run("./lab", "run", "--timeout", "0", "notebooks/papers")
+
+    def _verify(self) -> None:
+        try:
+            self.repository.run("./lab", "verify", "--download", "--minutes", "60")
+            self.repository.run("./lab", "verify", "--download", "--minutes", "10", "notebooks/atlas.ipynb")
+        except Stop as failed:
+            remedy = "If a difference is a correction, name it in the changelog, delete the files that hold these results, and commit"
+            raise Stop(f"{failed}. {remedy}; only they are then computed again") from failed
+        self._with_property("grapevine.verified", "OldResultsTest")
+
+    def _notebook(self, name: str) -> Step:
+        """It reads what lies in its folder, except for other notebooks and their folders."""
+        folder = PurePosixPath(name).parent
+        others = {PurePosixPath(other) for other in self.repository.files(f"{folder}/*.ipynb")} - {PurePosixPath(name)}
+        apart = {other if other.parent == folder else other.parent for other in others}
+        reads = [*CODE, str(folder), *NOTEBOOKS[1:], *(f":!{path}" for path in sorted(apart))]
+        short = name.removeprefix("notebooks/").removesuffix(".ipynb")
+        run = self._commands(["./lab", "run", "--in-place", "--timeout", "0", name])
+        return Step(f"notebooks:{short}", run, reads, [name], f"Execute {short} with {self.version}")
+
+    def _draw(self) -> None:
+        self.repository.run("./lab", "pictures")
+        self._with_property("grapevine.record", "NotebookIndexTest")
+
+    def _with_property(self, name: str, test: str) -> None:
+        self.repository.run("./lab", "test", test, JDK_JAVA_OPTIONS=f"{os.environ.get('JDK_JAVA_OPTIONS', '')} -D{name}=true".strip())
+
+    def _store(self) -> None:
+        """Until the release is made, its files may be replaced."""
+        for folder in self.repository.root.glob(f"toolkit/*/src/test/resources/stored/{self.version}"):
+            shutil.rmtree(folder)
+        self.repository.run(f"{STORED}/scripts/write.sh", self.version)
+
+    def _review(self) -> str:
+        start = self.repository.git("log", "-1", "--format=%H", "--", edits.VERSION)
+        changed = self.repository.git("diff", "--name-only", start, "HEAD", "--", "notebooks/*.ipynb", "notebooks/*.md", IMAGES).splitlines()
+        listed = "".join(f"\n  {name}" for name in changed) or " none"
+        return f"look at the charts, and read the texts against the numbers. Commit your repairs, and go on. These have changed:{listed}"
+
+    def _test(self) -> None:
+        if f'"{self.version}"' not in self.repository.read(STORED_RELEASES):
+            raise Stop(f"the tests do not open the stored files of {self.version} yet; add it as {STORED}/README.md says")
+        self.repository.run("./lab", "test", "--long")
+
+    def _bare(self, debian: str) -> Callable[[], None]:
+        def run() -> None:
+            with tempfile.TemporaryDirectory(prefix="grapevine-bare-") as folder:
+                self.repository.run(".ci/bare", f"{folder}/{debian}", debian)
+
+        return run
+
+    def _package(self) -> None:
+        self.repository.run("./lab", "wheel")
+        own = [*self.repository.root.glob("build/maven/*/bin/mvn"), *self.repository.root.glob("build/conda/bin/mvn")]
+        self.repository.run(str(own[0]) if own else "mvn", "-B", "-q", "--strict-checksums", "-Prelease", "-DskipTests", "verify")

@@ -1,0 +1,264 @@
+""".ci/release, on a copy of the files that it edits, where ./lab and the other commands are scripts that note their arguments."""
+
+import ast
+import base64
+import fcntl
+import json
+import os
+import random
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import time
+import unittest
+import zlib
+
+from releasing import edits
+from releasing.outputs import PNG, same_content
+from releasing.steps import JUDGED, RECORDED, STORED, STORED_RELEASES
+from tools import HERE
+
+from . import ProjectTest
+
+PROJECT = HERE.parents[1]
+NEW = "99.0.0"
+COPIED = [
+    *["pom.xml", "toolkit/core/pom.xml", "toolkit/peers/pom.xml", "docs/library/pom.xml", "docs/library/README.md", "docs/README.md"],
+    *["CITATION.cff", "README.md", ".gitignore", ".ci/release", edits.VERSION, edits.CORRECTIONS, *edits.GUARDS],
+]
+# It fails, hangs or makes a commit if its words contain the variable of that name. A notebook shows the text of its folder's results.
+COMMAND = r'''
+import json, os, pathlib, subprocess, sys, time
+words = " ".join([pathlib.Path(sys.argv[0]).name, *sys.argv[1:]])
+with open("build/calls", "a") as calls:
+    print(words, file=calls)
+def write(name, text):
+    pathlib.Path(name).parent.mkdir(parents=True, exist_ok=True)
+    pathlib.Path(name).write_text(text)
+if "--in-place" in words:
+    file = pathlib.Path(sys.argv[-1])
+    notebook = json.loads(file.read_text())
+    shown = "".join(result.read_text() for result in file.parent.glob("results/*.csv"))
+    notebook["cells"][0]["outputs"] = [{"data": {"text/plain": [f"round 1/1 · {shown} · {os.getpid()} rounds/s · 0.1 s"]}}]
+    file.write_text(json.dumps(notebook))
+if words.endswith("notebooks/papers") and not os.path.exists("notebooks/papers/results/a.csv"):
+    write("notebooks/papers/results/a.csv", "accuracy 0.7")
+if words.startswith("lab claims"):
+    write(f"notebooks/systems/results/claims/{sys.argv[2]}.json", "judged again")
+if "-Dgrapevine.verified=true" in os.environ.get("JDK_JAVA_OPTIONS", ""):
+    write("notebooks/papers/results/verified.txt", "verified")
+if words.startswith("write.sh"):
+    os.makedirs(f"toolkit/core/src/test/resources/stored/{sys.argv[1]}")
+    write(f"toolkit/core/src/test/resources/stored/{sys.argv[1]}/a.run", "a run")
+if os.environ.get("COMMITS", "nothing") in words:
+    subprocess.run(["git", "commit", "--quiet", "--allow-empty", "--message=Meanwhile"], check=True)
+if os.environ.get("HANGS", "nothing") in words:
+    subprocess.run([sys.executable, "-c", "import fcntl, os, time; f = open('build/held', 'w'); fcntl.flock(f, fcntl.LOCK_EX); os.mkdir('build/hangs'); time.sleep(600)"])
+sys.exit(os.environ.get("FAILS", "nothing") in words)
+'''
+
+
+def notebook(*shown, code="run()", text="A sentence."):
+    outputs = [{"data": data} for data in shown]
+    cells = [{"cell_type": "code", "source": [code], "outputs": outputs}, {"cell_type": "markdown", "source": [text]}]
+    return json.dumps({"cells": cells, "metadata": {}})
+
+
+def progress(line):
+    return notebook({"text/plain": [line]})
+
+
+def png(pixels, text):
+    chunks = [(b"IHDR", bytes(13)), (b"iTXt", text), (b"IDAT", pixels), (b"IEND", b"")]
+    return PNG + b"".join(len(data).to_bytes(4, "big") + kind + data + zlib.crc32(kind + data).to_bytes(4, "big") for kind, data in chunks)
+
+
+@unittest.skipUnless(shutil.which("git"), "it needs git")
+class ReleasingTest(ProjectTest):
+    def setUp(self):
+        super().setUp()
+        for name in COPIED:
+            shutil.copy(PROJECT / name, self.root / self.write(name))
+        shutil.copytree(HERE / "releasing", self.root / "toolkit/checks/releasing")
+        for name in "lab", ".ci/bare", ".ci/windows", ".ci/arm", f"{STORED}/scripts/write.sh", "build/conda/bin/mvn":
+            (self.root / self.write(name, f"#!{sys.executable}{COMMAND}")).chmod(0o755)
+        self.write("notebooks/start.ipynb", progress("round 1/1 ·  · 5.0 rounds/s · 2 min 3 s"))
+        self.write("notebooks/papers/a paper.ipynb", progress("round 1/1 · accuracy 0.5 · 5.0 rounds/s · 0.2 s"))
+        self.write("notebooks/papers/results/a.csv", "accuracy 0.5")
+        for name in f"{JUDGED}/a.json", f"{JUDGED}/b.json", f"{RECORDED}/a.json", f"{RECORDED}/b.json":
+            self.write(name, "judged")
+        self.write(STORED_RELEASES, f'"{NEW}"')
+        self.old = re.search("<version>(.*?)<", self.read("pom.xml"))[1]
+        self.write("RELEASING.md", f"| release |\n|---|\n| {self.old} | 1234abcd | {self.old} |\n\n## Two promises\n")
+        self.write(edits.CHANGELOG, f"# Changelog\n\n## Unreleased\n\n### Results that change\n\n## Release {self.old}\n")
+        self.environment = os.environ | {"GIT_CONFIG_GLOBAL": os.devnull, "JDK_JAVA_OPTIONS": ""}
+        self.git("init")
+        self.git("config", "user.name", "A test")
+        self.git("config", "user.email", "test@example.org")
+        self.commit()
+        self.write(edits.CHECK, re.sub(r'(?<=LAST_RELEASE = ")\w+', self.git("rev-parse", "HEAD"), self.read(edits.CHECK)))
+        self.commit()
+
+    def git(self, *arguments):
+        return subprocess.run(["git", *arguments], cwd=self.root, env=self.environment, check=True, capture_output=True, text=True).stdout.strip()
+
+    def commit(self):
+        self.git("add", "--all")
+        self.git("commit", "--message=By hand")
+
+    def read(self, name):
+        return (self.root / name).read_text("utf-8")
+
+    def start(self, *options, version=NEW, **variables):
+        self.write("build/calls")
+        command = [self.root / ".ci/release", version, *options]
+        return subprocess.Popen(command, env=self.environment | variables, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+
+    def release(self, *options, status=0, **variables):
+        """What it prints; self.calls then has the commands that it ran."""
+        with self.start(*options, **variables) as process:
+            said = process.communicate()[0]
+        self.calls = self.read("build/calls").splitlines()
+        self.assertEqual(status, process.returncode, said)
+        return said
+
+    def subjects(self):
+        return [subject for subject in self.git("log", "--reverse", "--format=%s").splitlines() if subject != "By hand"]
+
+    def test_a_release_pauses_for_a_review_and_ends_with_its_guards(self):
+        revision = int(re.search(r"REVISION = (\d+)", self.read(edits.CORRECTIONS))[1])
+        self.assertIn("These have changed: none", self.release(status=1))
+        self.assertEqual(f"write.sh {NEW}", self.calls[-1])
+        said = self.release()
+        expected = ["lab test --long", "bare bookworm", "bare trixie", "windows", "arm", "lab test ManualTest ReadmeTest", "lab site", "lab wheel"]
+        self.assertEqual(expected, [re.sub(" /.* ", " ", call) for call in self.calls[:-1]])
+        self.assertIn("-Prelease", self.calls[-1])
+        beginnings = ["Set the version", "Raise the revision", "List the results", "Write the stored", "Release", "Let the API check"]
+        self.assertEqual(beginnings, [subject[: len(beginning)] for subject, beginning in zip(self.subjects(), beginnings)])
+        self.assertEqual("", self.git("status", "--porcelain"))
+
+        commit = self.git("rev-parse", "HEAD^")
+        self.assertIn(f"Release {NEW} is commit {commit[:8]}", said)
+        self.assertIn(f'LAST_RELEASE = "{commit}"', self.read(edits.CHECK))
+        self.assertIn(f"{self.old} |\n| {NEW} | {commit[:8]} | {NEW} |\n\n## Two", self.read("RELEASING.md"))
+        self.assertIn(f"the last release, {NEW} |", self.read("CONTRIBUTING.md"))
+        self.assertIn(f"\n## Release {NEW}\n\n### Results", self.git("show", f"{commit}:{edits.CHANGELOG}"))
+        self.assertIn(f"REVISION = {revision + 1};", self.read(edits.CORRECTIONS))
+        tables = [node for node in ast.parse(self.read(edits.COMPARISON)).body if isinstance(node, ast.AnnAssign)]
+        self.assertEqual({"CORRECTIONS": {}, "REWORDED": {}}, {node.target.id: ast.literal_eval(node.value) for node in tables})
+        self.assertIn("def verdict(", self.read(edits.COMPARISON))
+
+        self.assertIn(f"is commit {commit[:8]}", self.release())
+        self.assertEqual([], self.calls)
+        self.assertIn('needs a first section "Unreleased"', self.release(version="99.1.0", status=1))
+
+    def test_only_our_own_version_changes_and_the_revision_only_with_results(self):
+        library = f"<artifactId>jeromq</artifactId>\n<version>{self.old}</version>"
+        self.write("toolkit/peers/pom.xml", library + self.read("toolkit/peers/pom.xml"))
+        self.write(edits.CHANGELOG, "# Changelog\n\n## Unreleased\n\n## Release 0.1.0\n\n### Results that change\n")
+        self.commit()
+        self.release(status=1, FAILS="lab")
+        self.assertEqual([f"Set the version to {NEW}"], self.subjects())
+        changed = [line.split("\t") for line in self.git("show", "--numstat", "--format=").splitlines()]
+        self.assertCountEqual([["1", "1", name] for name in [*COPIED[:8], edits.VERSION]], changed)
+        self.assertIn(library, self.read("toolkit/peers/pom.xml"))
+
+    def test_only_deleted_results_are_computed_and_only_their_notebook_is_committed(self):
+        said = self.release(status=1, FAILS="lab verify")
+        self.assertIn("delete the files that hold these results", said)
+        self.assertFalse(any("claims" in call or "OldResultsTest" in call for call in self.calls))
+        self.git("rm", "notebooks/papers/results/a.csv", f"{JUDGED}/b.json")
+        self.commit()
+        self.assertIn("These have changed:\n  notebooks/papers/a paper.ipynb\n", self.release(status=1))
+        self.assertEqual("lab claims b", self.calls[0])
+        self.assertEqual([f"Execute papers/a paper with {NEW}"], [subject for subject in self.subjects() if "Execute" in subject])
+        self.assertIn("accuracy 0.7", self.git("show", "HEAD:notebooks/papers/a paper.ipynb"))
+        self.assertIn("2 min 3 s", self.read("notebooks/start.ipynb"))
+
+    def test_a_repair_repeats_the_steps_that_read_it(self):
+        self.release("--skip", "review", status=1, FAILS="lab site")
+        self.write("notebooks/start.ipynb", notebook(text="A better sentence."))
+        self.commit()
+        self.release("--skip", "review", status=1, FAILS="lab site")
+        self.assertEqual(["lab test ManualTest ReadmeTest", "lab site"], self.calls)
+
+        self.write("notebooks/start.ipynb", notebook(code="better()"))
+        self.commit()
+        states = dict(reversed(line.split(None, 1)) for line in self.release("--list").splitlines() if line[:5] != "to do")
+        self.assertEqual([], self.calls)
+        expected = {"notebooks:start": "outdated", "tests": "outdated", "notebooks:papers/a paper": "done", "stored": "done", "arm": "done"}
+        self.assertEqual(expected, {name: states[name] for name in expected})
+
+        self.write("toolkit/core/src/main/java/A.java")
+        self.commit()
+        self.assertNotIn("done", self.release("--list"))
+        self.release("--skip", "review")
+        self.assertIn(f"write.sh {NEW}", self.calls)
+
+    def test_an_interruption_ends_the_command_and_the_next_call_goes_on_there(self):
+        with self.start(HANGS="write.sh") as process:
+            while not (self.root / "build/hangs").exists():
+                self.assertIsNone(process.poll())
+                time.sleep(0.02)
+            self.assertIn("another release is running", self.release(status=1))
+            process.send_signal(signal.SIGTERM)
+            self.assertIn("the same command goes on", process.communicate()[0])
+        with (self.root / "build/held").open() as held:
+            fcntl.flock(held, fcntl.LOCK_EX)  # waits for the command's own child
+        self.assertIn(f"got changes in {STORED}/{NEW}/a.run", self.release("--skip", "stored", status=1))
+        self.release(status=1)
+        self.assertEqual([f"write.sh {NEW}"], self.calls)
+        self.assertEqual(f"Write the stored files of {NEW}", self.subjects()[-1])
+
+    def test_a_step_does_not_count_for_a_commit_that_was_made_while_it_ran(self):
+        self.assertIn("while the step verify ran", self.release(status=1, COMMITS="lab verify"))
+        self.release(status=1)
+        self.assertIn("lab verify", self.calls[0])
+
+    def test_the_release_names_what_was_left_out_and_unverified_results_are_not_listed(self):
+        self.release("--skip", "verify", "review", "--skip", "bare")
+        self.assertEqual("Left out before this step: verify, review, bare:bookworm, bare:trixie.", self.git("log", "-1", "--format=%b", "HEAD^"))
+        self.assertFalse((self.root / "notebooks/papers/results/verified.txt").exists())
+
+    def test_the_tests_have_to_know_the_stored_files(self):
+        self.write(STORED_RELEASES)
+        self.commit()
+        self.assertIn(f"do not open the stored files of {NEW}", self.release("--skip", "review", status=1))
+        self.assertNotIn("lab test --long", self.calls)
+
+    def test_a_wrong_call_or_an_edited_checkout_changes_nothing(self):
+        self.assertIn("three numbers", self.release(version="v1", status=2))
+        self.assertIn(f"after the last release, {self.old}", self.release(version="0.1.0", status=1))
+        for name in "guard", "notebook":
+            self.assertIn(f"can be left out, got {name}", self.release("--skip", name, status=1))
+        self.write("README.md", "my edit")
+        self.write("a new file")
+        self.assertIn("got changes in README.md, a new file", self.release(status=1))
+        self.assertEqual(([], [], "my edit"), (self.subjects(), self.calls, self.read("README.md")))
+
+
+class OutputsTest(unittest.TestCase):
+    def same(self, before, now):
+        return same_content("a.ipynb", before.encode(), now.encode())
+
+    def test_only_the_speed_in_a_progress_line_does_not_count(self):
+        before = progress("alone · round 20/20 · accuracy 0.5 · 47.9 rounds/s · 1.3 s")
+        for speed in "303 rounds/s · 0.0 s", "0.2 rounds/s · 1 min 40 s", "testing takes 79 %: try evaluateOn(1000) · 0.1 rounds/s · 1 h 2 min":
+            self.assertTrue(self.same(before, progress(f"alone · round 20/20 · accuracy 0.5 · {speed}")), speed)
+        for other in "alone · round 20/20 · accuracy 0.6", "alone · round 19/20 · accuracy 0.5", "round 20/20 · accuracy 0.5":
+            self.assertFalse(self.same(before, progress(f"{other} · 47.9 rounds/s · 1.3 s")), other)
+        self.assertFalse(self.same(progress("virtual time · 3 s"), progress("virtual time · 4 s")))
+        self.assertFalse(self.same(notebook(), notebook(text="Another sentence.")))
+        self.assertFalse(self.same(notebook(), notebook()[:-9]))
+
+    def test_a_picture_is_the_same_exactly_if_its_pixels_are(self):
+        generator = random.Random(0)
+        for _ in range(200):
+            pixels = [generator.choice([b"", b"iTXt", b"\0\0\0\1"]) for _ in range(2)]
+            pictures = [png(each, generator.randbytes(generator.randrange(9))) for each in pixels]
+            self.assertEqual(pixels[0] == pixels[1], same_content("a.png", *pictures))
+            shown = (notebook({"image/png": base64.b64encode(picture).decode()}) for picture in pictures)
+            self.assertEqual(pixels[0] == pixels[1], self.same(*shown))
+            self.assertFalse(same_content("a.png", pictures[0], pictures[0][: generator.randrange(len(pictures[0]))]))

@@ -1,0 +1,33 @@
+#!/bin/sh
+# Lets this checkout write a file of every stored format: write.sh RELEASE. The release's folders must not exist yet.
+# A new release adds its scripts to the calls below, and copies none.
+set -eu
+[ $# = 1 ] || { echo "usage: write.sh RELEASE" >&2; exit 2; }
+scripts=$(cd "$(dirname "$0")" && pwd -P)
+root=${scripts%/toolkit/core/*}
+release=$1 lab=${LAB:-$root/lab}
+
+write() { # write MODULE SCRIPT ...
+  cd "$root/toolkit/$1"
+  shift
+  {
+    echo "String release = \"$release\";"
+    for name in start resumed "$@"; do cat "$scripts/$name.jsh"; done
+  } | "$lab" exec -
+}
+
+grade() { # grade FOLDER [KIND]
+  folder=toolkit/kernel/src/test/resources/stored/$release/$1
+  shift
+  cd "$root"
+  python3 "$scripts/grading.py" "$lab" "$folder" "$@"
+}
+
+write core common formats 0.5.0 0.6.0-cell 0.6.0 forks records
+write core cell cell-files
+write peers cell sites 0.5.0-peers 0.6.0-cell 0.6.0-peers
+write pretrained pretrained
+write studies studies
+grade course
+grade groups groups
+grade folder folder
