@@ -49,7 +49,7 @@ def _release(repository: Repository, version: str, skip: Sequence[str], only_lis
         if only_list:
             print(*progress.lines(), sep="\n")
             return
-        edits.require_changelog(repository, version)
+        steps.require_possible()
         progress.take_steps()
     print(f"Release {version} is commit {edits.last_release(repository).commit[:8]}. Publish it as RELEASING.md says.")
 

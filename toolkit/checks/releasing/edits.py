@@ -10,6 +10,7 @@ from .repository import Repository, Stop
 CHECK, COMPARISON, CHANGELOG = "toolkit/checks/check.py", "toolkit/checks/comparison.py", "CHANGELOG.md"
 CORRECTIONS = "toolkit/core/src/main/java/grapevine/internal/stored/Corrections.java"
 VERSION = "toolkit/core/src/main/java/grapevine/internal/Version.java"
+CORRECTED = "Results that change"
 GUARDS = [CHECK, COMPARISON, "RELEASING.md", "CONTRIBUTING.md"]
 
 NUMBER = r"\d+\.\d+\.\d+"
@@ -44,7 +45,13 @@ def last_release(repository: Repository) -> LastRelease:
     commit = find("HEAD", CHECK, COMMIT + r"(\w+)")
     if not repository.git("rev-list", "--ignore-missing", "--max-count=1", commit):
         raise Stop(f"needs commit {commit[:8]}, which this clone lacks; run git fetch --unshallow")
+    if repository.git("rev-list", "--max-count=1", commit, "--not", "HEAD"):
+        raise Stop(f"the last release, commit {commit[:8]}, is not in this branch; after a rebase, correct it in {CHECK} and RELEASING.md")
     return LastRelease(commit, find(commit, "pom.xml", f"{ARTIFACT}({NUMBER})"), int(find(commit, CORRECTIONS, REVISION + r"(\d+)")))
+
+
+def current_version(repository: Repository) -> str:
+    return _match("pom.xml", f"{ARTIFACT}({NUMBER})", repository.read("pom.xml"))[1]
 
 
 def require_changelog(repository: Repository, version: str) -> str:
@@ -62,9 +69,10 @@ def set_version(repository: Repository, version: str) -> None:
 
 
 def set_revision(repository: Repository, version: str, last: LastRelease) -> None:
-    """Raises it if the changelog names results that change."""
-    if "### Results that change" in require_changelog(repository, version):
-        _replace(repository, CORRECTIONS, REVISION, r"\d+", str(last.revision + 1))
+    """It is one above that of the last release if the changelog names results that change."""
+    corrects = f"### {CORRECTED}" in require_changelog(repository, version)
+    print(f'The changelog has {"a" if corrects else "no"} section "{CORRECTED}", so the revision is {last.revision + corrects}.')
+    _replace(repository, CORRECTIONS, REVISION, r"\d+", str(last.revision + corrects))
 
 
 def name_release(repository: Repository, version: str) -> None:

@@ -28,7 +28,15 @@ def same_content(name: str, before: bytes, now: bytes) -> bool:
 
 
 def code_of(notebook: bytes) -> str:
-    return json.dumps(["".join(cell["source"]) for cell in json.loads(notebook)["cells"] if cell["cell_type"] == "code"])
+    return json.dumps(["".join(cell["source"]) for cell in _code_cells(notebook)])
+
+
+def outputs_of(notebook: bytes) -> str:
+    return json.dumps([cell["outputs"] for cell in _code_cells(notebook)], sort_keys=True)
+
+
+def _code_cells(notebook: bytes) -> list[dict[str, Any]]:
+    return [cell for cell in json.loads(notebook)["cells"] if cell["cell_type"] == "code"]
 
 
 def _notebook(content: bytes) -> dict[str, Any]:

@@ -4,51 +4,55 @@ from __future__ import annotations
 
 import fcntl
 import json
+import os
+import re
 import textwrap
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 
+from .outputs import code_of, outputs_of
 from .repository import Repository, Stop
-
-BEGUN = "begun"
 
 
 @dataclass(frozen=True)
 class Step:
-    """A step is done as long as the files that it reads are those with which it passed. Without any, it always runs."""
+    """A step is done while the files that it reads and writes are as it left them. One that reads none always runs."""
 
     name: str
     action: Callable[[], None]
     reads: Sequence[str] = ()
     writes: Sequence[str] = ()
     message: str = ""  # of the commit of what it writes
+    part: Callable[[bytes], str] = code_of  # what it reads of a notebook
     pause: Callable[[], str] | None = None  # what a person has to do after it
-    optional: bool = True
+    always_commits: bool = False
 
 
 class Progress:
-    """The steps of one release. A skipped name stands for itself and for NAME:ANYTHING."""
+    """The steps of one release. A skipped name also stands for those that go on with a colon or a slash."""
 
     def __init__(self, repository: Repository, version: str, steps: Sequence[Step], skip: Sequence[str]) -> None:
         self.repository, self.steps, self.file = repository, steps, f"build/release/{version}.json"
         self.skipped: set[str] = set()
         for name in skip:
-            named = {step.name for step in steps if step.optional and name in (step.name, step.name.partition(":")[0])}
+            named = {step.name for step in steps if step.reads and re.match(f"{re.escape(name)}($|[:/])", step.name)}
             if not named:
                 raise Stop(f"--skip needs a step that can be left out, got {name}; --list shows them")
             self.skipped |= named
-        self.marks = self._read()
+        self.done: dict[str, str] = {}  # the fingerprints of steps that have passed
+        self.leftovers: dict[str, dict[str, str]] = {}  # the changes of steps that have stopped
 
     def lines(self) -> list[str]:
-        return [f"{self._state(step):8} {step.name}{'' if step.optional else ' (cannot be left out)'}" for step in self.steps]
+        self._read()
+        return [f"{self._state(step):8} {step.name}" for step in self.steps]
 
     def take_steps(self) -> None:
         with self._alone():
-            self.marks = self._read()
-            self._require_clean()
+            self._read()
             left_out: list[str] = []
             for step in self.steps:
+                self._require_clean()
                 state = self._state(step)
                 print(f"release: {step.name}" + (f" is {state}" if state in ("done", "skipped") else ""), flush=True)
                 if state == "skipped":
@@ -57,43 +61,57 @@ class Progress:
                     self._take(step, left_out)
 
     def _take(self, step: Step, left_out: Sequence[str]) -> None:
-        head = self.repository.head()
-        self._mark(step, BEGUN)
-        step.action()
-        self._require_clean()
-        if step.reads and self.repository.head() != head:
-            raise Stop(f"a commit was made while the step {step.name} ran, so it has to run again")
-        note = "\n\n" + textwrap.fill(f"Left out before this step: {', '.join(left_out)}.", 72, break_on_hyphens=False) if left_out else ""
-        if changed := self.repository.commit(step.message + note, *step.writes):
-            print(f"release: committed {_some(changed)}", flush=True)
-        self._mark(step, self.repository.fingerprint(*step.reads) if step.reads else "")
+        note = textwrap.fill(f"Left out before this step: {', '.join(left_out)}.", 72, break_on_hyphens=False)
+        message = f"{step.message}\n\n{note}" if left_out else step.message
+        self.done.pop(step.name, None)
+        self._save()
+        try:
+            self._act(step)
+            if changed := self.repository.commit(message, *step.writes):
+                print(f"release: committed {_some(changed)}", flush=True)
+            if step.always_commits:
+                self.repository.mark(message)
+            self.done[step.name] = self._fingerprint(step)
+        finally:
+            self.leftovers[step.name] = self.repository.changes(*step.writes)
+            self._save()
         if step.pause:
             raise Stop(step.pause())
 
+    def _act(self, step: Step) -> None:
+        before = self.repository.fingerprint(step.reads, step.part)
+        step.action()
+        edited = set(self.repository.changed(*step.reads)) - {*self.repository.changed(*step.writes), *self._known_changes()}
+        if edited or self.repository.fingerprint(step.reads, step.part) != before:
+            raise Stop(f"{_some(sorted(edited)) or 'a commit'} changed what the step {step.name} reads while it ran, so it has to run again")
+
+    def _fingerprint(self, step: Step) -> str:
+        return self.repository.fingerprint(step.reads, step.part) + self.repository.fingerprint(step.writes, outputs_of)
+
     def _state(self, step: Step) -> str:
-        mark = self.marks.get(step.name)
-        if step.reads and mark not in (None, BEGUN) and mark == self.repository.fingerprint(*step.reads):
+        if not step.reads:
+            return "always"
+        if step.name in self.done and self.done[step.name] == self._fingerprint(step):
             return "done"
-        if step.name in self.skipped:
-            return "skipped"
-        if mark == BEGUN:
-            return BEGUN
-        return "always" if not step.reads else "outdated" if mark else "to do"
+        return "skipped" if step.name in self.skipped else "outdated" if step.name in self.done else "to do"
+
+    def _known_changes(self) -> set[str]:
+        """The files that a step has left unfinished, and nobody has edited since. It commits them when it is taken again."""
+        left = {change for step, changes in self.leftovers.items() if step not in self.skipped for change in changes.items()}
+        return {name for name, content in self.repository.changes(".").items() if (name, content) in left}
 
     def _require_clean(self) -> None:
-        """Only a step that has begun may have left changes, and it commits them when it is taken again."""
-        begun = [step for step in self.steps if self.marks.get(step.name) == BEGUN and step.name not in self.skipped]
-        own = {name for step in begun for name in self.repository.changed(*step.writes)}
-        if others := [name for name in self.repository.changed(".") if name not in own]:
+        if others := sorted(set(self.repository.changed(".")) - self._known_changes()):
             raise Stop(f"needs a clean checkout, got changes in {_some(others)}; commit or restore them, and go on")
 
-    def _read(self) -> dict[str, str]:
-        marks: dict[str, str] = json.loads(self.repository.read(self.file)) if (self.repository.root / self.file).exists() else {}
-        return marks
+    def _read(self) -> None:
+        if (self.repository.root / self.file).exists():
+            saved = json.loads(self.repository.read(self.file))
+            self.done, self.leftovers = saved["done"], saved["leftovers"]
 
-    def _mark(self, step: Step, mark: str) -> None:
-        self.marks[step.name] = mark
-        self.repository.write(self.file, json.dumps(self.marks, indent=1) + "\n")
+    def _save(self) -> None:
+        leftovers = {step: changes for step, changes in self.leftovers.items() if changes}
+        self.repository.write(self.file, json.dumps({"done": self.done, "leftovers": leftovers}, indent=1) + "\n")
 
     @contextmanager
     def _alone(self) -> Iterator[None]:
@@ -103,7 +121,8 @@ class Progress:
             try:
                 fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError as busy:
-                raise Stop("another release is running in this folder; wait for its end") from busy
+                raise Stop("another release, or a command of one that was killed, is running in this folder; wait for its end") from busy
+            os.set_inheritable(lock.fileno(), True)
             yield
 
 

@@ -7,12 +7,12 @@ import os
 import shlex
 import signal
 import subprocess
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from .outputs import code_of, same_content
+from .outputs import same_content
 
 
 class Stop(Exception):
@@ -50,12 +50,17 @@ class Repository:
         status = self._entries("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *paths) if paths else []
         return [entry[len("XY ") :] for entry in status]
 
-    def fingerprint(self, *paths: str) -> str:
-        """A hash of the committed files. Of a notebook, only the code counts."""
+    def changes(self, *paths: str) -> dict[str, str]:
+        """The changed files among these, each with a hash of what it holds now."""
+        files = {name: self.root / name for name in self.changed(*paths)}
+        return {name: hashlib.sha256(file.read_bytes()).hexdigest() if file.is_file() else "" for name, file in files.items()}
+
+    def fingerprint(self, paths: Sequence[str], part: Callable[[bytes], str]) -> str:
+        """A hash of the committed files. Of a notebook, only this part counts."""
         digest = hashlib.sha256()
-        for entry in self._entries("ls-files", "-z", "--stage", "--", *paths):
+        for entry in self._entries("ls-files", "-z", "--stage", "--", *paths) if paths else []:
             name = entry.partition("\t")[2]
-            content = code_of(self._git("show", f":{name}")) if name.endswith(".ipynb") else entry
+            content = part(self._git("show", f":{name}")) if name.endswith(".ipynb") else entry
             digest.update(f"{name}\0{content}\0".encode())
         return digest.hexdigest()
 
@@ -73,11 +78,18 @@ class Repository:
             self.git("commit", "--quiet", "--message", message, "--", *names)
         return changed
 
+    def mark(self, message: str) -> None:
+        """Makes sure that the last commit has this subject."""
+        if self.git("log", "-1", "--format=%s") != message.partition("\n")[0]:
+            self.git("commit", "--quiet", "--only", "--allow-empty", "--message", message)
+
     def run(self, *command: str, **variables: str) -> None:
         """Runs a command with its output on the terminal. Raises Stop if it fails, and ends all its processes."""
         print(f"$ {shlex.join(command)}", flush=True)
         try:
-            process = subprocess.Popen(command, cwd=self.root, env=os.environ | variables, stdin=subprocess.DEVNULL, start_new_session=True)
+            process = subprocess.Popen(  # it inherits the lock of the release, and holds it if this process is killed
+                command, cwd=self.root, env=os.environ | variables, stdin=subprocess.DEVNULL, start_new_session=True, close_fds=False
+            )
         except OSError as error:
             raise Stop(f"{command[0]} cannot be started: {error.strerror}") from error
         try:
@@ -97,3 +109,10 @@ class Repository:
         if done.returncode:
             raise Stop(f"git {arguments[0]} failed: {(done.stderr or done.stdout).decode(errors='replace').strip()}")
         return done.stdout
+
+
+class ReadOnly(Repository):
+    """The same for trying an edit."""
+
+    def write(self, name: str, text: str) -> None:
+        """Leaves the file as it is."""

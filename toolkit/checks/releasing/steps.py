@@ -11,13 +11,15 @@ from functools import partial
 from pathlib import PurePosixPath
 
 from . import edits
+from .outputs import outputs_of
 from .progress import Step
-from .repository import Repository, Stop
+from .repository import ReadOnly, Repository, Stop
 
 SHIPPED = [":(glob)toolkit/*/src/main/**", "toolkit/kernel/src/lab", "toolkit/kernel/src/wheel"]
 CODE = [*SHIPPED, "*pom.xml", "pyproject.toml", "environment.yml", "lab"]
 RESULTS = ":(glob)notebooks/**/results/**"
-NOTEBOOKS = ["notebooks", ":!notebooks/*.md", ":!notebooks/*.png", ":!notebooks/*verified.txt"]  # with all that they read
+VERIFIED = "notebooks/*verified.txt"
+UNREAD = [":!notebooks/*.md", ":!notebooks/*.png", f":!{VERIFIED}"]  # what no notebook's numbers depend on
 JUDGED, RECORDED = "notebooks/systems/results/claims", "toolkit/studies/src/test/resources/grapevine/claims"
 STORED = "toolkit/core/src/test/resources/stored"
 STORED_RELEASES = "toolkit/core/src/test/java/grapevine/fixtures/StoredFiles.java"
@@ -35,49 +37,57 @@ class Steps:
     def all(self) -> list[Step]:
         return [*self._numbers(), *self._results(), *self._outputs(), *self._checks(), *self._release()]
 
+    def require_possible(self) -> None:
+        """Refuses at the start what would otherwise stop the last step, or stay behind unnoticed."""
+        edits.require_changelog(self.repository, self.version)
+        edits.guard(ReadOnly(self.repository.root), self.version, self.last)
+        begun = edits.current_version(self.repository)
+        if begun not in (self.version, self.last.version) and self.repository.files(_stored(begun)):
+            raise Stop(f"{begun} was begun and never released; delete the folders toolkit/*/src/test/resources/stored/{begun}, and commit")
+
     def _numbers(self) -> list[Step]:
         version = partial(edits.set_version, self.repository, self.version)
         revision = partial(edits.set_revision, self.repository, self.version, self.last)
         return [
-            Step("version", version, (), [*edits.VERSIONS], f"Set the version to {self.version}", optional=False),
-            Step("revision", revision, (), [edits.CORRECTIONS], f"Raise the revision of results for {self.version}", optional=False),
+            Step("version", version, (), [*edits.VERSIONS], f"Set the version to {self.version}"),
+            Step("revision", revision, (), [edits.CORRECTIONS], f"Set the revision of results for {self.version}"),
         ]
 
     def _results(self) -> list[Step]:
-        judged = [RESULTS, RECORDED, "notebooks/systems/verdicts.md", f"{IMAGES}/verdicts.svg"]
+        saved = [*CODE, RESULTS, "notebooks/papers", "notebooks/atlas.ipynb", *UNREAD]
+        judged = [RESULTS, RECORDED, "notebooks/systems/verdicts.md", f"{IMAGES}/verdicts.svg", f":!{VERIFIED}"]
         return [
-            Step("results", self._compute_missing, [*CODE, *NOTEBOOKS], judged, f"Compute the missing results with {self.version}"),
-            Step("verify", self._verify, [*CODE, *NOTEBOOKS], ["notebooks/*verified.txt"], f"List the results that hold in {self.version}"),
+            Step("results", self._compute_missing, saved, judged, f"Compute the missing results with {self.version}"),
+            Step("verify", self._verify, saved, [VERIFIED], f"List the results that hold in {self.version}"),
         ]
 
     def _outputs(self) -> list[Step]:
-        stored = [f":(glob)toolkit/*/src/test/resources/stored/{self.version}/**"]
-        shown = [*CODE, *NOTEBOOKS, "docs/guide", "docs/how-to"]
+        shown = [*CODE, "notebooks/*.ipynb", "notebooks/my.csv", "docs/guide", "docs/how-to"]
         return [
             *map(self._notebook, self.repository.files("notebooks/*.ipynb")),
-            Step("pictures", self._draw, shown, [IMAGES], f"Draw the manual's pictures with {self.version}"),
-            Step("stored", self._store, [*CODE, f"{STORED}/scripts"], stored, f"Write the stored files of {self.version}"),
-            Step("review", lambda: None, shown, pause=self._review),
+            Step("pictures", self._draw, shown, [IMAGES], f"Draw the manual's pictures with {self.version}", outputs_of),
+            Step("stored", self._store, [*CODE, f"{STORED}/scripts"], [_stored(self.version)], f"Write the stored files of {self.version}"),
+            Step("review", lambda: None, ["notebooks/*.ipynb", IMAGES], part=outputs_of, pause=self._review),
         ]
 
     def _checks(self) -> list[Step]:
         tests = [":(glob)toolkit/*/src/test/**", "toolkit/checks", "toolkit/site", "docs/homework"]
         systems = [*CODE, ".ci", "toolkit/checks/systems", "notebooks/quickstart.ipynb"]
         return [
-            Step("tests", self._test, [*CODE, *NOTEBOOKS, *tests]),
+            Step("tests", self._test, [*CODE, "notebooks", *UNREAD, *tests]),
             *(Step(f"bare:{debian}", self._bare(debian), systems) for debian in ("bookworm", "trixie")),
             Step("windows", self._commands([".ci/windows"]), systems),
             Step("arm", self._commands([".ci/arm"]), systems),
-            Step("manual", self._commands(["./lab", "test", "ManualTest", "ReadmeTest"], ["./lab", "site"]), ["."]),
-            Step("packages", self._package, ["."]),
+            Step("manual", self._commands(["./lab", "test", "ManualTest", "ReadmeTest"], ["./lab", "site"]), ["."], part=bytes.decode),
+            Step("packages", self._package, ["."], part=bytes.decode),
         ]
 
     def _release(self) -> list[Step]:
         heading = partial(edits.name_release, self.repository, self.version)
         guard = partial(edits.guard, self.repository, self.version, self.last)
         return [
-            Step("release", heading, (), [edits.CHANGELOG], f"Release {self.version}", optional=False),
-            Step("guard", guard, (), edits.GUARDS, f"Let the API check guard release {self.version}", optional=False),
+            Step("release", heading, (), [edits.CHANGELOG], f"Release {self.version}", always_commits=True),
+            Step("guard", guard, (), edits.GUARDS, f"Let the API check guard release {self.version}"),
         ]
 
     def _commands(self, *commands: Sequence[str]) -> Callable[[], None]:
@@ -108,7 +118,7 @@ class Steps:
         folder = PurePosixPath(name).parent
         others = {PurePosixPath(other) for other in self.repository.files(f"{folder}/*.ipynb")} - {PurePosixPath(name)}
         apart = {other if other.parent == folder else other.parent for other in others}
-        reads = [*CODE, str(folder), *NOTEBOOKS[1:], *(f":!{path}" for path in sorted(apart))]
+        reads = [*CODE, str(folder), *UNREAD, *(f":!{path}" for path in sorted(apart))]
         short = name.removeprefix("notebooks/").removesuffix(".ipynb")
         run = self._commands(["./lab", "run", "--in-place", "--timeout", "0", name])
         return Step(f"notebooks:{short}", run, reads, [name], f"Execute {short} with {self.version}")
@@ -130,7 +140,10 @@ class Steps:
         start = self.repository.git("log", "-1", "--format=%H", "--", edits.VERSION)
         changed = self.repository.git("diff", "--name-only", start, "HEAD", "--", "notebooks/*.ipynb", "notebooks/*.md", IMAGES).splitlines()
         listed = "".join(f"\n  {name}" for name in changed) or " none"
-        return f"look at the charts, and read the texts against the numbers. Commit your repairs, and go on. These have changed:{listed}"
+        return (
+            "look at the charts, read the texts against the numbers, and renew the pictures that are copies (see CONTRIBUTING.md).\n"
+            f"Let the tests open the new stored files (see {STORED}/README.md). Then commit, and go on.\nThese have changed:{listed}"
+        )
 
     def _test(self) -> None:
         if f'"{self.version}"' not in self.repository.read(STORED_RELEASES):
@@ -148,3 +161,7 @@ class Steps:
         self.repository.run("./lab", "wheel")
         own = [*self.repository.root.glob("build/maven/*/bin/mvn"), *self.repository.root.glob("build/conda/bin/mvn")]
         self.repository.run(str(own[0]) if own else "mvn", "-B", "-q", "--strict-checksums", "-Prelease", "-DskipTests", "verify")
+
+
+def _stored(version: str) -> str:
+    return f":(glob)toolkit/*/src/test/resources/stored/{version}/**"

@@ -53,9 +53,11 @@ if words.startswith("write.sh"):
     os.makedirs(f"toolkit/core/src/test/resources/stored/{sys.argv[1]}")
     write(f"toolkit/core/src/test/resources/stored/{sys.argv[1]}/a.run", "a run")
 if os.environ.get("COMMITS", "nothing") in words:
-    subprocess.run(["git", "commit", "--quiet", "--allow-empty", "--message=Meanwhile"], check=True)
+    write(os.environ["EDITS"], "an edit")
+    subprocess.run(["git", "commit", "--quiet", "--all", "--message=Meanwhile"], check=True)
 if os.environ.get("HANGS", "nothing") in words:
-    subprocess.run([sys.executable, "-c", "import fcntl, os, time; f = open('build/held', 'w'); fcntl.flock(f, fcntl.LOCK_EX); os.mkdir('build/hangs'); time.sleep(600)"])
+    write("build/held", str(os.getpid()))
+    subprocess.run([sys.executable, "-c", "import fcntl, os, time; f = open('build/held'); fcntl.flock(f, fcntl.LOCK_EX); os.mkdir('build/hangs'); time.sleep(600)"])
 sys.exit(os.environ.get("FAILS", "nothing") in words)
 '''
 
@@ -124,6 +126,11 @@ class ReleasingTest(ProjectTest):
         self.assertEqual(status, process.returncode, said)
         return said
 
+    def wait_for_hanging(self, process):
+        while not (self.root / "build/hangs").exists():
+            self.assertIsNone(process.poll())
+            time.sleep(0.02)
+
     def subjects(self):
         return [subject for subject in self.git("log", "--reverse", "--format=%s").splitlines() if subject != "By hand"]
 
@@ -135,7 +142,7 @@ class ReleasingTest(ProjectTest):
         expected = ["lab test --long", "bare bookworm", "bare trixie", "windows", "arm", "lab test ManualTest ReadmeTest", "lab site", "lab wheel"]
         self.assertEqual(expected, [re.sub(" /.* ", " ", call) for call in self.calls[:-1]])
         self.assertIn("-Prelease", self.calls[-1])
-        beginnings = ["Set the version", "Raise the revision", "List the results", "Write the stored", "Release", "Let the API check"]
+        beginnings = ["Set the version", "Set the revision", "List the results", "Write the stored", "Release", "Let the API check"]
         self.assertEqual(beginnings, [subject[: len(beginning)] for subject, beginning in zip(self.subjects(), beginnings)])
         self.assertEqual("", self.git("status", "--porcelain"))
 
@@ -178,17 +185,17 @@ class ReleasingTest(ProjectTest):
         self.assertIn("2 min 3 s", self.read("notebooks/start.ipynb"))
 
     def test_a_repair_repeats_the_steps_that_read_it(self):
-        self.release("--skip", "review", status=1, FAILS="lab site")
-        self.write("notebooks/start.ipynb", notebook(text="A better sentence."))
+        self.release("--skip", "review", status=1, FAILS="lab wheel")
+        self.write("notebooks/start.ipynb", self.read("notebooks/start.ipynb").replace("A sentence", "A better sentence"))
         self.commit()
-        self.release("--skip", "review", status=1, FAILS="lab site")
-        self.assertEqual(["lab test ManualTest ReadmeTest", "lab site"], self.calls)
+        self.release("--skip", "review", status=1, FAILS="lab wheel")
+        self.assertEqual(["lab test ManualTest ReadmeTest", "lab site", "lab wheel"], self.calls)
 
         self.write("notebooks/start.ipynb", notebook(code="better()"))
         self.commit()
         states = dict(reversed(line.split(None, 1)) for line in self.release("--list").splitlines() if line[:5] != "to do")
         self.assertEqual([], self.calls)
-        expected = {"notebooks:start": "outdated", "tests": "outdated", "notebooks:papers/a paper": "done", "stored": "done", "arm": "done"}
+        expected = {"notebooks:start": "outdated", "tests": "outdated", "notebooks:papers/a paper": "done", "verify": "done", "arm": "done"}
         self.assertEqual(expected, {name: states[name] for name in expected})
 
         self.write("toolkit/core/src/main/java/A.java")
@@ -199,10 +206,8 @@ class ReleasingTest(ProjectTest):
 
     def test_an_interruption_ends_the_command_and_the_next_call_goes_on_there(self):
         with self.start(HANGS="write.sh") as process:
-            while not (self.root / "build/hangs").exists():
-                self.assertIsNone(process.poll())
-                time.sleep(0.02)
-            self.assertIn("another release is running", self.release(status=1))
+            self.wait_for_hanging(process)
+            self.assertIn("another release", self.release(status=1))
             process.send_signal(signal.SIGTERM)
             self.assertIn("the same command goes on", process.communicate()[0])
         with (self.root / "build/held").open() as held:
@@ -212,10 +217,48 @@ class ReleasingTest(ProjectTest):
         self.assertEqual([f"write.sh {NEW}"], self.calls)
         self.assertEqual(f"Write the stored files of {NEW}", self.subjects()[-1])
 
-    def test_a_step_does_not_count_for_a_commit_that_was_made_while_it_ran(self):
-        self.assertIn("while the step verify ran", self.release(status=1, COMMITS="lab verify"))
+    def test_a_killed_release_waits_for_its_command(self):
+        with self.start(HANGS="lab verify") as process:
+            self.wait_for_hanging(process)
+            process.kill()
+        try:
+            self.assertIn("one that was killed, is running", self.release(status=1))
+        finally:
+            os.killpg(int(self.read("build/held")), signal.SIGTERM)
+
+    def test_a_step_does_not_count_if_what_it_reads_was_changed_while_it_ran(self):
+        self.assertIn("the step verify reads while it ran", self.release(status=1, COMMITS="minutes 60", EDITS=f"{JUDGED}/a.json"))
+        self.assertIn("These have changed", self.release(status=1, COMMITS="OldResultsTest", EDITS=".ci/arm"))
+        self.assertIn("lab test OldResultsTest", self.calls)
+
+    def test_a_step_whose_commit_is_gone_is_taken_again(self):
         self.release(status=1)
-        self.assertIn("lab verify", self.calls[0])
+        self.git("reset", "--hard", "HEAD~2")
+        self.release(status=1, FAILS="lab test --long")
+        self.assertEqual(["lab test OldResultsTest", f"write.sh {NEW}", "lab test --long"], self.calls[2:])
+
+    def test_an_edit_of_what_a_failed_step_left_is_not_committed_with_it(self):
+        self.release(status=1, FAILS="notebooks/start.ipynb")
+        self.write("notebooks/start.ipynb", notebook(code="mine()"))
+        self.assertIn("got changes in notebooks/start.ipynb", self.release(status=1))
+
+    def test_a_release_that_was_named_before_a_repair_is_named_again(self):
+        self.write(edits.CHANGELOG, self.read(edits.CHANGELOG).replace("Unreleased", f"Release {NEW}"))
+        self.commit()
+        self.release("--skip", "review")
+        commit = re.search(r'LAST_RELEASE = "(\w+)', self.read(edits.CHECK))[1]
+        self.assertEqual(f"Release {NEW}", self.git("log", "-1", "--format=%s", commit))
+        self.git("rebase", "--force-rebase", "--signoff", "HEAD~2")
+        self.assertIn("is not in this branch", self.release(status=1))
+
+    def test_another_number_or_no_correction_leaves_nothing_of_the_first_try(self):
+        revision = self.read(edits.CORRECTIONS)
+        self.release(status=1)
+        self.assertIn(f"{NEW} was begun and never released", self.release(version="99.1.0", status=1))
+        self.write(edits.CHANGELOG, "# Changelog\n\n## Unreleased\n")
+        self.commit()
+        self.release(status=1, FAILS="lab")
+        self.assertEqual(revision, self.read(edits.CORRECTIONS))
 
     def test_the_release_names_what_was_left_out_and_unverified_results_are_not_listed(self):
         self.release("--skip", "verify", "review", "--skip", "bare")
@@ -233,6 +276,9 @@ class ReleasingTest(ProjectTest):
         self.assertIn(f"after the last release, {self.old}", self.release(version="0.1.0", status=1))
         for name in "guard", "notebook":
             self.assertIn(f"can be left out, got {name}", self.release("--skip", name, status=1))
+        self.write("CONTRIBUTING.md", "reworded")
+        self.assertIn("in CONTRIBUTING.md; if that text has changed", self.release(status=1))
+        self.git("checkout", "CONTRIBUTING.md")
         self.write("README.md", "my edit")
         self.write("a new file")
         self.assertIn("got changes in README.md, a new file", self.release(status=1))
