@@ -95,12 +95,18 @@ noted.put("sweep", results.values("skewed", "sgd", "loss"));
 once(started).saveTo(out.resolve("sweep.json")).run(2);
 sweep(ring).untilBytes("skewed", 1000).saveTo(out.resolve("sweep.json")).run(20);
 
+// Up to 0.6.0, an answer is named after the bytes of its job.
+String answerName(byte[] job) throws Exception {
+    if (Cluster.class.getResource("internal/saving/JobParcel.class") == null) return UUID.nameUUIDFromBytes(job).toString();
+    Class<?> parcel = Class.forName("grapevine.internal.saving.JobParcel");
+    return (String) parcel.getMethod("name").invoke(parcel.getMethod("of", byte[].class).invoke(null, job));
+}
 // Writes a job file and answers its jobs, as ./lab job does, until the work is complete.
 void answer(String name, Consumer<Cluster> work) throws Exception {
     Path file = out.resolve(name + ".jobs"), answers = Files.createDirectory(Path.of(file + ".answers"));
     var open = new ArrayList<byte[]>();
     do {
-        for (byte[] job : open) Files.writeString(answers.resolve(UUID.nameUUIDFromBytes(job) + ".json"), Cluster.answer(job));
+        for (byte[] job : open) Files.writeString(answers.resolve(answerName(job) + ".json"), Cluster.answer(job), StandardOpenOption.CREATE_NEW);
         work.accept((ready, answered) -> {
             Cluster.file(file).run(ready, answered);
             open.clear();

@@ -23,7 +23,7 @@ grade() { # grade FOLDER [KIND]
   python3 "$scripts/grading.py" "$lab" "$folder" "$@"
 }
 
-write core common formats 0.5.0 0.6.0-cell 0.6.0 forks records
+write core common formats 0.5.0 0.6.0-cell 0.6.0 0.7.0-cell 0.7.0 forks records
 write core cell cell-files
 write peers cell sites 0.5.0-peers 0.6.0-cell 0.6.0-peers
 write pretrained pretrained
