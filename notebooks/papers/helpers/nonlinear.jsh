@@ -106,19 +106,28 @@ Sweep withRatesOf(Results tuned, Sweep sweep, Method... methods) {
 /** The runs on one split of a data set; `pooled` has those of centralized training. */
 record Trained(Results ring, Results others, Results pooled) {
     Results on(String graph) { return graph.equals("ring") ? ring : others; }
+    Trained withRing(Results other) { return new Trained(other, others, pooled); }
     Trained pooledAs(Trained other) { return new Trained(ring, others, other.pooled); }
 }
 
 /** How a row of a table is trained. The ring is measured 20 times, other graphs `elsewhere`. */
-record Training(Method gossip, Method ngo, double[] rates, int rounds, int elsewhere) {}
+record Training(Method gossip, Method ngo, double[] rates, int rounds, int elsewhere) {
+    Training withNgo(Method other) { return new Training(gossip, other, rates, rounds, elsewhere); }
+}
 
-/** Tunes Gossip, NGO and their rivals on the ring. The first two keep that rate on other graphs. */
-Trained train(String name, Experiment base, Source data, Training how, long[] seeds,
+/** Tunes Gossip, NGO and their rivals on the ring. */
+Results onRing(String name, Experiment base, Source data, Training how, long[] seeds,
         Method... rivals) {
     var ring = Sweep.of(measured(base, how.rounds(), 20)).seeds(seeds)
             .setting("ring", data, e -> e).rates(grid(how.rates()));
-    var tuned = paper.run(name + "-ring", with(with(ring, how.gossip(), how.ngo()), rivals),
+    return paper.run(name + "-ring", with(with(ring, how.gossip(), how.ngo()), rivals),
             how.rounds());
+}
+
+/** The same, and then Gossip and NGO with these rates on the other graphs. */
+Trained train(String name, Experiment base, Source data, Training how, long[] seeds,
+        Method... rivals) {
+    var tuned = onRing(name, base, data, how, seeds, rivals);
     var others = Sweep.of(measured(base, how.rounds(), how.elsewhere())).seeds(seeds);
     for (String graph : graphs.subList(1, 3))
         others = others.setting(graph, data, e -> on(graph, e));
