@@ -33,11 +33,16 @@ var onShapes = claims("Table 5: other graphs", "not known", onHead, Map.of(), "a
 for (var graph : shapes.subList(1, shapes.size()))
     for (String rival : nearest) onShapes.ahead(table5, graph.name(), rival, "");
 
-var fall = errorChange(steady);
-paper.card().item("#The-figure:-consensus-error", there, onHead)
-        .notTested("#The-figure:-consensus-error", "The consensus error first rises briefly",
-                "a brief rise", "not measured early enough")
-        .claim("#The-figure:-consensus-error",
-                "After the first fifth of the rounds, KL's clients draw steadily closer",
-                "a steady fall",
-                fall.format(2) + " powers of ten", fall.below(0));
+List<Measurement> first = start.average("KL").rows(), later = steady.average("KL").rows();
+var top = peak(start);
+var rise = errorChange(first.get(1), top);
+var drop = errorChange(top, first.get(first.size() - 1));
+var fall = errorChange(later.get(Math.max(1, later.size() / 5)), later.get(later.size() - 1));
+String figure = "#The-figure:-consensus-error";
+paper.card().item(figure, there, onNetwork + "; at a constant rate: " + onHead)
+        .claim(figure, "KL's consensus error rises from round 2 to its peak in round " + top.round(),
+                "a brief rise", rise.format(2) + " powers of ten", rise.above(0))
+        .claim(figure, "It falls from there to round " + first.get(first.size() - 1).round(),
+                "a steady fall", drop.format(2) + " powers of ten", drop.below(0))
+        .claim(figure, "At a constant rate, it falls after the first fifth of the rounds",
+                "a steady fall", fall.format(2) + " powers of ten", fall.below(0));

@@ -305,6 +305,23 @@ Chart dots(Map<String, double[]> known, Results results, String metric, String a
     return Scores.of(columns(results), both, "score", Band.DEVIATION).y(y -> y.title(axis));
 }
 
+// The methods of a sweep with one row on groupNormCnn, beside the paper and another network.
+Chart besideBoth(Results cnn, Results other, String network) {
+    String row = settings(cnn).get(0);
+    var all = new LinkedHashMap<String, Map<String, History>>();
+    for (String name : columns(cnn)) {
+        var three = new LinkedHashMap<String, History>();
+        if (reported.containsKey(row) && six.contains(name))
+            three.put("paper", scores(reported.get(row)[six.indexOf(name)]));
+        three.put("groupNormCnn", scores(cnn.values(row, name, "accuracy")));
+        if (settings(other).contains(row) && columns(other).contains(name))
+            three.put(network, scores(other.values(row, name, "accuracy")));
+        all.put(name, three);
+    }
+    return Scores.of(List.of("paper", "groupNormCnn", network), all, "score", Band.DEVIATION)
+            .y(y -> y.title("test accuracy in %").range(0, 60));
+}
+
 // A dot for each method in each row.
 Chart dotsByRow(Results results) {
     var all = new LinkedHashMap<String, Map<String, History>>();
@@ -478,13 +495,17 @@ Claims claims(String heading, String there, String here, Map<String, double[]> k
     return new Claims(section, known, metric);
 }
 
-// By how many powers of ten KL's consensus error changes after the first fifth of the rounds.
-ConfidenceInterval errorChange(Results results) {
-    var rows = results.average("KL").rows();
-    IntFunction<double[]> logError =
-            row -> Arrays.stream(rows.get(row).values().get("E_t")).map(Math::log10).toArray();
-    return ConfidenceInterval.paired(logError.apply(rows.size() - 1),
-            logError.apply(Math.max(1, rows.size() / 5)));
+// By how many powers of ten the consensus error changes between two measurements.
+ConfidenceInterval errorChange(Measurement from, Measurement to) {
+    Function<Measurement, double[]> logError =
+            row -> Arrays.stream(row.values().get("E_t")).map(Math::log10).toArray();
+    return ConfidenceInterval.paired(logError.apply(to), logError.apply(from));
+}
+
+// The measurement in which KL's mean consensus error is highest.
+Measurement peak(Results results) {
+    return Collections.max(results.average("KL").rows(),
+            Comparator.comparingDouble(row -> row.mean("E_t")));
 }
 
 // T (F(x) - F*) for the average x of the first T iterates, where F has the curvature 1.
