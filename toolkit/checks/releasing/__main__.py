@@ -21,9 +21,10 @@ def main(root: Path, arguments: Sequence[str]) -> int:
     parser.add_argument("version", type=_version, help="of the new release, such as 1.2.0")
     parser.add_argument("--list", action="store_true", help="only shows the steps, and which of them are done")
     parser.add_argument("--skip", nargs="+", action="extend", default=[], metavar="STEP", help="leaves these out in this call")
+    parser.add_argument("--again", nargs="+", action="extend", default=[], metavar="STEP", help="repeats these although they are done")
     options = parser.parse_args(arguments)
     try:
-        _release(Repository(root), options.version, options.skip, options.list)
+        _release(Repository(root), options)
     except Stop as stop:
         print(f"release: {stop}", file=sys.stderr)
         return 1
@@ -39,18 +40,18 @@ def _version(text: str) -> str:
     return text
 
 
-def _release(repository: Repository, version: str, skip: Sequence[str], only_list: bool) -> None:
-    last = edits.last_release(repository)
+def _release(repository: Repository, options: argparse.Namespace) -> None:
+    version, last = options.version, edits.last_release(repository)
     if version != last.version:
         if [*map(int, version.split("."))] < [*map(int, last.version.split("."))]:
             raise Stop(f"needs a version after the last release, {last.version}, got {version}")
         steps = Steps(repository, version, last)
-        progress = Progress(repository, version, steps.all(), skip)
-        if only_list:
+        progress = Progress(repository, version, steps.all(), options.skip)
+        if options.list:
             print(*progress.lines(), sep="\n")
             return
         steps.require_possible()
-        progress.take_steps()
+        progress.take_steps(options.again)
     print(f"Release {version} is commit {edits.last_release(repository).commit[:8]}. Publish it as RELEASING.md says.")
 
 

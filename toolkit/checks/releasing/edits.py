@@ -46,7 +46,7 @@ def last_release(repository: Repository) -> LastRelease:
     if not repository.git("rev-list", "--ignore-missing", "--max-count=1", commit):
         raise Stop(f"needs commit {commit[:8]}, which this clone lacks; run git fetch --unshallow")
     if repository.git("rev-list", "--max-count=1", commit, "--not", "HEAD"):
-        raise Stop(f"the last release, commit {commit[:8]}, is not in this branch; after a rebase, correct it in {CHECK} and RELEASING.md")
+        raise Stop(f"the last release, commit {commit[:8]}, is not in this branch; after a rebase, put its new hash into {CHECK} and RELEASING.md, and commit")
     return LastRelease(commit, find(commit, "pom.xml", f"{ARTIFACT}({NUMBER})"), int(find(commit, CORRECTIONS, REVISION + r"(\d+)")))
 
 

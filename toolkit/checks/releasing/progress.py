@@ -30,16 +30,11 @@ class Step:
 
 
 class Progress:
-    """The steps of one release. A skipped name also stands for those that go on with a colon or a slash."""
+    """The steps of one release. A name also stands for those that go on with a colon or a slash."""
 
     def __init__(self, repository: Repository, version: str, steps: Sequence[Step], skip: Sequence[str]) -> None:
         self.repository, self.steps, self.file = repository, steps, f"build/release/{version}.json"
-        self.skipped: set[str] = set()
-        for name in skip:
-            named = {step.name for step in steps if step.reads and re.match(f"{re.escape(name)}($|[:/])", step.name)}
-            if not named:
-                raise Stop(f"--skip needs a step that can be left out, got {name}; --list shows them")
-            self.skipped |= named
+        self.skipped = self._named("--skip", skip)
         self.done: dict[str, str] = {}  # the fingerprints of steps that have passed
         self.leftovers: dict[str, dict[str, str]] = {}  # the changes of steps that have stopped
 
@@ -47,9 +42,12 @@ class Progress:
         self._read()
         return [f"{self._state(step):8} {step.name}" for step in self.steps]
 
-    def take_steps(self) -> None:
+    def take_steps(self, again: Sequence[str]) -> None:
         with self._alone():
             self._read()
+            for name in self._named("--again", again):
+                self.done.pop(name, None)
+            self._save()
             left_out: list[str] = []
             for step in self.steps:
                 self._require_clean()
@@ -59,6 +57,15 @@ class Progress:
                     left_out.append(step.name)
                 elif state != "done":
                     self._take(step, left_out)
+
+    def _named(self, option: str, names: Sequence[str]) -> set[str]:
+        found: set[str] = set()
+        for name in names:
+            steps = {step.name for step in self.steps if step.reads and re.match(f"{re.escape(name)}($|[:/])", step.name)}
+            if not steps:
+                raise Stop(f"{option} needs a step that can be left out, got {name}; --list shows them")
+            found |= steps
+        return found
 
     def _take(self, step: Step, left_out: Sequence[str]) -> None:
         note = textwrap.fill(f"Left out before this step: {', '.join(left_out)}.", 72, break_on_hyphens=False)
@@ -102,12 +109,15 @@ class Progress:
 
     def _require_clean(self) -> None:
         if others := sorted(set(self.repository.changed(".")) - self._known_changes()):
-            raise Stop(f"needs a clean checkout, got changes in {_some(others)}; commit or restore them, and go on")
+            raise Stop(f"needs a clean checkout, got changes in {_some(others)}; commit those that are yours, and restore any that a killed step has left")
 
     def _read(self) -> None:
         if (self.repository.root / self.file).exists():
-            saved = json.loads(self.repository.read(self.file))
-            self.done, self.leftovers = saved["done"], saved["leftovers"]
+            try:
+                saved = json.loads(self.repository.read(self.file))
+                self.done, self.leftovers = saved["done"], saved["leftovers"]
+            except (ValueError, KeyError, TypeError) as damaged:
+                raise Stop(f"{self.file} cannot be read; delete it to take all steps again") from damaged
 
     def _save(self) -> None:
         leftovers = {step: changes for step, changes in self.leftovers.items() if changes}

@@ -43,7 +43,7 @@ class Steps:
         edits.guard(ReadOnly(self.repository.root), self.version, self.last)
         begun = edits.current_version(self.repository)
         if begun not in (self.version, self.last.version) and self.repository.files(_stored(begun)):
-            raise Stop(f"{begun} was begun and never released; delete the folders toolkit/*/src/test/resources/stored/{begun}, and commit")
+            raise Stop(f"{begun} was begun and never released; delete toolkit/*/src/test/resources/stored/{begun} and what the tests say of it, and commit")
 
     def _numbers(self) -> list[Step]:
         version = partial(edits.set_version, self.repository, self.version)

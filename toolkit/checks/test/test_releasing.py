@@ -237,6 +237,13 @@ class ReleasingTest(ProjectTest):
         self.release(status=1, FAILS="lab test --long")
         self.assertEqual(["lab test OldResultsTest", f"write.sh {NEW}", "lab test --long"], self.calls[2:])
 
+    def test_a_step_can_be_asked_for_again_and_a_damaged_record_is_named(self):
+        self.release("--skip", "review", status=1, FAILS="lab test --long")
+        self.release("--again", "notebooks:papers", "--skip", "review", status=1, FAILS="lab test --long")
+        self.assertEqual(["lab run --in-place --timeout 0 notebooks/papers/a paper.ipynb", "lab test --long"], self.calls)
+        self.write(f"build/release/{NEW}.json", "{,}")
+        self.assertIn("cannot be read; delete it", self.release("--list", status=1))
+
     def test_an_edit_of_what_a_failed_step_left_is_not_committed_with_it(self):
         self.release(status=1, FAILS="notebooks/start.ipynb")
         self.write("notebooks/start.ipynb", notebook(code="mine()"))
