@@ -12,6 +12,12 @@ for (String row : List.of("α = 0.1", "α = 0.01"))
         onSkew.ahead(tuned, row, rival, ", tuned");
     }
 
+String onConvolutions = "#Table-1:-a-convolutional-network";
+paper.card().item(onConvolutions, there, data + ", groupNormCnn, " + tenEpochs + " rounds");
+var onBetter = new Claims(onConvolutions, reported, "accuracy");
+for (String rival : three.stream().filter(name -> !name.equals("KL")).toList())
+    onBetter.aheadIfJudged(onCnn, "α = 0.01", rival);
+
 var nearest = List.of("Euclidean-Adam", "QGM");
 var onSizes = claims("Table 1: client sizes", there, onHead, reported, "accuracy");
 for (String rival : nearest) onSizes.ahead(unequal, "β = 0.02", rival, "");

@@ -478,6 +478,15 @@ record Claims(String section, Map<String, double[]> known, String metric) {
                 gain.format(1) + ", at 1/" + Math.round(factor) + " of the rival's tuned rate");
     }
 
+    // One seed gives no interval, and so no verdict.
+    void aheadIfJudged(Results here, String row, String rival) {
+        double gain = 100 * (here.mean(row, "KL", metric) - here.mean(row, rival, metric));
+        if (here.values(row, "KL", metric).length > 1) ahead(here, row, rival, ", tuned");
+        else paper.card().claim(section, "KL is ahead of " + rival + ", " + row + ", tuned",
+                String.format(Locale.ROOT, "%+.1f", lead(row, rival)),
+                String.format(Locale.ROOT, "%+.1f with one seed", gain), Verdict.INCONCLUSIVE);
+    }
+
     void readAs(String reading, String column, Results here, String row, String how) {
         judge(reading + " is ahead of Euclidean-Adam" + how, here, row, column, "Euclidean-Adam");
     }
