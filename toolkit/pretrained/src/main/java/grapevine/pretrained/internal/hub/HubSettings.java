@@ -4,6 +4,7 @@ import grapevine.core.Quoted;
 import grapevine.data.DataFolder;
 import grapevine.data.internal.io.HubEndpoint;
 import grapevine.data.internal.io.Reading;
+import grapevine.internal.files.CacheFolder;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -48,13 +49,13 @@ public final class HubSettings {
     private Optional<Path> path(String... names) {
         return variable(names)
                 .map(path -> path.equals("~") || path.startsWith("~/")
-                        ? Path.of(System.getProperty("user.home"), path.substring(1))
+                        ? Path.of(CacheFolder.home().toString(), path.substring(1))
                         : Path.of(path));
     }
 
     private Path home() {
         return path("HF_HOME").orElseGet(() -> path("XDG_CACHE_HOME")
-                .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"))
+                .orElseGet(() -> CacheFolder.home().resolve(".cache"))
                 .resolve("huggingface"));
     }
 
