@@ -158,6 +158,7 @@ class GpuCommand(unittest.TestCase):
         self.assertIn("GRAPEVINE_OFFLINE", self.gpu(GRAPEVINE_OFFLINE="1", status=1))
         self.assertIn("https", self.gpu("--index-url", self.home.as_uri(), status=1))
         self.assertNotIn("secret", self.gpu("--index-url", f"http://me:secret@127.0.0.1:{self.index.server_port}", status=1))
+        self.assertNotIn("secret", self.gpu("--index-url", f"http://127.0.0.1:{self.index.server_port}/simple?token=secret", status=1))
         self.assertEqual([], self.index.starts)
 
     def test_a_broken_download_goes_on_where_it_stopped(self):

@@ -63,7 +63,7 @@ class Channel(BaseHTTPRequestHandler):
         index = {"packages": {"openjdk-21.0.10-0.tar.bz2": test.record} if "/noarch/" in self.path else {}}
         is_package = self.path.endswith(".tar.bz2")
         body = test.served if is_package else json.dumps(index).encode()
-        self.send_response_only(200 if is_package or self.path.endswith(".json") else 404)
+        self.send_response_only(200 if "/gone/" not in self.path and (is_package or self.path.endswith(".json")) else 404)
         self.send_header("Content-Length", len(body))
         self.end_headers()
         self.wfile.write(body[:100])
@@ -140,6 +140,14 @@ class Download(Case):
             "import sys; sys.version_info = (3, 9);": "The download of a JDK needs Python 3.10 or later, got Python 3.9; .*",
         }.items():
             self.assertRegex(self.find(before, status=1), rf"(?s)got none on the PATH[^\n]*\n +\w+ install [^\n]*\n{reason}\Z")
+
+    def test_a_failed_download_does_not_print_the_token_of_its_mirror(self):
+        mirror = self.environment["CONDA_CHANNEL_ALIAS"]
+        for token in "/gone?token=sesame", "/t/sesame/gone":
+            self.environment["CONDA_CHANNEL_ALIAS"] = mirror + token
+            said = self.find(status=1)
+            self.assertIn("The download of a JDK failed", said)
+            self.assertNotIn("sesame", said)
 
     def test_a_package_with_another_checksum_or_none_is_refused(self):
         self.served = package(JAVA.format(22))

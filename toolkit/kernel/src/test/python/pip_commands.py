@@ -166,6 +166,28 @@ class Package(PackageCase):
             self.assertRegex(said, rf"(?s)local directory: [^\n]*/week 1\n.*:28\d\d\d{page}\?token=\.\.\.")
             (self.folder / "week 1/quickstart.ipynb").unlink(missing_ok=True)
 
+    def test_java_does_not_get_a_pytorch_of_another_version_unless_the_user_brings_its_bindings(self):
+        self.fake_jdk('echo "Java got <$PYTORCH_LIBRARY_PATH>"')
+        lib = self.folder / "torch/lib"
+        lib.mkdir(parents=True)
+        self.environment["PYTORCH_LIBRARY_PATH"] = str(lib)
+        self.assertEqual(f"Java got <{lib}>\n", self.grapevine("exec", "-"))  # libtorch without Python tells no version
+        version = re.search("<pytorch.version>(.*?)<", (ROOT / "pom.xml").read_text("utf-8"))[1]
+        (lib.parent / "version.py").write_text(f"__version__ = '{version}+cu126'\n")
+        self.assertEqual(f"Java got <{lib}>\n", self.grapevine("exec", "-"))
+        (lib.parent / "version.py").write_text("__version__ = '2.5.1+cu124'\n")
+        ignored = f"Java got <>\nWarning: PYTORCH_LIBRARY_PATH needs PyTorch {version}, got PyTorch 2.5.1 in {lib}; unset it."
+        ignored += " Runs ignore it.\n"
+        self.assertEqual(ignored, self.grapevine("exec", "-"))
+        self.assertEqual(ignored, self.call(sys.executable, "-m", "grapevine_kernel"))
+        self.environment["PYTORCH_VERSION"] = "2.5.1"
+        self.assertEqual(f"Java got <{lib}>\n", self.grapevine("exec", "-"))
+
+    def test_java_learns_how_its_user_types_the_command_gpu(self):
+        self.fake_jdk('echo "$GRAPEVINE_GPU_COMMAND"')
+        start = "from grapevine_kernel import cli, launcher; launcher.own_command = 'uvx grapevine {}'.format; cli.main()"
+        self.assertEqual("uvx grapevine gpu\n", self.call(sys.executable, "-c", start, "exec", "-"))
+
     def test_install_registers_a_kernel_that_starts_without_python_on_the_path(self):
         self.fake_jdk('echo "$*"')
         self.environment.update(JUPYTER_DATA_DIR=str(self.folder), GRAPEVINE_DATASETS="data")
@@ -538,6 +560,8 @@ class Doctor(PackageCase):
         (self.folder / ".m2/settings.xml").write_text(f"<settings><mirrors><mirror>{mirror}</mirror></mirrors></settings>")
         said = self.doctor(JAVA_TOOL_OPTIONS=f'"-Duser.home={self.folder}"', GRAPEVINE_OFFLINE="", no_proxy="127.0.0.1")
         self.assertRegex(said, r"(?s)FAILED engine .*this fetches the engine:\s+grapevine lab\n.*not tried +training, fast path")
+        self.assertRegex(said, r"FAILED engine +its native library is not fetched yet\n")
+        self.assertNotIn("network", said)
         self.assertEqual([], asked)
 
     def test_without_java_it_fetches_none_and_still_checks_caches_and_cards(self) -> None:
@@ -640,6 +664,9 @@ class InstallAdvice(Case):
             "env/uv-receipt.toml": "uv tool install --python '>=3.10' '/my files/g.whl[lab]'",
         }.items():
             self.assertRegex(self.advice("uv", [mark], "refusal()", minor=9), rf"3.10 or later, got Python 3.9;.*\n +{re.escape(line)}$")
+
+    def test_an_old_python_under_pipx_is_named_with_the_option_that_takes_a_newer_one(self) -> None:
+        self.assertIn("with pipx's --python", self.advice("pip", ["CACHEDIR.TAG", "env/pipx_metadata.json"], "refusal()", minor=9))
 
     def test_another_command_is_named_as_the_user_has_to_type_it(self) -> None:
         self.assertEqual("grapevine lab", self.advice("pip", [], "own_command('lab')"))

@@ -18,6 +18,7 @@ from . import copies, front_ends, launcher
 from .arguments import Parser
 from .install_advice import needs_extra, own_command
 from .process import replace_process
+from .torch_variable import drop_other_version
 
 USAGE = """\
 usage: grapevine COMMAND [OPTION ...]
@@ -300,6 +301,7 @@ def dispatch(installation: Installation, arguments: Sequence[str]) -> int:
     warnings.filterwarnings("ignore", "Proactor event loop does not implement add_reader", RuntimeWarning)
     # jsonschema imports this optional parser of IRIs, which takes a second. Notebooks are validated without it.
     sys.modules.setdefault("rfc3987_syntax", None)  # type: ignore[arg-type]
+    drop_other_version()
     try:
         return COMMANDS[arguments[0]](installation, arguments[1:])
     except KeyboardInterrupt:

@@ -14,8 +14,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from . import code_page, launch_folder, wheel_index
+from .torch_variable import VERSION
 
-VERSION = "2.7.1"  # for which DJL has bindings
 ON_PYPI = "Linux", "cu126"  # the only CUDA build there; its version has no suffix
 PYTHON = "(cp313-cp313|py3-none)"  # any would do, since no Python code of the wheels runs
 PLATFORMS = {"Linux": r"manylinux[\w.]*_x86_64", "Windows": "win_amd64"}

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from . import cuda_cache, cuda_driver, wheel_index
 from .arguments import Parser
 from .cuda_driver import Card, NoGpu
+from .torch_variable import VARIABLE, VERSION
 
 BUILDS = {"12.6": "cu126", "12.8": "cu128"}
 
@@ -46,7 +47,7 @@ def _needed_here() -> list[str]:
 
 
 def _provide(command: str, cuda: str, index: str | None) -> None:
-    build, name = BUILDS[cuda], f"PyTorch {cuda_cache.VERSION} for CUDA {cuda}"
+    build, name = BUILDS[cuda], f"PyTorch {VERSION} for CUDA {cuda}"
     folder, index = cuda_cache.folder(build), index or cuda_cache.default_index(build)
     if not folder.exists():
         if os.environ.get("GRAPEVINE_OFFLINE", "").lower() in ("1", "true"):
@@ -65,8 +66,8 @@ def main(command: str, arguments: Sequence[str]) -> int:
     parser.add_argument("--cuda", choices=BUILDS, help=about)
     parser.add_argument("--index-url", metavar="URL", help="a package index that has the build (default: PyPI, or PyTorch's own)")
     options = parser.parse_args(arguments)
-    if options.index_url is not None and not wheel_index.is_secure(options.index_url):
-        parser.error("--index-url needs an address that begins with https://, without a user or password")
+    if options.index_url is not None and ("?" in options.index_url or not wheel_index.is_secure(options.index_url)):
+        parser.error("--index-url needs an address that begins with https://, without a user, a password or a query")
     if platform.system() == "Darwin":
         sys.exit(f"{command} needs an NVIDIA GPU, got a Mac, whose GPU lacks the float64 that runs need")
     if platform.system() not in cuda_cache.PLATFORMS or platform.machine().lower() not in ("x86_64", "amd64"):
@@ -77,7 +78,7 @@ def main(command: str, arguments: Sequence[str]) -> int:
         sys.exit(f"{command} needs a usable NVIDIA GPU, got {cause}")
     for cuda in versions:
         _provide(command, cuda, options.index_url)
-    if "PYTORCH_LIBRARY_PATH" in os.environ:
-        print("Warning: runs use these libraries only after you unset PYTORCH_LIBRARY_PATH.", file=sys.stderr)
+    if VARIABLE in os.environ:
+        print(f"Warning: runs use these libraries only after you unset {VARIABLE}.", file=sys.stderr)
     print('Call Engines.useDevice("gpu") before the first run of a kernel, or set GRAPEVINE_DEVICE=gpu.')
     return 0

@@ -76,7 +76,8 @@ def needs_newer_python(what: str) -> str:
         line = _line(["uv", "tool", "install", *UV_PYTHON, requirement])
     else:
         line = _run_line(requirement, _arguments(), by_pipx=False)
-    return f"{cause}; install Grapevine with a newer one, or let uv find or fetch one:\n    {line}"
+    newer = "name a newer one with pipx's --python" if _by_pipx() else "install Grapevine with a newer one"
+    return f"{cause}; {newer}, or let uv find or fetch one:\n    {line}"
 
 
 def _run_line(requirement: str, arguments: Sequence[str], by_pipx: bool) -> str:

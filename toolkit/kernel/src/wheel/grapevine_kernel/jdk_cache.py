@@ -10,6 +10,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+from .doctor.redaction import redacted
 from .install_advice import PYTHON, install_command, needs_newer_python
 from .launch_folder import copy_missing
 
@@ -39,7 +40,8 @@ def home() -> Path:
         try:
             _fetch(folder())
         except OSError as error:
-            raise Unavailable(f"The download of a JDK failed: {error}\nCheck the network and the disk, and try again.") from error
+            cause = redacted(str(error), os.environ)  # a mirror's address may hold a token
+            raise Unavailable(f"The download of a JDK failed: {cause}\nCheck the network and the disk, and try again.") from error
     if platform.system() != "Windows":
         return folder() / "env/lib/jvm"
     _add_cpp_runtime(folder() / "env/Library")

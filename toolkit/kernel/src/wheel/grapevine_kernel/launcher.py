@@ -9,6 +9,7 @@ import sys
 from pathlib import Path
 
 from . import jdk_cache
+from .install_advice import own_command
 from .jdk import find_java
 
 HERE = Path(__file__).parent
@@ -28,6 +29,7 @@ def java_command() -> list[str]:
     An engine whose native library is neither in the wheel nor in Maven's local repository is fetched at its first use.
     """
     java, version, processor = find_java()
+    os.environ["GRAPEVINE_GPU_COMMAND"] = own_command("gpu")  # for the errors of CudaTorch.java
     lines = (line.split() for line in (HERE / "java.args").read_text(encoding="utf-8").splitlines())
     options = [option for oldest, option in lines if int(oldest) <= version]
     jars = sorted(jar for jar in (HERE / "lib").glob("*.jar") if not jar.stem.endswith(("-sources", "-spark")))

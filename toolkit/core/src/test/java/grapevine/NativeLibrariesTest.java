@@ -96,6 +96,16 @@ class NativeLibrariesTest {
         assertTrue(said.contains("Warning: PYTORCH_LIBRARY_PATH needs a folder with libtorch.so"), said);
     }
 
+    @Test
+    void aNamedPyTorchThatDoesNotLoadIsBlamedOnItsVariable() throws Exception {
+        Files.writeString(classes.resolve("libtorch.so"), "no library");
+        for (String firstEngine : new String[] {"PyTorch", "Java"}) {
+            String said = output(firstEngine, "PYTORCH_LIBRARY_PATH=" + classes, 1);
+            assertTrue(said.contains("PYTORCH_LIBRARY_PATH needs libraries that load, got "), said);
+            assertTrue(said.contains("; unset it, and Grapevine uses its own libraries"), said);
+        }
+    }
+
     /** Gives the new process a class in which a symbol has another name of the same length. */
     private void change(String type, String symbol, String other) throws Exception {
         String name = "grapevine/machine/internal/vector/" + type + ".class";
@@ -109,6 +119,14 @@ class NativeLibrariesTest {
 
     /** Checks that a process with this system property ends with the loss of this one, and returns its output. */
     private String trainsAlike(String firstEngine, String property, double tolerance) throws Exception {
+        String said = output(firstEngine, property, 0);
+        try (Run run = Training.run()) {
+            assertEquals(run.value("loss"), Double.parseDouble(said.substring(said.lastIndexOf('\n'))), tolerance);
+        }
+        return said;
+    }
+
+    private String output(String firstEngine, String property, int status) throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -120,10 +138,7 @@ class NativeLibrariesTest {
                 .redirectErrorStream(true)
                 .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        assertEquals(0, process.waitFor(), said);
-        try (Run run = Training.run()) {
-            assertEquals(run.value("loss"), Double.parseDouble(said.substring(said.lastIndexOf('\n'))), tolerance);
-        }
+        assertEquals(status, process.waitFor(), said);
         return said;
     }
 }

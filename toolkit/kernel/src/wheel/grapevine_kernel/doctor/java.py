@@ -23,6 +23,7 @@ VARIABLES = {
     "GRAPEVINE_CHARTS": "none",
     "GRAPEVINE_SCALE": "quick",  # otherwise WarmUp loads the engine, and its crash would be blamed on an earlier step
 }
+NOT_FETCHED = "needs its native library from Maven Central"  # as EngineFetcher.java says
 MOST_LINES = 25  # of Java's other output
 CPP_RUNTIME = "install Microsoft's newest C++ runtime: winget install Microsoft.VCRedist.2015+.x64"
 
@@ -80,7 +81,9 @@ def _trial(command: Callable[[], list[str]], setup: str) -> Iterator[Finding]:
         if said.startswith("doctor\t"):
             _, status, topic, *lines = said.split("\t")
             text = "\n".join(lines)
-            if status != "begun":
+            if status == "FAILED" and NOT_FETCHED in text:  # the rest is about the network, which the trial switches off
+                yield failed(topic, "its native library is not fetched yet", _remedy(topic, text, setup))
+            elif status != "begun":
                 yield Finding(status, topic, text, _remedy(topic, text, setup) if status == "FAILED" else "")
         elif said.strip("# "):
             others.append(said)
@@ -92,7 +95,7 @@ def _trial(command: Callable[[], list[str]], setup: str) -> Iterator[Finding]:
 
 
 def _remedy(topic: str, error: str, setup: str) -> str:
-    if "needs its native library from Maven Central" in error:
+    if NOT_FETCHED in error:
         return f"doctor downloads nothing; this fetches the engine:\n    {setup}"
     system = {
         "Windows": f"if a library is not found or crashes, {CPP_RUNTIME}",

@@ -39,8 +39,8 @@ record Lender(HeapArray array) implements InvocationHandler {
     /** Calls a method on the other engine, of the array or of its NDArrayEx. */
     static Object lend(HeapArray array, Function<NDManager, Object> target, Method method, Object[] arguments)
             throws Throwable {
-        Devices.prepareCpu();
-        try (NDManager scope = Engine.getEngine(engine(method)).newBaseManager(Device.cpu())) {
+        Engine other = Devices.loadWithoutTrial(() -> Engine.getEngine(engine(method)));
+        try (NDManager scope = other.newBaseManager(Device.cpu())) {
             Object[] there = arguments == null ? new Object[0] : arguments.clone();
             for (int k = 0; k < there.length; k++) there[k] = copied(there[k], scope);
             return copied(method.invoke(target.apply(scope), there), array.getManager());

@@ -17,12 +17,12 @@ import java.util.stream.Stream;
  * A CUDA build of PyTorch, from its wheels; Maven has none of this version.
  *
  * @param folder the folder of its native libraries, {@code torch/lib}
+ * @param first what has to happen before a fetched build can replace it, ending in "and"; or nothing
  */
-record CudaTorch(Path folder) {
+record CudaTorch(Path folder, String first) {
     /** The bindings of DJL for a GPU. They call only PyTorch, so they serve its build for CUDA 12.6 too. */
     static final String FLAVOR = "cu128";
 
-    private static final String FETCH = "run grapevine gpu, or ./lab gpu in a checkout";
     private static final String WHERE = "import importlib.util as u, sys; s = u.find_spec('torch');"
             + " s and sys.stdout.buffer.write(s.submodule_search_locations[0].encode())";
 
@@ -40,14 +40,28 @@ record CudaTorch(Path folder) {
         Optional<TorchFolder> named = TorchFolder.named();
         if (named.isEmpty() && System.getenv(TorchFolder.VARIABLE) != null)
             throw new NoGpu("an empty " + TorchFolder.VARIABLE + ", which hides the libraries for it; unset it");
-        TorchFolder found = named.or(
-                        () -> fetched(capability).or(CudaTorch::ofPython).map(TorchFolder::new))
-                .orElseThrow(() -> new NoGpu("no libraries of PyTorch for this card; " + FETCH));
+        Optional<Path> fetched = fetched(capability);
+        TorchFolder found = named.or(() -> fetched.or(CudaTorch::ofPython).map(TorchFolder::new))
+                .orElseThrow(() -> new NoGpu("no libraries of PyTorch for this card; " + fetch()));
+        String first = named.isPresent()
+                ? "unset " + TorchFolder.VARIABLE + " and "
+                : fetched.map(lib -> "delete " + lib.getParent().getParent() + " and ")
+                        .orElse("");
         fault(found, capability).ifPresent(fault -> {
-            throw new NoGpu(
-                    fault + "; " + (named.isPresent() ? "unset " + TorchFolder.VARIABLE + " and " : "") + FETCH);
+            throw new NoGpu(fault + "; " + first + fetch());
         });
-        return new CudaTorch(found.path());
+        return new CudaTorch(found.path(), first);
+    }
+
+    /** Under uvx and pipx run, grapevine is not on the path, so pip's launcher tells the whole line. */
+    private static String fetch() {
+        return "run "
+                + Utils.getEnvOrSystemProperty("GRAPEVINE_GPU_COMMAND", "grapevine gpu, or ./lab gpu in a checkout");
+    }
+
+    /** The advice for a build that does not load. Only one that the command {@code gpu} has fetched may be deleted. */
+    String remedyIfDamaged() {
+        return "if its libraries are damaged, " + first + fetch();
     }
 
     private static Optional<String> fault(TorchFolder torch, int capability) {

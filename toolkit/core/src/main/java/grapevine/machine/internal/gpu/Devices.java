@@ -65,15 +65,26 @@ public final class Devices {
     /** Loads an engine, in the build that the chosen device needs. */
     public static Engine load(String engine, Supplier<Engine> load) {
         if (!engine.equals("PyTorch")) return load.get();
-        synchronized (Devices.class) {
-            chosen().filter(Device::isGpu).ifPresent(gpu -> requireGpu(gpu, load));
-            prepareCpu();
+        chosen().filter(Device::isGpu).ifPresent(gpu -> requireGpu(gpu, load));
+        return loadWithoutTrial(load);
+    }
+
+    /** Loads an engine for work on the CPU, without trying a GPU that is chosen. */
+    public static Engine loadWithoutTrial(Supplier<Engine> load) {
+        prepareCpu();
+        try {
+            return load.get();
+        } catch (EngineException | LinkageError e) {
+            if (!namedForCpu) throw e;
+            throw new IllegalStateException(
+                    TorchFolder.VARIABLE + " needs libraries that load, got " + reason(e)
+                            + "; unset it, and Grapevine uses its own libraries",
+                    e);
         }
-        return load.get();
     }
 
     /** Readies PyTorch's start on the CPU, unless it has started or a GPU is chosen. */
-    public static synchronized void prepareCpu() {
+    private static synchronized void prepareCpu() {
         if (torchStarted || chosen().filter(Device::isGpu).isPresent()) return;
         TorchFolder.misnamed()
                 .ifPresent(fault -> System.err.println("Warning: " + fault + ". Runs on the CPU ignore it."));
@@ -151,10 +162,15 @@ public final class Devices {
             float sum = manager.ones(square).matMul(manager.ones(square)).sum().getFloat();
             if (sum != 8) throw new NoGpu("one on which a sum of eight ones is " + sum);
         } catch (EngineException | LinkageError e) {
-            Throwable cause = e;
-            while (cause.getCause() != null) cause = cause.getCause();
-            String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
-            throw new NoGpu("one on which PyTorch fails: " + said, e);
+            String remedy = torch == null ? "" : "; " + torch.remedyIfDamaged();
+            throw new NoGpu("one on which PyTorch fails: " + reason(e) + remedy, e);
         }
+    }
+
+    /** The first line of the deepest cause. */
+    private static String reason(Throwable error) {
+        Throwable cause = error;
+        while (cause.getCause() != null) cause = cause.getCause();
+        return String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
     }
 }

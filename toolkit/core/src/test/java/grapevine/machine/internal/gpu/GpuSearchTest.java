@@ -77,6 +77,7 @@ class GpuSearchTest {
     void forget() {
         System.clearProperty("PYTORCH_LIBRARY_PATH");
         System.clearProperty("ENGINE_CACHE_DIR");
+        System.clearProperty("GRAPEVINE_GPU_COMMAND");
     }
 
     @Test
@@ -139,6 +140,29 @@ class GpuSearchTest {
         says(
                 "one of compute capability 3.7; PyTorch needs 5.0",
                 () -> CudaDriver.capability(new Driver(0, 12_000, 2), 1));
+    }
+
+    @Test
+    void theRemedyIsTheCommandAsTheLauncherNamesIt() throws IOException {
+        Path lib = fetched("cu128");
+        System.setProperty("PYTORCH_LIBRARY_PATH", lib.toString());
+        System.setProperty("GRAPEVINE_GPU_COMMAND", "uvx grapevine gpu");
+        String message = assertThrows(NoGpu.class, () -> CudaTorch.find(70)).getMessage();
+        assertTrue(message.endsWith("; unset PYTORCH_LIBRARY_PATH and run uvx grapevine gpu"), message);
+    }
+
+    @Test
+    void librariesThatDoNotLoadAreDeletedOnlyIfTheyAreOurs() throws IOException {
+        System.setProperty("ENGINE_CACHE_DIR", torch.toString());
+        Path lib = fetched("cu128");
+        assertEquals(
+                "if its libraries are damaged, delete " + lib.getParent().getParent()
+                        + " and run grapevine gpu, or ./lab gpu in a checkout",
+                CudaTorch.find(75).remedyIfDamaged());
+        System.setProperty("PYTORCH_LIBRARY_PATH", lib.toString());
+        assertEquals(
+                "if its libraries are damaged, unset PYTORCH_LIBRARY_PATH and run grapevine gpu, or ./lab gpu in a checkout",
+                CudaTorch.find(75).remedyIfDamaged());
     }
 
     @Test
