@@ -135,6 +135,17 @@ class GpuCommand(unittest.TestCase):
         self.gpu(cards=[H100])
         self.assertEqual([0, 0], self.index.starts)
 
+    def test_a_build_that_has_lost_its_library_is_fetched_again(self):
+        self.gpu()
+        next(self.cache.rglob("libtorch_cuda.so")).unlink()
+        self.gpu()
+        self.assertEqual(LINUX, self.files())
+
+    def test_a_token_in_the_address_of_a_mirror_is_not_printed(self):
+        self.index.wheels.clear()
+        for token in "/t/secret/simple", "/simple#token=secret", "/simple?token=secret":
+            self.assertNotIn("secret", self.gpu("--index-url", f"http://127.0.0.1:{self.index.server_port}{token}", status=1))
+
     def test_each_usable_card_gets_its_build(self):
         self.assertIn("leaving out Card (compute capability 3.7", self.gpu(cards=[K80, RTX_5090, V100]))
         self.assertEqual(LINUX, self.files())
@@ -158,7 +169,6 @@ class GpuCommand(unittest.TestCase):
         self.assertIn("GRAPEVINE_OFFLINE", self.gpu(GRAPEVINE_OFFLINE="1", status=1))
         self.assertIn("https", self.gpu("--index-url", self.home.as_uri(), status=1))
         self.assertNotIn("secret", self.gpu("--index-url", f"http://me:secret@127.0.0.1:{self.index.server_port}", status=1))
-        self.assertNotIn("secret", self.gpu("--index-url", f"http://127.0.0.1:{self.index.server_port}/simple?token=secret", status=1))
         self.assertEqual([], self.index.starts)
 
     def test_a_broken_download_goes_on_where_it_stopped(self):

@@ -170,6 +170,7 @@ class Package(PackageCase):
         self.fake_jdk('echo "Java got <$PYTORCH_LIBRARY_PATH>"')
         lib = self.folder / "torch/lib"
         lib.mkdir(parents=True)
+        (lib / "libtorch.so").touch()
         self.environment["PYTORCH_LIBRARY_PATH"] = str(lib)
         self.assertEqual(f"Java got <{lib}>\n", self.grapevine("exec", "-"))  # libtorch without Python tells no version
         version = re.search("<pytorch.version>(.*?)<", (ROOT / "pom.xml").read_text("utf-8"))[1]
@@ -180,7 +181,9 @@ class Package(PackageCase):
         ignored += " Runs ignore it.\n"
         self.assertEqual(ignored, self.grapevine("exec", "-"))
         self.assertEqual(ignored, self.call(sys.executable, "-m", "grapevine_kernel"))
-        self.environment["PYTORCH_VERSION"] = "2.5.1"
+        self.environment["PYTORCH_LIBRARY_PATH"] = f"{self.folder}:{lib}/libtorch.so"  # DJL takes lists and files too
+        self.assertEqual(ignored, self.grapevine("exec", "-"))
+        self.environment.update(PYTORCH_LIBRARY_PATH=str(lib), PYTORCH_VERSION="2.5.1")
         self.assertEqual(f"Java got <{lib}>\n", self.grapevine("exec", "-"))
 
     def test_java_learns_how_its_user_types_the_command_gpu(self):

@@ -24,11 +24,16 @@ KEPT = re.compile(r"torch/version\.py|.*/lib/[^/]+\.(dll|so[.\d]*)|.*\.dist-info
 
 
 def folder(build: str) -> Path:
-    """The folder of a build such as cu126. It exists only if it is complete."""
+    """The folder of a build such as cu126. It appears only once it is complete."""
     if os.name == "nt":
         code_page.move_native_libraries()
     usual = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "grapevine/djl")
     return Path(os.environ.get("ENGINE_CACHE_DIR") or os.environ.get("DJL_CACHE_DIR") or usual, "cuda", f"{VERSION}-{build}").absolute()
+
+
+def has_cuda(build_folder: Path) -> bool:
+    """Whether it has the library by which CudaTorch.java knows a build. Clusters delete old files one by one."""
+    return any(build_folder.glob("torch/lib/*torch_cuda.*"))
 
 
 def default_index(build: str) -> str:
@@ -41,8 +46,10 @@ def fetch(build: str, index: str) -> None:
     downloads = target.with_name(f".{target.name}.downloads")
     target.parent.mkdir(parents=True, exist_ok=True)
     with _locked(target.with_name(f".{target.name}.lock")):
-        if target.exists():
+        if has_cuda(target):
             return
+        if target.exists():
+            shutil.rmtree(target)
         for unfinished in target.parent.glob(f"{target.name}.*.part"):  # of a process that was killed
             shutil.rmtree(unfinished)
         downloads.mkdir(exist_ok=True)
@@ -75,7 +82,7 @@ def _unpack(wheels: list[Path], target: Path) -> None:
         print(f"unpacking {file.name.partition('-')[0]} ({number}/{len(wheels)})", file=sys.stderr, flush=True)
         with _opened(file) as wheel:
             wheel.extractall(target, [name for name in wheel.namelist() if KEPT.fullmatch(name)])
-    if not any(target.glob("torch/lib/*torch_cuda.*")):
+    if not has_cuda(target):
         wheels[0].unlink()
         raise OSError(f"{wheels[0].name} of this index is built without CUDA")
 

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from . import cuda_cache, cuda_driver, wheel_index
 from .arguments import Parser
 from .cuda_driver import Card, NoGpu
+from .doctor.redaction import redacted
 from .torch_variable import VARIABLE, VERSION
 
 BUILDS = {"12.6": "cu126", "12.8": "cu128"}
@@ -49,14 +50,14 @@ def _needed_here() -> list[str]:
 def _provide(command: str, cuda: str, index: str | None) -> None:
     build, name = BUILDS[cuda], f"PyTorch {VERSION} for CUDA {cuda}"
     folder, index = cuda_cache.folder(build), index or cuda_cache.default_index(build)
-    if not folder.exists():
+    if not cuda_cache.has_cuda(folder):
         if os.environ.get("GRAPEVINE_OFFLINE", "").lower() in ("1", "true"):
             sys.exit(f"{command} needs to download {name}, got GRAPEVINE_OFFLINE; unset that variable")
-        print(f"fetching {name}, about 3 to 4 GB, from {index} into {folder}", flush=True)
+        print(f"fetching {name}, about 3 to 4 GB, from {redacted(index, os.environ)} into {folder}", flush=True)
         try:
             cuda_cache.fetch(build, index)
         except OSError as error:
-            sys.exit(f"{command}: {error}\nRun it again to go on where it stopped. --index-url names a mirror.")
+            sys.exit(f"{command}: {redacted(str(error), os.environ)}\nRun it again to go on where it stopped. --index-url names a mirror.")
     print(f"{name} is in {folder}")
 
 
@@ -66,7 +67,7 @@ def main(command: str, arguments: Sequence[str]) -> int:
     parser.add_argument("--cuda", choices=BUILDS, help=about)
     parser.add_argument("--index-url", metavar="URL", help="a package index that has the build (default: PyPI, or PyTorch's own)")
     options = parser.parse_args(arguments)
-    if options.index_url is not None and ("?" in options.index_url or not wheel_index.is_secure(options.index_url)):
+    if options.index_url is not None and (set("?#") & set(options.index_url) or not wheel_index.is_secure(options.index_url)):
         parser.error("--index-url needs an address that begins with https://, without a user, a password or a query")
     if platform.system() == "Darwin":
         sys.exit(f"{command} needs an NVIDIA GPU, got a Mac, whose GPU lacks the float64 that runs need")

@@ -167,6 +167,15 @@ class TraceTest {
     }
 
     @Test
+    void anIndentedCommandInAMessageIsNotWrapped() {
+        String command = "    uvx" + " --with package".repeat(8) + " grapevine gpu";
+        String code = "throw new IllegalStateException(\"run\\n" + command + "\");";
+        List<String> lines =
+                evaluator.run("cell", code, Object::toString).orElseThrow().wrapped();
+        assertEquals(Failure.bold("run\n" + command), lines.get(0));
+    }
+
+    @Test
     void theInsideOfTheKernelIsNotShown() {
         String text = failure("cell", "java.util.List.of(3, 1).stream().map(i -> i / 0).toList()");
         assertFalse(text.contains("grapevine"), text);

@@ -55,8 +55,8 @@ record CudaTorch(Path folder, String first) {
 
     /** Under uvx and pipx run, grapevine is not on the path, so pip's launcher tells the whole line. */
     private static String fetch() {
-        return "run "
-                + Utils.getEnvOrSystemProperty("GRAPEVINE_GPU_COMMAND", "grapevine gpu, or ./lab gpu in a checkout");
+        String line = Utils.getEnvOrSystemProperty("GRAPEVINE_GPU_COMMAND");
+        return line == null ? "run grapevine gpu, or ./lab gpu in a checkout" : "run\n    " + line;
     }
 
     /** The advice for a build that does not load. Only one that the command {@code gpu} has fetched may be deleted. */

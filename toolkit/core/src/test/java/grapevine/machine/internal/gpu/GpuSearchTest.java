@@ -148,7 +148,7 @@ class GpuSearchTest {
         System.setProperty("PYTORCH_LIBRARY_PATH", lib.toString());
         System.setProperty("GRAPEVINE_GPU_COMMAND", "uvx grapevine gpu");
         String message = assertThrows(NoGpu.class, () -> CudaTorch.find(70)).getMessage();
-        assertTrue(message.endsWith("; unset PYTORCH_LIBRARY_PATH and run uvx grapevine gpu"), message);
+        assertTrue(message.endsWith("; unset PYTORCH_LIBRARY_PATH and run\n    uvx grapevine gpu"), message);
     }
 
     @Test

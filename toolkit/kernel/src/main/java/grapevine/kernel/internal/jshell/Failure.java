@@ -2,6 +2,8 @@ package grapevine.kernel.internal.jshell;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Why a cell ended early, ready to be shown.
@@ -32,10 +34,15 @@ public record Failure(String name, String message, List<String> lines) {
 
     /** The lines, wrapped because a notebook would break words; lines of code, which begin with blanks, are kept. */
     public List<String> wrapped() {
-        return lines.stream()
+        return lines.stream().map(Failure::wrap).toList();
+    }
+
+    /** A message may have several lines itself. */
+    private static String wrap(String text) {
+        return Stream.of(text.split("\n", -1))
                 .map(line ->
                         line.startsWith("    ") ? line : TOO_LONG.matcher(line).replaceAll("$1\n"))
-                .toList();
+                .collect(Collectors.joining("\n"));
     }
 
     /** Bold instead of red: on the red background of errors, red letters are hard to read in the dark theme. */
