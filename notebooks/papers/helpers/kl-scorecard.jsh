@@ -15,7 +15,7 @@ for (String row : List.of("α = 0.1", "α = 0.01"))
 String onConvolutions = "#Table-1:-a-convolutional-network";
 paper.card().item(onConvolutions, there, data + ", groupNormCnn, " + tenEpochs + " rounds");
 var onBetter = new Claims(onConvolutions, reported, "accuracy");
-for (String rival : three.stream().filter(name -> !name.equals("KL")).toList())
+for (String rival : List.of("Euclidean-Adam", "QGM", "GT", "gossip SGD"))
     onBetter.aheadIfJudged(onCnn, "α = 0.01", rival);
 
 var nearest = List.of("Euclidean-Adam", "QGM");
