@@ -25,7 +25,7 @@ final class ApiHints {
 
     ApiHints(Types types) {
         this.types = types;
-        api = types.apiAfterAnError();
+        api = types.api();
     }
 
     /** The lines to show below the compiler's message; none if the API suggests nothing. */

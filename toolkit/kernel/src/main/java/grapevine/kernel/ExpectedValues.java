@@ -47,8 +47,8 @@ final class ExpectedValues {
                 .toList();
         if (expected.isEmpty()) values = List.of();
         else if (afterNew)
-            values = types.apiWhileTyping().implementations(expected, prefix).toList();
-        else values = types.apiWhileTyping().values(expected);
+            values = types.api().implementations(expected, prefix).toList();
+        else values = types.api().values(expected);
     }
 
     private static Stream<Class<?>> expected(CompletionFilter filter, String code) {

@@ -15,8 +15,11 @@ import jdk.jshell.JShell;
 /** Finds what the simple name of a type can mean: first what the cells import, then everything they could import. */
 public final class Types {
 
-    private static final Duration WHILE_TYPING = Duration.ofMillis(150);
-    private static final Duration AFTER_AN_ERROR = Duration.ofSeconds(3);
+    /** How long to wait for the names of all types, if they would only add to an answer. */
+    private static final Duration IF_OPTIONAL = Duration.ofMillis(150);
+
+    /** How long to wait for them, if the answer would be wrong without them. */
+    private static final Duration IF_NEEDED = Duration.ofSeconds(3);
 
     private final JShell shell;
     private final ClassLoader loader;
@@ -41,7 +44,7 @@ public final class Types {
         List<String> names = new ArrayList<>();
         shell.imports().map(i -> imported(i, first)).filter(n -> !n.isEmpty()).forEach(names::add);
         names.add("java.lang." + first);
-        names.addAll(index.named(first, added.get(), limits.apply(WHILE_TYPING)));
+        names.addAll(index.named(first, added.get(), limits.apply(IF_OPTIONAL)));
         return names.stream().distinct().map(n -> n + rest).toList();
     }
 
@@ -59,12 +62,12 @@ public final class Types {
 
     /** The types with this simple name that could be imported. */
     public List<String> importable(String simple) {
-        return index.named(simple, added.get(), limits.apply(AFTER_AN_ERROR));
+        return index.named(simple, added.get(), limits.apply(IF_NEEDED));
     }
 
     /** The types whose simple names begin with the prefix. */
     public List<String> beginningWith(String prefix) {
-        return index.beginningWith(prefix, added.get(), limits.apply(WHILE_TYPING));
+        return index.beginningWith(prefix, added.get(), limits.apply(IF_OPTIONAL));
     }
 
     /** What completion offers, given the present imports and libraries. */
@@ -72,23 +75,18 @@ public final class Types {
         return new CompletionFilter(shell, loader);
     }
 
-    /** The API that cells see, for completion, which cannot wait long for the names of all types. */
-    public LibraryApi apiWhileTyping() {
-        return new LibraryApi(loader, () -> inScope(WHILE_TYPING));
-    }
-
-    /** The API that cells see, for the hints below an error. */
-    public LibraryApi apiAfterAnError() {
-        return new LibraryApi(loader, () -> inScope(AFTER_AN_ERROR));
+    /** The API that cells see, for completion and for the hints below an error. */
+    public LibraryApi api() {
+        return new LibraryApi(loader, this::inScope);
     }
 
     /** The binary names of the types that cells declare, and of those that they import from libraries. */
-    private List<String> inScope(Duration patience) {
+    private List<String> inScope() {
         Set<String> imports = shell.imports().map(ImportSnippet::fullname).collect(Collectors.toSet());
         Stream<String> declared = shell.types()
                 .filter(type -> shell.status(type).isDefined())
                 .map(type -> shell.sourceCodeAnalysis().wrapper(type).fullClassName() + "$" + type.name());
-        return Stream.concat(declared, index.imported(imports, added.get(), limits.apply(patience)))
+        return Stream.concat(declared, index.imported(imports, added.get(), limits.apply(IF_NEEDED)))
                 .toList();
     }
 }
