@@ -5,8 +5,8 @@ String section = "#A-Gaussian-posterior";
 card.item(section, "a Gaussian posterior", "a Gaussian posterior in two dimensions");
 for (int T : Arrays.copyOfRange(localSteps, 1, localSteps.length)) {
     var change = same.difference(label(T), label(localSteps[0]), "posteriorKl");
-    card.claim(section, against(new int[] {localSteps[0], T}) + ": lower KL, same step size", "yes",
-            change.format(2) + " nats", change.below(0));
+    card.claim(section, against(new int[] {localSteps[0], T}) + ": lower KL, same step size",
+            T == 5 ? "yes" : "our question", change.format(2) + " nats", change.below(0));
 }
 
 section = "#Rates-of-convergence";

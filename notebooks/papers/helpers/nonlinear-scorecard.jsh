@@ -123,11 +123,20 @@ void judgeGaps(SortedMap<Integer, String> printed) {
             String.join(", ", gaps(printed).stringColumn("ring, here").asList()), equal);
 }
 
+/** NGO's lead over Gossip for each seed. */
+double[] leads(Results runs) {
+    double[] ahead = runs.values("NGO", "accuracy"), behind = runs.values("Gossip", "accuracy");
+    return IntStream.range(0, ahead.length).mapToDouble(k -> ahead[k] - behind[k]).toArray();
+}
+
 void judgeSameData(SortedMap<Integer, Results> sweeps, int epochs) {
-    section("Figure S3: more clients with the same data", "CIFAR-10, LeNet",
-            scale == Scale.QUICK ? "synthetic digits" : "the same, " + epochs + " epochs")
-            .ahead("NGO beats Gossip, mean over the sizes", "yes",
-                    meanLead(sweeps, (runs, name) -> runs.values(name, "accuracy")));
+    var s = section("Figure S3: more clients with the same data", "CIFAR-10, LeNet",
+            scale == Scale.QUICK ? "synthetic digits" : "the same, " + epochs + " epochs");
+    s.ahead("NGO beats Gossip, mean over the sizes", "yes",
+            meanLead(sweeps, (runs, name) -> runs.values(name, "accuracy")));
+    int fewest = sweeps.firstKey(), most = sweeps.lastKey();
+    s.ahead("NGO's lead is larger with " + most + " clients than with " + fewest, "yes",
+            points(leads(sweeps.get(most)), leads(sweeps.get(fewest))));
 }
 
 void judgeCorrelation(Trained runs) {
