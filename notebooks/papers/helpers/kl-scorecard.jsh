@@ -15,10 +15,13 @@ for (String row : List.of("α = 0.1", "α = 0.01"))
 String onConvolutions = "#Table-1:-a-convolutional-network";
 paper.card().item(onConvolutions, there, data + ", groupNormCnn, " + tenEpochs + " rounds");
 var onBetter = new Claims(onConvolutions, reported, "accuracy");
-for (String rival : List.of("Euclidean-Adam", "QGM", "GT", "gossip SGD"))
-    onBetter.aheadIfJudged(onCnn, "α = 0.01", rival);
-
 var nearest = List.of("Euclidean-Adam", "QGM");
+for (String row : List.of("α = 1", "α = 0.1"))
+    for (String rival : nearest)
+        onBetter.aheadIfJudged(cnnKept, row, rival, ", tuned at α = 0.01");
+for (String rival : plus(nearest, "GT", "gossip SGD"))
+    onBetter.aheadIfJudged(onCnn, "α = 0.01", rival, ", tuned");
+
 var onSizes = claims("Table 1: client sizes", there, onHead, reported, "accuracy");
 for (String rival : nearest) onSizes.ahead(unequal, "β = 0.02", rival, "");
 var onStandIn = claims("The ablation", there, onHead, reported, "accuracy");

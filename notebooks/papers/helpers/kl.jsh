@@ -305,23 +305,6 @@ Chart dots(Map<String, double[]> known, Results results, String metric, String a
     return Scores.of(columns(results), both, "score", Band.DEVIATION).y(y -> y.title(axis));
 }
 
-// The methods of a sweep with one row on groupNormCnn, beside the paper and another network.
-Chart besideBoth(Results cnn, Results other, String network) {
-    String row = settings(cnn).get(0);
-    var all = new LinkedHashMap<String, Map<String, History>>();
-    for (String name : columns(cnn)) {
-        var three = new LinkedHashMap<String, History>();
-        if (reported.containsKey(row) && six.contains(name))
-            three.put("paper", scores(reported.get(row)[six.indexOf(name)]));
-        three.put("groupNormCnn", scores(cnn.values(row, name, "accuracy")));
-        if (settings(other).contains(row) && columns(other).contains(name))
-            three.put(network, scores(other.values(row, name, "accuracy")));
-        all.put(name, three);
-    }
-    return Scores.of(List.of("paper", "groupNormCnn", network), all, "score", Band.DEVIATION)
-            .y(y -> y.title("test accuracy in %").range(0, 60));
-}
-
 // A dot for each method in each row.
 Chart dotsByRow(Results results) {
     var all = new LinkedHashMap<String, Map<String, History>>();
@@ -479,10 +462,11 @@ record Claims(String section, Map<String, double[]> known, String metric) {
     }
 
     // One seed gives no interval, and so no verdict.
-    void aheadIfJudged(Results here, String row, String rival) {
+    void aheadIfJudged(Results here, String row, String rival, String how) {
+        if (!settings(here).contains(row)) return;
         double gain = 100 * (here.mean(row, "KL", metric) - here.mean(row, rival, metric));
-        if (here.values(row, "KL", metric).length > 1) ahead(here, row, rival, ", tuned");
-        else paper.card().claim(section, "KL is ahead of " + rival + ", " + row + ", tuned",
+        if (here.values(row, "KL", metric).length > 1) ahead(here, row, rival, how);
+        else paper.card().claim(section, "KL is ahead of " + rival + ", " + row + how,
                 String.format(Locale.ROOT, "%+.1f", lead(row, rival)),
                 String.format(Locale.ROOT, "%+.1f with one seed", gain), Verdict.INCONCLUSIVE);
     }
