@@ -16,11 +16,14 @@ from .steps import Steps
 
 
 def main(root: Path, arguments: Sequence[str]) -> int:
-    """The exit status: 0 once the release is made, 1 if it waits for you, 130 after an interruption."""
+    """The exit status: 0 once all that was asked for is done, 1 if it waits for you, 130 after an interruption."""
     parser = argparse.ArgumentParser(prog=".ci/release", description="Takes the mechanical steps of RELEASING.md.")
     parser.add_argument("version", type=_version, help="of the new release, such as 1.2.0")
-    parser.add_argument("--list", action="store_true", help="only shows the steps, and which of them are done")
+    instead = parser.add_mutually_exclusive_group()
+    instead.add_argument("--list", action="store_true", help="only shows the steps, and which of them are done")
+    instead.add_argument("--hand-over", action="store_true", help="only commits which steps are done, so that another clone can go on")
     parser.add_argument("--skip", nargs="+", action="extend", default=[], metavar="STEP", help="leaves these out in this call")
+    parser.add_argument("--only", nargs="+", action="extend", default=[], metavar="STEP", help="takes no others, and makes no release")
     parser.add_argument("--again", nargs="+", action="extend", default=[], metavar="STEP", help="repeats these although they are done")
     options = parser.parse_args(arguments)
     try:
@@ -50,8 +53,13 @@ def _release(repository: Repository, options: argparse.Namespace) -> None:
         if options.list:
             print(*progress.lines(), sep="\n")
             return
+        if options.hand_over:
+            print(progress.hand_over())
+            return
         steps.require_possible()
-        progress.take_steps(options.again)
+        progress.take_steps(options.again, options.only)
+        if options.only:
+            return
     print(f"Release {version} is commit {edits.last_release(repository).commit[:8]}. Publish it as RELEASING.md says.")
 
 

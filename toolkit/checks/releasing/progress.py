@@ -1,9 +1,8 @@
-"""Takes steps in their order, and remembers in build/release which of them are done."""
+"""Takes steps in their order, except for those that are done."""
 
 from __future__ import annotations
 
 import fcntl
-import json
 import os
 import re
 import textwrap
@@ -12,6 +11,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from .outputs import code_of, outputs_of
+from .record import Record
 from .repository import Repository, Stop
 
 
@@ -33,23 +33,22 @@ class Progress:
     """The steps of one release. A name also stands for those that go on with a colon or a slash."""
 
     def __init__(self, repository: Repository, version: str, steps: Sequence[Step], skip: Sequence[str]) -> None:
-        self.repository, self.steps, self.file = repository, steps, f"build/release/{version}.json"
+        self.repository, self.steps, self.record = repository, steps, Record(repository, version)
         self.skipped = self._named("--skip", skip)
-        self.done: dict[str, str] = {}  # the fingerprints of steps that have passed
-        self.leftovers: dict[str, dict[str, str]] = {}  # the changes of steps that have stopped
 
     def lines(self) -> list[str]:
-        self._read()
+        self.record.read()
         return [f"{self._state(step):8} {step.name}" for step in self.steps]
 
-    def take_steps(self, again: Sequence[str]) -> None:
+    def take_steps(self, again: Sequence[str], only: Sequence[str]) -> None:
+        chosen = self._named("--only", only)
         with self._alone():
-            self._read()
+            self.record.read()
             for name in self._named("--again", again):
-                self.done.pop(name, None)
-            self._save()
+                self.record.withdraw(name)
+            self.record.save()
             left_out: list[str] = []
-            for step in self.steps:
+            for step in (step for step in self.steps if step.name in chosen or not only):
                 self._require_clean()
                 state = self._state(step)
                 print(f"release: {step.name}" + (f" is {state}" if state in ("done", "skipped") else ""), flush=True)
@@ -57,6 +56,12 @@ class Progress:
                     left_out.append(step.name)
                 elif state != "done":
                     self._take(step, left_out)
+
+    def hand_over(self) -> str:
+        with self._alone():
+            self.record.read()
+            steps = self.record.hand_over()
+        return f"release: committed the record of {_some(steps)}" if steps else "release: there is nothing to hand over"
 
     def _named(self, option: str, names: Sequence[str]) -> set[str]:
         found: set[str] = set()
@@ -70,18 +75,19 @@ class Progress:
     def _take(self, step: Step, left_out: Sequence[str]) -> None:
         note = textwrap.fill(f"Left out before this step: {', '.join(left_out)}.", 72, break_on_hyphens=False)
         message = f"{step.message}\n\n{note}" if left_out else step.message
-        self.done.pop(step.name, None)
-        self._save()
+        self.record.withdraw(step.name)
+        self.record.save()
         try:
             self._act(step)
             if changed := self.repository.commit(message, *step.writes):
                 print(f"release: committed {_some(changed)}", flush=True)
             if step.always_commits:
                 self.repository.mark(message)
-            self.done[step.name] = self._fingerprint(step)
+            if step.reads:
+                self.record.add(step.name, self._fingerprint(step))
         finally:
-            self.leftovers[step.name] = self.repository.changes(*step.writes)
-            self._save()
+            self.record.leftovers[step.name] = self.repository.changes(*step.writes)
+            self.record.save()
         if step.pause:
             raise Stop(step.pause())
 
@@ -98,30 +104,19 @@ class Progress:
     def _state(self, step: Step) -> str:
         if not step.reads:
             return "always"
-        if step.name in self.done and self.done[step.name] == self._fingerprint(step):
+        passed = self.record.fingerprint(step.name)
+        if passed and passed == self._fingerprint(step):
             return "done"
-        return "skipped" if step.name in self.skipped else "outdated" if step.name in self.done else "to do"
+        return "skipped" if step.name in self.skipped else "outdated" if passed else "to do"
 
     def _known_changes(self) -> set[str]:
         """The files that a step has left unfinished, and nobody has edited since. It commits them when it is taken again."""
-        left = {change for step, changes in self.leftovers.items() if step not in self.skipped for change in changes.items()}
+        left = {change for step, changes in self.record.leftovers.items() if step not in self.skipped for change in changes.items()}
         return {name for name, content in self.repository.changes(".").items() if (name, content) in left}
 
     def _require_clean(self) -> None:
         if others := sorted(set(self.repository.changed(".")) - self._known_changes()):
             raise Stop(f"needs a clean checkout, got changes in {_some(others)}; commit those that are yours, and restore any that a killed step has left")
-
-    def _read(self) -> None:
-        if (self.repository.root / self.file).exists():
-            try:
-                saved = json.loads(self.repository.read(self.file))
-                self.done, self.leftovers = saved["done"], saved["leftovers"]
-            except (ValueError, KeyError, TypeError) as damaged:
-                raise Stop(f"{self.file} cannot be read; delete it to take all steps again") from damaged
-
-    def _save(self) -> None:
-        leftovers = {step: changes for step, changes in self.leftovers.items() if changes}
-        self.repository.write(self.file, json.dumps({"done": self.done, "leftovers": leftovers}, indent=1) + "\n")
 
     @contextmanager
     def _alone(self) -> Iterator[None]:

@@ -81,7 +81,11 @@ class Repository:
     def mark(self, message: str) -> None:
         """Makes sure that the last commit has this subject."""
         if self.git("log", "-1", "--format=%s") != message.partition("\n")[0]:
-            self.git("commit", "--quiet", "--only", "--allow-empty", "--message", message)
+            self.commit_nothing(message)
+
+    def commit_nothing(self, message: str) -> None:
+        """Makes an empty commit, whatever is staged."""
+        self.git("commit", "--quiet", "--only", "--allow-empty", "--message", message)
 
     def run(self, *command: str, **variables: str) -> None:
         """Runs a command with its output on the terminal. Raises Stop if it fails, and ends all its processes."""

@@ -24,6 +24,13 @@ JUDGED, RECORDED = "notebooks/systems/results/claims", "toolkit/studies/src/test
 STORED = "toolkit/core/src/test/resources/stored"
 STORED_RELEASES = "toolkit/core/src/test/java/grapevine/fixtures/StoredFiles.java"
 IMAGES = "docs/images"
+# The stages of ./lab test --long, in parts that keep two cores busy, so that an interruption costs only one part.
+TEST_STAGES = {
+    "core": ["core"],
+    "modules": ["kernel", "studies", "pretrained", "spark", "peers", "benchmarks"],
+    "tools": ["browser", "homework", "site", "commands", "checks", "comparison"],
+    "notebooks": ["notebooks"],
+}
 
 
 @dataclass(frozen=True)
@@ -71,10 +78,10 @@ class Steps:
         ]
 
     def _checks(self) -> list[Step]:
-        tests = [":(glob)toolkit/*/src/test/**", "toolkit/checks", "toolkit/site", "docs/homework"]
+        tests = [*CODE, "notebooks", *UNREAD, ":(glob)toolkit/*/src/test/**", "toolkit/checks", "toolkit/site", "docs/homework"]
         systems = [*CODE, ".ci", "toolkit/checks/systems", "notebooks/quickstart.ipynb"]
         return [
-            Step("tests", self._test, [*CODE, "notebooks", *UNREAD, *tests]),
+            *(Step(f"tests:{part}", partial(self._test, stages), tests) for part, stages in TEST_STAGES.items()),
             *(Step(f"bare:{debian}", self._bare(debian), systems) for debian in ("bookworm", "trixie")),
             Step("windows", self._commands([".ci/windows"]), systems),
             Step("arm", self._commands([".ci/arm"]), systems),
@@ -145,10 +152,10 @@ class Steps:
             f"Let the tests open the new stored files (see {STORED}/README.md). Then commit, and go on.\nThese have changed:{listed}"
         )
 
-    def _test(self) -> None:
+    def _test(self, stages: Sequence[str]) -> None:
         if f'"{self.version}"' not in self.repository.read(STORED_RELEASES):
             raise Stop(f"the tests do not open the stored files of {self.version} yet; add it as {STORED}/README.md says")
-        self.repository.run("./lab", "test", "--long")
+        self.repository.run("./lab", "test", "--long", *stages)
 
     def _bare(self, debian: str) -> Callable[[], None]:
         def run() -> None:

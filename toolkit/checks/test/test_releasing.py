@@ -14,10 +14,12 @@ import sys
 import time
 import unittest
 import zlib
+from unittest import mock
 
+from plan import Plan
 from releasing import edits
 from releasing.outputs import PNG, same_content
-from releasing.steps import JUDGED, RECORDED, STORED, STORED_RELEASES
+from releasing.steps import JUDGED, RECORDED, STORED, STORED_RELEASES, TEST_STAGES
 from tools import HERE
 
 from . import ProjectTest
@@ -139,7 +141,8 @@ class ReleasingTest(ProjectTest):
         self.assertIn("These have changed: none", self.release(status=1))
         self.assertEqual(f"write.sh {NEW}", self.calls[-1])
         said = self.release()
-        expected = ["lab test --long", "bare bookworm", "bare trixie", "windows", "arm", "lab test ManualTest ReadmeTest", "lab site", "lab wheel"]
+        expected = [f"lab test --long {' '.join(stages)}" for stages in TEST_STAGES.values()]
+        expected += ["bare bookworm", "bare trixie", "windows", "arm", "lab test ManualTest ReadmeTest", "lab site", "lab wheel"]
         self.assertEqual(expected, [re.sub(" /.* ", " ", call) for call in self.calls[:-1]])
         self.assertIn("-Prelease", self.calls[-1])
         beginnings = ["Set the version", "Set the revision", "List the results", "Write the stored", "Release", "Let the API check"]
@@ -195,7 +198,7 @@ class ReleasingTest(ProjectTest):
         self.commit()
         states = dict(reversed(line.split(None, 1)) for line in self.release("--list").splitlines() if line[:5] != "to do")
         self.assertEqual([], self.calls)
-        expected = {"notebooks:start": "outdated", "tests": "outdated", "notebooks:papers/a paper": "done", "verify": "done", "arm": "done"}
+        expected = {"notebooks:start": "outdated", "tests:notebooks": "outdated", "notebooks:papers/a paper": "done", "verify": "done", "arm": "done"}
         self.assertEqual(expected, {name: states[name] for name in expected})
 
         self.write("toolkit/core/src/main/java/A.java")
@@ -235,14 +238,59 @@ class ReleasingTest(ProjectTest):
         self.release(status=1)
         self.git("reset", "--hard", "HEAD~2")
         self.release(status=1, FAILS="lab test --long")
-        self.assertEqual(["lab test OldResultsTest", f"write.sh {NEW}", "lab test --long"], self.calls[2:])
+        self.assertEqual(["lab test OldResultsTest", f"write.sh {NEW}", "lab test --long core"], self.calls[2:])
 
     def test_a_step_can_be_asked_for_again_and_a_damaged_record_is_named(self):
         self.release("--skip", "review", status=1, FAILS="lab test --long")
         self.release("--again", "notebooks:papers", "--skip", "review", status=1, FAILS="lab test --long")
-        self.assertEqual(["lab run --in-place --timeout 0 notebooks/papers/a paper.ipynb", "lab test --long"], self.calls)
+        self.assertEqual(["lab run --in-place --timeout 0 notebooks/papers/a paper.ipynb", "lab test --long core"], self.calls)
         self.write(f"build/release/{NEW}.json", "{,}")
         self.assertIn("cannot be read; delete it", self.release("--list", status=1))
+
+    def test_the_parts_of_the_long_tests_have_every_stage_once(self):
+        with mock.patch.dict(os.environ, XDG_CACHE_HOME="cache"):
+            (jobs,) = Plan(PROJECT, self.root, long=True, at_a_time=1).stages([])
+        self.assertCountEqual({job.stage for job in jobs}, [stage for stages in TEST_STAGES.values() for stage in stages])
+
+    def hand_over(self):
+        """Leaves only what another clone would get."""
+        said = self.release("--hand-over")
+        self.assertEqual(([], ""), (self.calls, self.git("status", "--porcelain")))
+        shutil.rmtree(self.root / "build/release")
+        return said
+
+    def test_another_clone_goes_on_after_the_steps_that_were_handed_over(self):
+        self.assertIn("nothing to hand over", self.hand_over())
+        self.release(status=1)
+        self.hand_over()
+        self.release(status=1, FAILS="--long notebooks")
+        self.assertEqual("lab test --long core", self.calls[0])
+        self.hand_over()
+        head = self.git("rev-parse", "HEAD")
+        self.release(status=1, FAILS="--long notebooks")
+        self.assertEqual(["lab test --long notebooks"], self.calls)
+        self.assertIn("nothing to hand over", self.hand_over())
+        self.assertEqual(head, self.git("rev-parse", "HEAD"))
+        self.assertNotIn("done", self.release("--list", version="99.1.0"))
+        self.write("toolkit/core/src/main/java/A.java")
+        self.commit()
+        self.assertEqual(["review"], re.findall(r"done +(.*)", self.release("--list")))
+
+    def test_a_step_that_fails_after_it_was_handed_over_is_not_done_in_any_clone(self):
+        self.release(status=1)
+        self.hand_over()
+        self.release("--again", "verify", status=1, FAILS="lab verify")
+        self.assertIn("to do    verify", self.release("--list"))
+        self.hand_over()
+        self.assertIn("done     results\nto do    verify", self.release("--list"))
+
+    def test_only_the_named_steps_are_taken_and_they_make_no_release(self):
+        self.release(status=1)
+        before = self.subjects()
+        self.assertNotIn("is commit", self.release("--only", "arm", "verify", "windows"))
+        self.assertEqual((["windows", "arm"], before), (self.calls, self.subjects()))
+        self.release()
+        self.assertTrue({"windows", "arm"}.isdisjoint(self.calls))
 
     def test_an_edit_of_what_a_failed_step_left_is_not_committed_with_it(self):
         self.release(status=1, FAILS="notebooks/start.ipynb")
@@ -276,7 +324,7 @@ class ReleasingTest(ProjectTest):
         self.write(STORED_RELEASES)
         self.commit()
         self.assertIn(f"do not open the stored files of {NEW}", self.release("--skip", "review", status=1))
-        self.assertNotIn("lab test --long", self.calls)
+        self.assertNotIn("lab test --long core", self.calls)
 
     def test_a_wrong_call_or_an_edited_checkout_changes_nothing(self):
         self.assertIn("three numbers", self.release(version="v1", status=2))
