@@ -19,13 +19,14 @@ def main(root: Path, arguments: Sequence[str]) -> int:
     """The exit status: 0 once all that was asked for is done, 1 if it waits for you, 130 after an interruption."""
     parser = argparse.ArgumentParser(prog=".ci/release", description="Takes the mechanical steps of RELEASING.md.")
     parser.add_argument("version", type=_version, help="of the new release, such as 1.2.0")
-    instead = parser.add_mutually_exclusive_group()
-    instead.add_argument("--list", action="store_true", help="only shows the steps, and which of them are done")
-    instead.add_argument("--hand-over", action="store_true", help="only commits which steps are done, so that another clone can go on")
+    parser.add_argument("--list", action="store_true", help="only shows the steps, and which of them are done")
+    parser.add_argument("--hand-over", action="store_true", help="only commits which steps are done, so that another clone can go on")
     parser.add_argument("--skip", nargs="+", action="extend", default=[], metavar="STEP", help="leaves these out in this call")
-    parser.add_argument("--only", nargs="+", action="extend", default=[], metavar="STEP", help="takes no others, and makes no release")
+    parser.add_argument("--only", nargs="+", action="extend", default=[], metavar="STEP", help="sets the version, takes these, and makes no release")
     parser.add_argument("--again", nargs="+", action="extend", default=[], metavar="STEP", help="repeats these although they are done")
     options = parser.parse_args(arguments)
+    if options.hand_over and (options.list or options.only or options.skip or options.again):
+        parser.error("--hand-over takes no other option; give it a call of its own")
     try:
         _release(Repository(root), options)
     except Stop as stop:
@@ -49,7 +50,7 @@ def _release(repository: Repository, options: argparse.Namespace) -> None:
         if [*map(int, version.split("."))] < [*map(int, last.version.split("."))]:
             raise Stop(f"needs a version after the last release, {last.version}, got {version}")
         steps = Steps(repository, version, last)
-        progress = Progress(repository, version, steps.all(), options.skip)
+        progress = Progress(repository, version, steps.all(), options.skip, options.only)
         if options.list:
             print(*progress.lines(), sep="\n")
             return
@@ -57,7 +58,7 @@ def _release(repository: Repository, options: argparse.Namespace) -> None:
             print(progress.hand_over())
             return
         steps.require_possible()
-        progress.take_steps(options.again, options.only)
+        progress.take_steps(options.again)
         if options.only:
             return
     print(f"Release {version} is commit {edits.last_release(repository).commit[:8]}. Publish it as RELEASING.md says.")

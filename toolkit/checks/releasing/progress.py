@@ -9,9 +9,10 @@ import textwrap
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from itertools import takewhile
 
 from .outputs import code_of, outputs_of
-from .record import Record
+from .record import PASSED, UNFINISHED, Record
 from .repository import Repository, Stop
 
 
@@ -32,23 +33,30 @@ class Step:
 class Progress:
     """The steps of one release. A name also stands for those that go on with a colon or a slash."""
 
-    def __init__(self, repository: Repository, version: str, steps: Sequence[Step], skip: Sequence[str]) -> None:
+    def __init__(self, repository: Repository, version: str, steps: Sequence[Step], skip: Sequence[str], only: Sequence[str]) -> None:
         self.repository, self.steps, self.record = repository, steps, Record(repository, version)
         self.skipped = self._named("--skip", skip)
+        if only:
+            chosen = self._named("--only", only)
+            if chosen <= self.skipped:
+                raise Stop("--only and --skip leave no step to take")
+            self.steps = [*takewhile(lambda step: not step.reads, steps), *(step for step in steps if step.name in chosen)]
+        self.wanted = {step.name for step in self.steps} - self.skipped
 
     def lines(self) -> list[str]:
         self.record.read()
         return [f"{self._state(step):8} {step.name}" for step in self.steps]
 
-    def take_steps(self, again: Sequence[str], only: Sequence[str]) -> None:
-        chosen = self._named("--only", only)
+    def take_steps(self, again: Sequence[str]) -> None:
+        repeated = self._named("--again", again)
         with self._alone():
             self.record.read()
-            for name in self._named("--again", again):
-                self.record.withdraw(name)
+            for step in self.steps:
+                if step.name in repeated:
+                    self._note(step, UNFINISHED)
             self.record.save()
             left_out: list[str] = []
-            for step in (step for step in self.steps if step.name in chosen or not only):
+            for step in self.steps:
                 self._require_clean()
                 state = self._state(step)
                 print(f"release: {step.name}" + (f" is {state}" if state in ("done", "skipped") else ""), flush=True)
@@ -58,24 +66,25 @@ class Progress:
                     self._take(step, left_out)
 
     def hand_over(self) -> str:
+        """A step that asks something of a person is left out, so that it also asks whoever goes on."""
         with self._alone():
             self.record.read()
-            steps = self.record.hand_over()
-        return f"release: committed the record of {_some(steps)}" if steps else "release: there is nothing to hand over"
+            committed = self.record.hand_over({step.name for step in self.steps if not step.pause})
+        return "release: committed the record of the steps" if committed else "release: there is nothing to hand over"
 
     def _named(self, option: str, names: Sequence[str]) -> set[str]:
         found: set[str] = set()
         for name in names:
             steps = {step.name for step in self.steps if step.reads and re.match(f"{re.escape(name)}($|[:/])", step.name)}
             if not steps:
-                raise Stop(f"{option} needs a step that can be left out, got {name}; --list shows them")
+                raise Stop(f"{option} needs a step of this call that does not always run, got {name}; --list shows them")
             found |= steps
         return found
 
     def _take(self, step: Step, left_out: Sequence[str]) -> None:
         note = textwrap.fill(f"Left out before this step: {', '.join(left_out)}.", 72, break_on_hyphens=False)
         message = f"{step.message}\n\n{note}" if left_out else step.message
-        self.record.withdraw(step.name)
+        self._note(step, UNFINISHED)
         self.record.save()
         try:
             self._act(step)
@@ -83,8 +92,7 @@ class Progress:
                 print(f"release: committed {_some(changed)}", flush=True)
             if step.always_commits:
                 self.repository.mark(message)
-            if step.reads:
-                self.record.add(step.name, self._fingerprint(step))
+            self._note(step, PASSED)
         finally:
             self.record.leftovers[step.name] = self.repository.changes(*step.writes)
             self.record.save()
@@ -98,20 +106,24 @@ class Progress:
         if edited or self.repository.fingerprint(step.reads, step.part) != before:
             raise Stop(f"{_some(sorted(edited)) or 'a commit'} changed what the step {step.name} reads while it ran, so it has to run again")
 
+    def _note(self, step: Step, outcome: str) -> None:
+        if step.reads:
+            self.record.note(step.name, self._fingerprint(step), outcome)
+
     def _fingerprint(self, step: Step) -> str:
         return self.repository.fingerprint(step.reads, step.part) + self.repository.fingerprint(step.writes, outputs_of)
 
     def _state(self, step: Step) -> str:
         if not step.reads:
             return "always"
-        passed = self.record.fingerprint(step.name)
-        if passed and passed == self._fingerprint(step):
+        passed = self.record.passed(step.name)
+        if passed and self._fingerprint(step) in passed:
             return "done"
         return "skipped" if step.name in self.skipped else "outdated" if passed else "to do"
 
     def _known_changes(self) -> set[str]:
         """The files that a step has left unfinished, and nobody has edited since. It commits them when it is taken again."""
-        left = {change for step, changes in self.record.leftovers.items() if step not in self.skipped for change in changes.items()}
+        left = {change for step, changes in self.record.leftovers.items() if step in self.wanted for change in changes.items()}
         return {name for name, content in self.repository.changes(".").items() if (name, content) in left}
 
     def _require_clean(self) -> None:

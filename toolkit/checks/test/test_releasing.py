@@ -262,19 +262,44 @@ class ReleasingTest(ProjectTest):
     def test_another_clone_goes_on_after_the_steps_that_were_handed_over(self):
         self.assertIn("nothing to hand over", self.hand_over())
         self.release(status=1)
-        self.hand_over()
         self.release(status=1, FAILS="--long notebooks")
-        self.assertEqual("lab test --long core", self.calls[0])
         self.hand_over()
-        head = self.git("rev-parse", "HEAD")
+        self.assertIn("These have changed", self.release(status=1))  # whoever goes on is asked for the review
+        self.assertIn("nothing to hand over", self.release("--hand-over"))
         self.release(status=1, FAILS="--long notebooks")
         self.assertEqual(["lab test --long notebooks"], self.calls)
-        self.assertIn("nothing to hand over", self.hand_over())
-        self.assertEqual(head, self.git("rev-parse", "HEAD"))
         self.assertNotIn("done", self.release("--list", version="99.1.0"))
-        self.write("toolkit/core/src/main/java/A.java")
+
+    def test_the_latest_attempt_of_any_clone_on_the_present_files_counts(self):
+        self.release(status=1, FAILS="lab")
+        record = f"build/release/{NEW}.json"
+        for here, there in (0, 1), (1, 0):
+            self.release("--only", "arm", "--again", "arm", status=here, FAILS="arm" if here else "nothing")
+            earlier = self.read(record)
+            (self.root / record).unlink()
+            self.release("--only", "arm", status=there, FAILS="arm" if there else "nothing")
+            self.hand_over()
+            self.write(record, earlier)
+            self.hand_over()
+            self.assertIn("to do    arm" if there else "done     arm", self.release("--list"))
+        self.write(".ci/run")
         self.commit()
-        self.assertEqual(["review"], re.findall(r"done +(.*)", self.release("--list")))
+        self.assertIn("outdated arm", self.release("--list"))
+        self.release("--only", "arm", status=1, FAILS="arm")
+        self.git("revert", "--no-edit", "HEAD")
+        self.assertIn("done     arm", self.release("--list"))
+
+    def test_a_step_is_not_taken_on_what_another_has_left_or_before_the_version_is_set(self):
+        self.release("--only", "stored", status=1, FAILS="write.sh")
+        self.assertEqual([f"Set the version to {NEW}", f"Set the revision of results for {NEW}"], self.subjects())
+        self.assertIn(f"got changes in {STORED}/{NEW}/a.run", self.release("--only", "tests", status=1))
+
+    def test_options_that_contradict_each_other_are_refused(self):
+        for option in "--only", "--skip", "--again":
+            self.assertIn("takes no other option", self.release("--hand-over", option, "arm", status=2))
+        self.assertIn("--again needs a step of this call", self.release("--only", "manual", "--again", "arm", status=1))
+        self.assertIn("leave no step", self.release("--only", "arm", "--skip", "arm", status=1))
+        self.assertEqual([], self.subjects())
 
     def test_a_step_that_fails_after_it_was_handed_over_is_not_done_in_any_clone(self):
         self.release(status=1)
@@ -330,7 +355,7 @@ class ReleasingTest(ProjectTest):
         self.assertIn("three numbers", self.release(version="v1", status=2))
         self.assertIn(f"after the last release, {self.old}", self.release(version="0.1.0", status=1))
         for name in "guard", "notebook":
-            self.assertIn(f"can be left out, got {name}", self.release("--skip", name, status=1))
+            self.assertIn(f"does not always run, got {name}", self.release("--skip", name, status=1))
         self.write("CONTRIBUTING.md", "reworded")
         self.assertIn("in CONTRIBUTING.md; if that text has changed", self.release(status=1))
         self.git("checkout", "CONTRIBUTING.md")
