@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Results with a user's code that release 0.6.0 stored: its sound entries are reused, and its ambiguous ones are not. */
 @Tag("slow")
@@ -68,15 +69,15 @@ class StoredIdentityTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SWEEP", "PUBLISHED", "CLAIM", "CHECKPOINT"})
+    @EnumSource(names = {"SWEEP", "PUBLISHED", "CLAIM"})
     void aRunThatReadsAnObjectBehindAConstantIsComputedAgain(RunStores store) throws IOException {
         cells.run("Options.ALL.factor = 0;");
         String said = said(store, "constant", "");
-        assertTrue(said.contains(store == RunStores.CHECKPOINT ? "did not record" : "could not tell"), said);
+        assertTrue(said.contains("could not tell"), said);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SWEEP", "PUBLISHED", "CLAIM", "CHECKPOINT"})
+    @EnumSource(names = {"SWEEP", "PUBLISHED", "CLAIM"})
     void soundRunsAreReusedUntilTheirFirstRoundDiffers(RunStores store) throws IOException {
         for (String name : List.of("shipped", "sound")) {
             String said = said(store, name, "");
@@ -97,13 +98,29 @@ class StoredIdentityTest {
         assertNotEquals(-1, mismatch("sound", store));
     }
 
+    /** Results were corrected after that release, and a cell has to give today's numbers. */
+    @ParameterizedTest
+    @ValueSource(strings = {"shipped", "sound", "constant"})
+    void aCheckpointIsComputedAgainAndItsKeptCopyStillOpens(String name) throws IOException {
+        cells.run("Options.ALL.factor = 0;");
+        String said = said(RunStores.CHECKPOINT, name, "");
+        assertTrue(said.contains("of another version of Grapevine. It is kept"), said);
+        Path kept = folder.resolve(name).resolve("long.run.kept/1-round-40.run");
+        assertEquals(-1, Files.mismatch(kept, StoredFiles.file("0.6.0", "identity/" + name + "/long.run")));
+        cells.run("Options.ALL.factor = 1;");
+        Experiment experiment = cells.value(Experiment.class, "experiments.get(\"" + name + "\")");
+        double fresh = RunStores.fresh(experiment);
+        try (Run resumed = experiment.resume(kept)) {
+            assertEquals(fresh, resumed.value("rmse"), 1e-4 * fresh);
+        }
+    }
+
     private long mismatch(String name, RunStores store) throws IOException {
         String file =
                 switch (store) {
                     case SWEEP -> "sweep.json";
                     case PUBLISHED -> "published.csv";
-                    case CLAIM -> "claim.json";
-                    default -> "long.run";
+                    default -> "claim.json";
                 };
         return Files.mismatch(
                 folder.resolve(name).resolve(file), StoredFiles.file("0.6.0", "identity/" + name + "/" + file));
