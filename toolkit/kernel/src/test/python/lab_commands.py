@@ -452,40 +452,54 @@ class Commands(LabCase):
 
     @long
     def test_exec_knows_the_records_of_a_cell_in_the_files_of_later_releases(self):
-        for release in "0.5.0", "0.6.0":
+        for release in "0.5.0", "0.6.0", "0.7.0":
             with self.subTest(release):
                 self.assert_knows_the_records_of(release)
 
     @long
     def test_exec_goes_on_with_the_named_messages_shift_and_loss_of_a_release(self):
-        stored = ROOT / "toolkit/core/src/test/resources/stored"
-        shutil.copytree(stored / "0.6.0/own-code", self.folder, dirs_exist_ok=True)
-        script = (stored / "scripts/0.6.0-cell.jsh").read_text("utf-8") + """
-            var gson = new com.google.gson.Gson();
-            for (String name : withOwnCode.keySet())
-                for (Run run : List.of(Run.resume(Path.of(name + ".run")).run(6), Run.from(Path.of(name + ".svg"))))
-                    System.out.println("ended " + gson.toJson(List.of(name, run.models(), run.history().last())));
-            System.out.println("computed " + sweepOf(withOwnCode).saveTo(Path.of("sweep.json")).run(2).computed());
-            System.out.println("computed " + sweepOf(withOwnCode).reuse(Path.of("published.csv")).run(2).computed());
+        checkpoint = """
             withOwnCode.get("send-stale").checkpointEvery(3, "checkpoint.run").run(9).close();
             System.out.println("revision " + grapevine.internal.stored.Corrections.REVISION + ".");
         """
-        said = self.lab("exec", "-", typed=script)
+        for release, revision in ("0.6.0", 4), ("0.7.0", 5):
+            with self.subTest(release):
+                said = self.assert_goes_on_with(release, "own-code", ["0.6.0"], "withOwnCode", checkpoint)
+                self.assertIn("goes on from round 6" if f"revision {revision}." in said else "of another version of Grapevine. It is kept", said)
+
+    @long
+    def test_exec_goes_on_with_the_client_algorithms_of_a_release(self):
+        self.assert_goes_on_with("0.7.0", "by-client", ["0.6.0", "0.7.0"], "byClient")
+
+    def assert_goes_on_with(self, release, folder, cells, experiments, afterwards=""):
+        """The runs, pictures and sweeps of a map of experiments, which these releases' cells define. Returns what was printed."""
+        stored = ROOT / "toolkit/core/src/test/resources/stored"
+        shutil.rmtree(self.folder)
+        shutil.copytree(stored / release / folder, self.folder)
+        script = "".join((stored / f"scripts/{cell}-cell.jsh").read_text("utf-8") for cell in cells) + f"""
+            var gson = new com.google.gson.Gson();
+            for (String name : {experiments}.keySet())
+                for (Run run : List.of(Run.resume(Path.of(name + ".run")).run(6), Run.from(Path.of(name + ".svg"))))
+                    System.out.println("ended " + gson.toJson(List.of(name, run.models(), run.history().last())));
+            System.out.println("computed " + sweepOf({experiments}).saveTo(Path.of("sweep.json")).run(2).computed());
+            System.out.println("computed " + sweepOf({experiments}).reuse(Path.of("published.csv")).run(2).computed());
+        """
+        said = self.lab("exec", "-", typed=script + afterwards)
         self.assertNotIn("has changed", said)
         self.assertEqual(["0"] * 2, re.findall(r"^computed (\d+)", said, re.MULTILINE), said)
-        noted = json.loads((stored / "0.6.0/noted.json").read_text("utf-8"))
-        self.assertIn("goes on from round 6" if f"revision {noted['revision']}." in said else "of another version of Grapevine. It is kept", said)
+        noted = json.loads((stored / release / "noted.json").read_text("utf-8"))
         later = {run["name"]: run["later"] for run in map(json.loads, (self.folder / "expected.jsonl").read_text("utf-8").splitlines())}
         found = [json.loads(line) for line in re.findall(r"^ended (.*)", said, re.MULTILINE)]
         self.assertEqual(sorted([*later] * 2), [name for name, *_ in found], said)
         for name, models, last in found:
             counts, values = ("round", "messages", "bytes", "time"), later[name]["values"]
-            expected = [*noted[f"own-code/{name}"], [later[name][count] for count in counts], *values.values()]
+            expected = [*noted[f"{folder}/{name}"], [later[name][count] for count in counts], *values.values()]
             actual = [*models, [last[count] for count in counts], *(last["values"][metric] for metric in values)]
             self.assertEqual(list(map(len, expected)), list(map(len, actual)), name)
             for row, other in zip(expected, actual):
                 for then, now in zip(row, other):
                     self.assertAlmostEqual(then, now, delta=1e-5, msg=name)
+        return said
 
     def assert_knows_the_records_of(self, release):
         stored = ROOT / "toolkit/core/src/test/resources/stored"

@@ -766,9 +766,16 @@ class StoredClassOfSixthRelease(StoredClass):
     RELEASE = "0.6.0"
 
 
+@long
+class StoredClassOfSeventhRelease(StoredClass):
+    RELEASE = "0.7.0"
+
+
 class StoredGroupsAndFolders(Course):
+    RELEASE = "0.6.0"
+
     def test_a_groups_earlier_mark_is_replaced_only_for_the_member_who_never_had_the_later_one(self):
-        shutil.copytree(STORED / "0.6.0/groups", self.folder, dirs_exist_ok=True)
+        shutil.copytree(STORED / self.RELEASE / "groups", self.folder, dirs_exist_ok=True)
         sheet = Path("worksheet.csv")
         sheet.write_bytes(sheet.read_bytes().replace(b"5.00", b"4.00"))
         self.assertRegex(self.grade(arguments=["download.zip", ASSIGNMENT, "--worksheet", sheet.name]), "another mark already.*: Ada A")
@@ -777,12 +784,17 @@ class StoredGroupsAndFolders(Course):
         self.assertEqual([], self.executed)
 
     def test_the_results_of_a_plain_folder_with_a_withheld_file_are_reused(self):
-        shutil.copytree(STORED / "0.6.0/folder", self.folder, dirs_exist_ok=True)
+        shutil.copytree(STORED / self.RELEASE / "folder", self.folder, dirs_exist_ok=True)
         points = Path("download/graded/points.csv")
         notes = self.column("notes", points)
         self.grade(arguments=["download", "download/averaging.ipynb"])
         self.assertEqual((["3.0", "3.0"], notes), (self.column("points", points), self.column("notes", points)))
         self.assertEqual([], self.executed)
+
+
+@long
+class StoredGroupsAndFoldersOfSeventhRelease(StoredGroupsAndFolders):
+    RELEASE = "0.7.0"
 
 
 class Worksheets(Course):

@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.fixtures.StoredFiles.FIFTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.SINCE_FOURTH;
+import static grapevine.fixtures.StoredFiles.SINCE_SEVENTH;
 import static grapevine.fixtures.StoredFiles.SINCE_SIXTH;
 import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.file;
@@ -116,5 +117,11 @@ class StoredModelsTest {
     void aModelKeepsItsRuleForSummaryRows(String release) throws IOException {
         for (String name : List.of("totals-by-name", "totals-by-numbers"))
             assertPredicts(release, name, file(FIFTH_RELEASE, "tables/average.csv"));
+    }
+
+    @ParameterizedTest
+    @MethodSource(SINCE_SEVENTH)
+    void aModelLeavesOutTheColumnThatSplitItsTable(String release) throws IOException {
+        assertPredicts(release, "split-by", file(release, "inputs/folds.csv"));
     }
 }

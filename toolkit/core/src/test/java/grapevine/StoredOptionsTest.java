@@ -68,7 +68,8 @@ class StoredOptionsTest {
                                         "langevin",
                                         "private")),
                         StoredFiles.sinceSixth().stream()
-                                .flatMap(release -> of(release, "networks", "uploads", "learning")))
+                                .flatMap(release -> of(release, "networks", "uploads", "learning")),
+                        StoredFiles.sinceSeventh().stream().flatMap(release -> of(release, "stragglers", "rows")))
                 .flatMap(groups -> groups);
     }
 

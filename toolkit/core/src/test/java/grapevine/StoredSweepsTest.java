@@ -4,6 +4,7 @@ import static grapevine.fixtures.StoredFiles.FORMAT_4;
 import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.SINCE_FIFTH;
 import static grapevine.fixtures.StoredFiles.SINCE_FOURTH;
+import static grapevine.fixtures.StoredFiles.SINCE_SEVENTH;
 import static grapevine.fixtures.StoredFiles.SINCE_SIXTH;
 import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
@@ -27,6 +28,7 @@ import grapevine.core.Measurement;
 import grapevine.core.Verdict;
 import grapevine.data.Csv;
 import grapevine.data.LibSvm;
+import grapevine.data.Points2d;
 import grapevine.data.Showers;
 import grapevine.fixtures.StoredFiles;
 import grapevine.graph.Topology;
@@ -350,15 +352,26 @@ class StoredSweepsTest {
     @ParameterizedTest
     @MethodSource(SINCE_SIXTH)
     void aSweepWithMeasuredNetworksAndCompressedUploadsIsReused(String release) throws IOException {
+        assertSweepOfRunsIsReused(release, "options");
+    }
+
+    @ParameterizedTest
+    @MethodSource(SINCE_SEVENTH)
+    void aSweepWithStragglersIsReused(String release) throws IOException {
+        assertSweepOfRunsIsReused(release, "stragglers");
+    }
+
+    /** The sweep has a setting for each of the saved runs that the release noted under its name. */
+    private void assertSweepOfRunsIsReused(String release, String stem) throws IOException {
         Sweep sweep = once(RING);
-        for (String name : noted(release, "options.jobs", String[].class))
+        for (String name : noted(release, stem + ".jobs", String[].class))
             try (Run run = Run.resume(file(release, name + ".run"))) {
                 Experiment experiment = run.experiment();
                 sweep = sweep.setting(name, e -> experiment);
             }
-        assertEquals(0, sweep.saveTo(copy(release, "options.json")).run(2).computed());
-        assertEquals(0, sweep.reuse(file(release, "options.csv")).run(2).computed());
-        assertAnswered(release, "options.jobs", sweep);
+        assertEquals(0, sweep.saveTo(copy(release, stem + ".json")).run(2).computed());
+        assertEquals(0, sweep.reuse(file(release, stem + ".csv")).run(2).computed());
+        assertAnswered(release, stem + ".jobs", sweep);
     }
 
     @Tag("long")
@@ -367,6 +380,38 @@ class StoredSweepsTest {
     void jobsWithSuchOptionsOrNamedMessagesGetTheAnswersThatTheirReleaseGave(String release) throws IOException {
         for (String name : List.of("options.jobs", "named-messages.jobs"))
             checkJobs(release, name, noted(release, name, String[].class).length);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource(SINCE_SEVENTH)
+    void jobsWithStragglersOrClientAlgorithmsGetTheAnswersThatTheirReleaseGave(String release) throws IOException {
+        for (String name : List.of("stragglers.jobs", "by-client.jobs"))
+            checkJobs(release, name, noted(release, name, String[].class).length);
+    }
+
+    @ParameterizedTest
+    @MethodSource(SINCE_SEVENTH)
+    void aSweepWithFactorsIsReusedAndItsPlotIsRepeated(String release) throws IOException {
+        Experiment moons = RING.data(new Points2d("moons", 2, 0.2, 40, 20, 1)).model("mlp(3)");
+        Sweep sweep = Sweep.of(moons)
+                .vary("alpha", Experiment::dirichlet, 0.5, 5.0)
+                .algorithm("sgd", e -> e.gossipSgd())
+                .tune("steps", Experiment::localSteps, 1, 2)
+                .keep("accuracy_min")
+                .seeds(1, 2);
+        double[] expected = noted(release, "factors", double[].class);
+        Results saved = sweep.saveTo(copy(release, "factors.json")).run(2);
+        Results published = sweep.reuse(file(release, "factors.csv")).run(2);
+        assertEquals(0, saved.computed() + published.computed());
+        assertArrayEquals(expected, tidyLosses(saved));
+        double[] lastRounds = {expected[2], expected[5], expected[8], expected[11]};
+        assertArrayEquals(lastRounds, tidyLosses(published));
+        assertArrayEquals(expected, tidyLosses(Results.from(file(release, "factors.svg"))), 1e-4);
+    }
+
+    private static double[] tidyLosses(Results results) {
+        return results.tidy("loss").doubleColumn("loss").asDoubleArray();
     }
 
     static Stream<String> releasesWithFaults() {

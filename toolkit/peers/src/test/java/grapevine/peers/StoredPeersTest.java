@@ -27,6 +27,7 @@ import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +35,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Plans, throwaway keys and checkpoints that a release wrote; toolkit/core/src/test/resources/stored has the script. */
 class StoredPeersTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
-    private static final String FOURTH_RELEASE = "7711a0ec", FIFTH_RELEASE = "0.5.0", SIXTH_RELEASE = "0.6.0";
+    private static final String FOURTH_RELEASE = "7711a0ec",
+            FIFTH_RELEASE = "0.5.0",
+            SIXTH_RELEASE = "0.6.0",
+            SEVENTH_RELEASE = "0.7.0";
     private static final List<String> SITES = List.of("north", "south");
 
     /** A checkpoint belongs to its plan's fingerprint, which covers the ports. So these cannot be chosen freely. */
@@ -51,7 +55,9 @@ class StoredPeersTest {
     private record Ending(double[] model, List<Measurement> history) {}
 
     static List<String> sinceFifth() {
-        return "yes".equals(System.getenv("LAB_LONG")) ? List.of(FIFTH_RELEASE, SIXTH_RELEASE) : List.of(FIFTH_RELEASE);
+        return "yes".equals(System.getenv("LAB_LONG"))
+                ? List.of(FIFTH_RELEASE, SIXTH_RELEASE, SEVENTH_RELEASE)
+                : List.of(FIFTH_RELEASE);
     }
 
     private static Path file(String release, String name) {
@@ -71,7 +77,7 @@ class StoredPeersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE, SIXTH_RELEASE})
+    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE, SIXTH_RELEASE, SEVENTH_RELEASE})
     void aKeyFindsItsSiteInPlansThatKeepTheirFingerprints(String release) throws IOException {
         for (int i = 0; i < SITES.size(); i++) {
             Path key = copyKey(release, SITES.get(i));
@@ -106,40 +112,33 @@ class StoredPeersTest {
         assertComplete(FIFTH_RELEASE, plan, state, storedRows);
     }
 
+    /** The folder, the plan, the state in which its sites were stored, and their rows of measurements. */
+    static List<Arguments> laterStates() {
+        List<Arguments> states = new ArrayList<>();
+        for (String release : List.of(FIFTH_RELEASE, SIXTH_RELEASE, SEVENTH_RELEASE)) {
+            for (String plan : List.of("table", "code", "required", "private")) {
+                states.add(Arguments.of(release, plan, "new", 0));
+                states.add(Arguments.of(release, plan, "stopped", 3));
+            }
+            states.add(Arguments.of(release, "private", "killed", 3));
+            states.add(Arguments.of(release, "private", "finished", 5));
+            states.add(Arguments.of(release + "/upgraded", "table", "stopped", 4));
+            states.add(Arguments.of(release + "/upgraded", "private", "stopped", 4));
+        }
+        for (String release : List.of(SIXTH_RELEASE, SEVENTH_RELEASE)) {
+            states.add(Arguments.of(release, "required", "behind", 2));
+            states.add(Arguments.of(release, "private", "deleted", 0));
+            states.add(Arguments.of(release + "/upgraded-0.5.0", "table", "stopped", 4));
+            states.add(Arguments.of(release + "/upgraded-0.5.0", "private", "stopped", 4));
+            states.add(Arguments.of(release + "/own-code", "code", "new", 0));
+            states.add(Arguments.of(release + "/own-code", "code", "stopped", 3));
+        }
+        return states;
+    }
+
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({
-        "0.5.0, table, new, 0",
-        "0.5.0, table, stopped, 3",
-        "0.5.0, code, new, 0",
-        "0.5.0, code, stopped, 3",
-        "0.5.0, required, new, 0",
-        "0.5.0, required, stopped, 3",
-        "0.5.0, private, new, 0",
-        "0.5.0, private, stopped, 3",
-        "0.5.0, private, killed, 3",
-        "0.5.0, private, finished, 5",
-        "0.5.0/upgraded, table, stopped, 4",
-        "0.5.0/upgraded, private, stopped, 4",
-        "0.6.0, table, new, 0",
-        "0.6.0, table, stopped, 3",
-        "0.6.0, code, new, 0",
-        "0.6.0, code, stopped, 3",
-        "0.6.0, required, new, 0",
-        "0.6.0, required, stopped, 3",
-        "0.6.0, private, new, 0",
-        "0.6.0, private, stopped, 3",
-        "0.6.0, required, behind, 2",
-        "0.6.0, private, killed, 3",
-        "0.6.0, private, deleted, 0",
-        "0.6.0, private, finished, 5",
-        "0.6.0/upgraded, table, stopped, 4",
-        "0.6.0/upgraded, private, stopped, 4",
-        "0.6.0/upgraded-0.5.0, table, stopped, 4",
-        "0.6.0/upgraded-0.5.0, private, stopped, 4",
-        "0.6.0/own-code, code, new, 0",
-        "0.6.0/own-code, code, stopped, 3"
-    })
+    @MethodSource("laterStates")
     void sitesOfLaterReleasesEndAsTheyDidThere(String release, String plan, String state, int storedRows)
             throws Exception {
         assertComplete(release, plan, state, storedRows);
@@ -241,7 +240,7 @@ class StoredPeersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE, SIXTH_RELEASE})
+    @ValueSource(strings = {FOURTH_RELEASE, FIFTH_RELEASE, SIXTH_RELEASE, SEVENTH_RELEASE})
     void theModelOfASitePredictsWhatItDid(String release) throws IOException {
         double[][] expected = noted(release, "north.safetensors", double[][].class);
         double[][] actual = TrainedModel.load(file(release, "north.safetensors"))

@@ -45,9 +45,9 @@ class StoredReleaseTest {
         }
     }
 
-    /** 0.5.0 and 0.6.0 store nothing new here, so only the long run has them. */
+    /** Releases from 0.5.0 on store nothing new here, so only the long run has them. */
     static List<String> releases() {
-        List<String> all = List.of(THIRD_RELEASE, "7711a0ec", "0.5.0", "0.6.0");
+        List<String> all = List.of(THIRD_RELEASE, "7711a0ec", "0.5.0", "0.6.0", "0.7.0");
         return "yes".equals(System.getenv("LAB_LONG")) ? all : all.subList(0, 2);
     }
 

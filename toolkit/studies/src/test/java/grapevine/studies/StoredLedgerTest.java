@@ -25,7 +25,7 @@ class StoredLedgerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"07a7cf10", "7711a0ec", "0.5.0", "0.6.0"})
+    @ValueSource(strings = {"07a7cf10", "7711a0ec", "0.5.0", "0.6.0", "0.7.0"})
     void aLedgerIsVerifiedAndKeepsItsEntries(String release) throws IOException {
         Noted noted = noted(release);
         ScoreLedger ledger = ScoreLedger.open(stored(release, "ledger.jsonl"), noted.publicKey(), noted.head());
@@ -40,7 +40,7 @@ class StoredLedgerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"07a7cf10", "7711a0ec", "0.5.0", "0.6.0"})
+    @ValueSource(strings = {"07a7cf10", "7711a0ec", "0.5.0", "0.6.0", "0.7.0"})
     void aServiceGoesOnWithTheLedgerAndItsKey(String release, @TempDir Path folder) throws IOException {
         Path file = Files.copy(stored(release, "ledger.jsonl"), folder.resolve("ledger.jsonl"));
         RagService service = DecentralizedRag.of(

@@ -162,7 +162,7 @@ class StoredStudyModelsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7711a0ec", "0.5.0", "0.6.0"})
+    @ValueSource(strings = {"7711a0ec", "0.5.0", "0.6.0", "0.7.0"})
     void modelsOfAReleaseComputeWhatTheyDidThere(String folderName) throws IOException {
         Path release = STORED.resolveSibling(folderName);
         Gson gson = new Gson();

@@ -101,7 +101,7 @@ class StoredTypesTest {
             for (Path file : files.toList()) lines.addAll(Files.readAllLines(file));
         }
         assertTrue(lines.size() > 100, "the lists of the releases are in " + STORED);
-        assertTrue(Files.exists(STORED.resolve("0.6.0/records.txt")), "the last release has a list");
+        assertTrue(Files.exists(STORED.resolve("0.7.0/records.txt")), "the last release has a list");
         return lines.stream().map(line -> List.of(line.split("; ", -1))).toList();
     }
 
