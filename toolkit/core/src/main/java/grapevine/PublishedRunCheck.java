@@ -13,9 +13,11 @@ import grapevine.internal.report.Tolerance;
 import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.SavedRuns;
+import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Learning;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
+import grapevine.internal.verify.NudgedFeatures;
 import grapevine.internal.verify.Recomputation;
 import grapevine.internal.verify.Recomputation.Pair;
 import grapevine.internal.verify.SavedResult;
@@ -107,8 +109,11 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
     }
 
     private Experiment nudged(int steps) {
-        Experiment experiment = Experiment.of(setup().unsaved());
-        if (steps == 0) return experiment;
+        Setup setup = setup().unsaved();
+        if (steps == 0) return Experiment.of(setup);
+        if (setup.learning() instanceof FromData from && from.hasPretrainedFeatures())
+            setup = setup.with("data", new NudgedFeatures(from.data(), steps));
+        Experiment experiment = Experiment.of(setup);
         double step = LAST_PLACES * (TaskStarts.inFloat64(setup()) ? Math.ulp(1d) : Math.ulp(1f));
         return experiment.schedule(new Nudged(setup().training().schedule(), 1 + steps * step));
     }

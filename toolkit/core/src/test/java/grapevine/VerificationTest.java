@@ -10,10 +10,13 @@ import grapevine.core.Schedule;
 import grapevine.core.UserCache;
 import grapevine.core.Verdict;
 import grapevine.data.Csv;
+import grapevine.data.Dataset;
 import grapevine.data.Digits;
+import grapevine.data.Samples;
 import grapevine.fixtures.NotebookCells;
 import grapevine.internal.verify.Verification;
 import grapevine.internal.verify.Verifier.Report;
+import grapevine.training.LocalAdam;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -181,6 +185,40 @@ class VerificationTest {
         Report report = verify(paper -> paper.run("table-0", chaotic.algorithm("SGD", e -> e.gossipSgd(3)), 100));
         assertEquals(List.of(1, 0, 0), counts(report), report.toString());
         assertTrue(report.lines().get(0).endsWith("; rounding grows in this run"), report.toString());
+    }
+
+    /** Digits as a pretrained model's features. Every hundredth is 0 but for the rounding of this processor. */
+    private static Sweep onFeatures(int processor, Experiment base) {
+        Dataset all = new Digits(80, 40, 0).load();
+        float[] features = all.train().features().clone();
+        Random rounding = new Random(processor);
+        for (int k = 0; k < features.length; k++)
+            if (k % all.train().width() % 100 == 0) features[k] = (float) (1e-6 * rounding.nextGaussian());
+        Samples train = new Samples(features, all.train().labels());
+        var metadata = all.metadata().with("pretrained", "a checksum");
+        Dataset data = new Dataset(all.name(), all.shape(), all.classes(), train, all.test(), metadata);
+        return Sweep.of(base.data(data))
+                .algorithm("SGD", e -> e.gossipSgd(0.003))
+                .seeds(0);
+    }
+
+    /** Adam takes a full step along such a feature, whatever the last digits of its rate. */
+    @Test
+    void pretrainedFeaturesThatAnotherProcessorRoundedAreNoDifference() {
+        Experiment adam = RING.trainWith(new LocalAdam());
+        paper().run("table-1", onFeatures(0, adam), 6);
+        Report report = verify(paper -> paper.run("table-1", onFeatures(1, adam), 6));
+        assertEquals(0, report.different(), report.toString());
+        assertTrue(report.toString().contains("rounding grows"), report.toString());
+    }
+
+    @Test
+    void anEditedNumberIsAlsoFoundOnPretrainedFeatures() throws IOException {
+        paper().run("table-1", onFeatures(0, RING), 6);
+        Consumer<Reproduction> elsewhere = paper -> paper.run("table-1", onFeatures(1, RING), 6);
+        assertEquals(List.of(1, 0, 0), counts(verify(elsewhere)));
+        edit(6, "loss", number -> 1.0001 * number);
+        assertEquals(List.of(0, 1, 0), counts(verify(elsewhere)));
     }
 
     /** Its first two rounds are so slow that sixty of them would take over two seconds. */

@@ -124,6 +124,11 @@ public record FromData(
         return encoder().map(encoder -> encoder.encode(data)).orElse(data);
     }
 
+    /** Whether the model reads features that a pretrained one has computed, whose last digits differ by processor. */
+    public boolean hasPretrainedFeatures() {
+        return encoder().isEmpty() && data.load().metadata().pretrained() != null;
+    }
+
     /** The model, if it reads the data in a way of its own. */
     public Optional<SourceEncoder> encoder() {
         return model instanceof Own own && own.block() instanceof SourceEncoder encoder

@@ -25,7 +25,7 @@ public interface SavedResult {
      *
      * @param whole the most seconds of a run that is recomputed to its end
      * @param nudge 0 for the run as it is; otherwise its learning rate is changed by this many steps of about eight
-     *     units in the last place of its numbers
+     *     units in the last place of its numbers, and a sweep's run also gets {@link NudgedFeatures}
      * @throws Unverifiable if something that it needs is missing
      */
     Recomputation recompute(double whole, int nudge);
