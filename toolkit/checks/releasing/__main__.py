@@ -27,6 +27,8 @@ def main(root: Path, arguments: Sequence[str]) -> int:
     options = parser.parse_args(arguments)
     if options.hand_over and (options.list or options.only or options.skip or options.again):
         parser.error("--hand-over takes no other option; give it a call of its own")
+    if options.list and options.again:
+        parser.error("--list repeats no step; leave out --again")
     try:
         _release(Repository(root), options)
     except Stop as stop:

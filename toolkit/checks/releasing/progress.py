@@ -41,7 +41,6 @@ class Progress:
             if chosen <= self.skipped:
                 raise Stop("--only and --skip leave no step to take")
             self.steps = [*takewhile(lambda step: not step.reads, steps), *(step for step in steps if step.name in chosen)]
-        self.wanted = {step.name for step in self.steps} - self.skipped
 
     def lines(self) -> list[str]:
         self.record.read()
@@ -49,6 +48,8 @@ class Progress:
 
     def take_steps(self, again: Sequence[str]) -> None:
         repeated = self._named("--again", again)
+        if both := sorted(repeated & self.skipped):
+            raise Stop(f"--again and --skip both name {_some(both)}; leave out one of them")
         with self._alone():
             self.record.read()
             for step in self.steps:
@@ -123,7 +124,9 @@ class Progress:
 
     def _known_changes(self) -> set[str]:
         """The files that a step has left unfinished, and nobody has edited since. It commits them when it is taken again."""
-        left = {change for step, changes in self.record.leftovers.items() if step in self.wanted for change in changes.items()}
+        leftovers = self.record.leftovers
+        pending = (step.name for step in self.steps if leftovers.get(step.name) and self._state(step) not in ("done", "skipped"))
+        left = {change for step in pending for change in leftovers[step].items()}
         return {name for name, content in self.repository.changes(".").items() if (name, content) in left}
 
     def _require_clean(self) -> None:

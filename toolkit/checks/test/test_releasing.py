@@ -294,10 +294,21 @@ class ReleasingTest(ProjectTest):
         self.assertEqual([f"Set the version to {NEW}", f"Set the revision of results for {NEW}"], self.subjects())
         self.assertIn(f"got changes in {STORED}/{NEW}/a.run", self.release("--only", "tests", status=1))
 
+    def test_what_a_step_has_left_is_not_excused_once_another_clone_has_passed_it(self):
+        self.release("--only", "notebooks:start", status=1, FAILS="start.ipynb")
+        left = {name: self.read(name) for name in ("notebooks/start.ipynb", f"build/release/{NEW}.json")}
+        self.release("--only", "notebooks:start")
+        self.hand_over()
+        for name, text in left.items():
+            self.write(name, text)
+        self.assertIn("got changes in notebooks/start.ipynb", self.release(status=1))
+
     def test_options_that_contradict_each_other_are_refused(self):
         for option in "--only", "--skip", "--again":
             self.assertIn("takes no other option", self.release("--hand-over", option, "arm", status=2))
         self.assertIn("--again needs a step of this call", self.release("--only", "manual", "--again", "arm", status=1))
+        self.assertIn("both name arm", self.release("--skip", "arm", "--again", "arm", status=1))
+        self.assertIn("--list repeats no step", self.release("--list", "--again", "arm", status=2))
         self.assertIn("leave no step", self.release("--only", "arm", "--skip", "arm", status=1))
         self.assertEqual([], self.subjects())
 
