@@ -14,6 +14,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Samples;
 import grapevine.fixtures.NotebookCells;
+import grapevine.internal.verify.NudgedFeatures;
 import grapevine.internal.verify.Verification;
 import grapevine.internal.verify.Verifier.Report;
 import grapevine.training.LocalAdam;
@@ -187,13 +188,14 @@ class VerificationTest {
         assertTrue(report.lines().get(0).endsWith("; rounding grows in this run"), report.toString());
     }
 
-    /** Digits as a pretrained model's features. Every hundredth is 0 but for the rounding of this processor. */
+    /** Digits as a pretrained model's features. Every hundredth is 1 in the first example, and only rounding in the others. */
     private static Sweep onFeatures(int processor, Experiment base) {
         Dataset all = new Digits(80, 40, 0).load();
         float[] features = all.train().features().clone();
         Random rounding = new Random(processor);
         for (int k = 0; k < features.length; k++)
-            if (k % all.train().width() % 100 == 0) features[k] = (float) (1e-6 * rounding.nextGaussian());
+            if (k % all.train().width() % 100 == 0)
+                features[k] = k < all.train().width() ? 1 : (float) (3e-7 * rounding.nextGaussian());
         Samples train = new Samples(features, all.train().labels());
         var metadata = all.metadata().with("pretrained", "a checksum");
         Dataset data = new Dataset(all.name(), all.shape(), all.classes(), train, all.test(), metadata);
@@ -204,12 +206,25 @@ class VerificationTest {
 
     /** Adam takes a full step along such a feature, whatever the last digits of its rate. */
     @Test
-    void pretrainedFeaturesThatAnotherProcessorRoundedAreNoDifference() {
+    void pretrainedFeaturesThatAnotherProcessorRoundedAreNoDifference() throws IOException {
         Experiment adam = RING.trainWith(new LocalAdam());
         paper().run("table-1", onFeatures(0, adam), 6);
         Report report = verify(paper -> paper.run("table-1", onFeatures(1, adam), 6));
         assertEquals(0, report.different(), report.toString());
         assertTrue(report.toString().contains("rounding grows"), report.toString());
+        edit(6, "loss", number -> 1.01 * number);
+        assertEquals(List.of(0, 1, 0), counts(verify(paper -> paper.run("table-1", onFeatures(1, adam), 6))));
+    }
+
+    @Test
+    void pretrainedFeaturesAreNudgedOnTheScaleOfTheirOwnColumn() {
+        Samples rows = new Samples(new float[] {1e-3f, 1e3f, 0, 2e3f, 1e-3f, 1e3f}, new int[] {0, 1, 0});
+        Dataset data = new Dataset("two scales", List.of(2), List.of("a", "b"), rows, rows);
+        float[] before = rows.features();
+        float[] after = new NudgedFeatures(() -> data, 1).load().train().features();
+        assertFalse(Arrays.equals(before, after));
+        for (int k = 0; k < before.length; k++) assertEquals(before[k], after[k], 2e-5 * before[k]);
+        assertTrue(Arrays.equals(after, 0, 2, after, 4, 6), "the last row is a copy of the first");
     }
 
     @Test

@@ -8,21 +8,23 @@ import java.util.SplittableRandom;
 
 /**
  * The training features of a pretrained model, as another processor might have rounded them. They are sums of many
- * terms, so a small feature is off by as much as a large one. Zeros stay, and copies of an example remain copies.
+ * terms, so a small value is off by as much as a large one. Zeros stay, and copies of an example remain copies.
  */
 public record NudgedFeatures(Source source, int seed) implements Derived {
-    /** Of the features' root mean square. Those of ResNet-18 on CIFAR-100 differ by this between AVX2 and AVX-512. */
+    /** Of a column's root mean square. ResNet-18's features of CIFAR-100 differ by about this between AVX2 and AVX-512. */
     private static final double NOISE = 3e-6;
 
     @Override
     public Dataset change(Dataset all) {
         Samples train = all.train();
         float[] features = train.features().clone();
-        double squares = 0;
-        for (float feature : features) squares += (double) feature * feature;
-        double deviation = NOISE * Math.sqrt(squares / features.length);
+        int width = train.width();
+        double[] meanSquares = new double[width];
         for (int k = 0; k < features.length; k++)
-            if (features[k] != 0) features[k] += (float) (deviation * gaussian(features[k]));
+            meanSquares[k % width] += (double) features[k] * features[k] / train.size();
+        for (int k = 0; k < features.length; k++)
+            if (features[k] != 0)
+                features[k] += (float) (NOISE * Math.sqrt(meanSquares[k % width]) * gaussian(features[k]));
         return all.with(
                 new Samples(features, train.labels(), train.masks(), train.targets(), train.subjects()), all.test());
     }

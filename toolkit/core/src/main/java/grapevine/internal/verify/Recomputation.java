@@ -73,7 +73,7 @@ public record Recomputation(String extent, List<Pair> numbers, double wholeSecon
     /**
      * The same, in which also those numbers agree that a nudge of the run moves about as far, in their round or before.
      *
-     * @param nudged the same comparison, for a run whose learning rate differs in its last digits
+     * @param nudged the same comparison, for a run that differs only in last digits
      */
     Recomputation allowing(Recomputation nudged) {
         boolean alike = names(numbers).equals(names(nudged.numbers)); // else only one of the two has diverged

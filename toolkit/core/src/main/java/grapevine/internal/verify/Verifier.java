@@ -22,7 +22,8 @@ import java.util.concurrent.TimeoutException;
  * Recomputes saved results in a seeded order until the time is up, and keeps the report.
  *
  * <p>Training can amplify rounding. So a run that differs is repeated with the last digits of its learning rate changed,
- * and a difference counts only if it is far larger than what these nudges cause.
+ * and those of any pretrained features in a sweep. A difference counts only if it is far larger than what
+ * these nudges cause.
  */
 public final class Verifier {
     static final String NO_TIME = "the time was up; --minutes gives more";
