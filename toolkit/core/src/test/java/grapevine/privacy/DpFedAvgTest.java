@@ -165,11 +165,14 @@ class DpFedAvgTest {
     @Test
     void aSavedRunWithErrorFeedbackOpensWholeAndGoesOnOnlyWithoutIt() {
         Run[] saved = {null};
+        var file = StoredFiles.file(StoredFiles.SIXTH_RELEASE, "error-feedback/private.run");
         assertEquals(
-                List.of("The epsilon of this run may be too small, and only a fork can go on: " + errorFeedback("TopK")
-                        + "."),
-                linesOf(() -> saved[0] =
-                        Run.resume(StoredFiles.file(StoredFiles.SIXTH_RELEASE, "error-feedback/private.run"))));
+                List.of(
+                        file + " holds results of an earlier Grapevine, which may have been corrected since."
+                                + " To compute them again, run the experiment instead of resuming it.",
+                        "The epsilon of this run may be too small, and only a fork can go on: " + errorFeedback("TopK")
+                                + "."),
+                linesOf(() -> saved[0] = Run.resume(file)));
         Run run = saved[0];
         assertEquals(1.444836, run.value("maxEpsilon"), 1e-5);
         assertEquals(4, run.history().rows().size());
