@@ -9,6 +9,9 @@ import grapevine.core.Task;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.evaluation.DerivedMetrics;
 import grapevine.core.internal.evaluation.TestSample;
+import grapevine.data.Dataset;
+import grapevine.data.Derived;
+import grapevine.data.Source;
 import grapevine.internal.report.Tolerance;
 import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.RunIdentity;
@@ -64,6 +67,13 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
         return entry.rows().get(entry.rows().size() - 1);
     }
 
+    private record NudgedSource(Source source, int seed) implements Derived {
+        @Override
+        public Dataset change(Dataset all) {
+            return NudgedFeatures.of(all, seed);
+        }
+    }
+
     /** A schedule with its last digits changed. */
     private record Nudged(Schedule schedule, double times) implements Schedule {
         @Override
@@ -112,7 +122,7 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
         Setup setup = setup().unsaved();
         if (steps == 0) return Experiment.of(setup);
         if (setup.learning() instanceof FromData from && from.hasPretrainedFeatures())
-            setup = setup.with("data", new NudgedFeatures(from.data(), steps));
+            setup = setup.with("data", new NudgedSource(from.data(), steps));
         Experiment experiment = Experiment.of(setup);
         double step = LAST_PLACES * (TaskStarts.inFloat64(setup()) ? Math.ulp(1d) : Math.ulp(1f));
         return experiment.schedule(new Nudged(setup().training().schedule(), 1 + steps * step));

@@ -221,7 +221,7 @@ class VerificationTest {
         Samples rows = new Samples(new float[] {1e-3f, 1e3f, 0, 2e3f, 1e-3f, 1e3f}, new int[] {0, 1, 0});
         Dataset data = new Dataset("two scales", List.of(2), List.of("a", "b"), rows, rows);
         float[] before = rows.features();
-        float[] after = new NudgedFeatures(() -> data, 1).load().train().features();
+        float[] after = NudgedFeatures.of(data, 1).train().features();
         assertFalse(Arrays.equals(before, after));
         for (int k = 0; k < before.length; k++) assertEquals(before[k], after[k], 2e-5 * before[k]);
         assertTrue(Arrays.equals(after, 0, 2, after, 4, 6), "the last row is a copy of the first");
