@@ -539,8 +539,8 @@ class Commands(LabCase):
 @long
 class CostlyCommands(LabCase):
     def assert_shows(self, chart, png, *setup):
-        """The PNG is the still image of the chart that this Java expression gives."""
-        self.lab("exec", "-", typed="\n".join([*setup, f'Files.writeString(Path.of("chart.html"), {chart}.html());']))
+        """The PNG is the still image of the Drawable that this Java expression gives."""
+        self.lab("exec", "-", typed="\n".join([*setup, f'Files.writeString(Path.of("chart.html"), {chart}.chart().html());']))
         still = re.search('data:image/png;base64,([^"]+)', (self.folder / "chart.html").read_text("utf-8"))[1]
         self.assertEqual(base64.b64decode(still), png)
 
