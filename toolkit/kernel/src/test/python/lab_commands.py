@@ -646,7 +646,9 @@ class CostlyCommands(LabCase):
         papers = ROOT / "notebooks/papers"
         shutil.copytree(papers / "helpers", self.folder / "helpers")
         cells = nbformat.read(papers / "kl-barycentric-consensus-controls.ipynb", 4).cells
-        settings = [cell.source for cell in cells if re.search(r"(?m)^(%load|double\[\] sgdRates)", cell.source)]
+        code = [cell.source for cell in cells if cell.cell_type == "code"]
+        [rates] = [k for k, source in enumerate(code) if "double[] sgdRates" in source]
+        settings = code[: rates + 1]
         self.environment["GRAPEVINE_SCALE"] = "paper"
         said = self.lab("exec", "-", typed="\n".join([*settings, FIRST_STEPS]))
         self.assertEqual(7, len(re.findall(r"resNet50, .*: loss from", said)), said)
