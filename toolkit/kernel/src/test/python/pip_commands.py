@@ -125,6 +125,10 @@ class PackageCase(Case):
 
 
 class Package(PackageCase):
+    def test_a_script_prints_only_its_own_words_if_maven_keeps_the_engine_in_another_folder(self):
+        said = self.grapevine("exec", "-", typed='ai.djl.engine.Engine.getEngine("PyTorch").getEngineName()')
+        self.assertEqual(["PyTorch"], [line for line in said.splitlines() if "Picked up JDK_JAVA_OPTIONS" not in line])
+
     def test_help_lists_every_command(self):
         listed = re.findall(r"^  grapevine ([a-z]+)", self.grapevine(), re.MULTILINE)
         commands = {"lab", "install", "notebooks", "run", "figures", "verify", "exec", "grade", "gpu", "job", "peer", "doctor"}

@@ -42,7 +42,7 @@ def java_command() -> list[str]:
             continue
         options.append(f"-Dgrapevine.fetch.{engine}={coordinates}")
         if index == 0:  # the default engine, which cells may also reach through DJL alone
-            os.environ["JJAVA_STARTUP_SCRIPT"] = f"%maven {coordinates}\n" + os.environ.get("JJAVA_STARTUP_SCRIPT", "")
+            os.environ["JJAVA_STARTUP_SCRIPT"] = f"%maven -q {coordinates}\n" + os.environ.get("JJAVA_STARTUP_SCRIPT", "")
     return [java, *options, "-cp", os.pathsep.join(map(str, jars))]
 
 

@@ -22,6 +22,8 @@ final class Libraries {
 
     private static final List<String> REPOSITORY_OPTIONS = List.of("-r", "--repo");
 
+    private static final List<String> QUIET_OPTIONS = List.of("-q", "--quiet");
+
     private static final List<String> THIS_MACHINE = List.of("localhost", "127.0.0.1");
 
     private final Evaluator evaluator;
@@ -96,7 +98,9 @@ final class Libraries {
     void addArtifacts(MagicLine line) {
         List<String> coordinates = new ArrayList<>();
         List<String> searched = new ArrayList<>(repositories);
-        for (List<String> left = line.arguments(); !left.isEmpty(); left = left.subList(1, left.size())) {
+        List<String> arguments = new ArrayList<>(line.arguments());
+        boolean quiet = arguments.removeAll(QUIET_OPTIONS);
+        for (List<String> left = arguments; !left.isEmpty(); left = left.subList(1, left.size())) {
             String option = left.get(0).split("=", 2)[0];
             if (!REPOSITORY_OPTIONS.contains(option)) {
                 coordinates.add(left.get(0));
@@ -107,7 +111,8 @@ final class Libraries {
             searched.add(safe(option, left.get(0).replaceFirst("^--repo=|^-r=", "")));
         }
         check(coordinates);
-        System.out.println(summary(Artifacts.resolve(coordinates, searched)));
+        String summary = addResolved(Artifacts.resolve(coordinates, searched));
+        if (!quiet) System.out.println(summary);
     }
 
     private static void check(List<String> coordinates) {
@@ -118,8 +123,8 @@ final class Libraries {
                 throw new IllegalArgumentException("%maven needs group:artifact:version, got " + c + example);
     }
 
-    /** Adds new artifacts; if another version of one is already in use, that version is kept. */
-    private String summary(Map<String, Path> resolved) {
+    /** Adds new artifacts, and returns a summary; if another version of one is already in use, that version is kept. */
+    private String addResolved(Map<String, Path> resolved) {
         int count = 0;
         List<String> kept = new ArrayList<>();
         for (Map.Entry<String, Path> artifact : resolved.entrySet()) {

@@ -178,6 +178,14 @@ class MavenTest {
     }
 
     @Test
+    void aQuietLineAddsItsArtifactsWithoutASummary() throws Exception {
+        assertEquals(
+                new Ended("inner42\n", ""),
+                exec(
+                        "%maven -q test:outer:1.0\n%maven test:inner:1.0 --quiet\ntest.Inner.word() + test.Outer.number()"));
+    }
+
+    @Test
     void cellsSeeTheirOwnVersionsOfTheResolversLibraries() throws Exception {
         assertEquals(
                 new Ended("added 1 jar\n9\n", ""),
