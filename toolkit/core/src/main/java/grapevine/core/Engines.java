@@ -7,6 +7,7 @@ import ai.djl.util.Utils;
 import grapevine.machine.EngineFetcher;
 import grapevine.machine.MxnetSettings;
 import grapevine.machine.internal.JdkAdvice;
+import grapevine.machine.internal.MklDispatch;
 import grapevine.machine.internal.OpenBlas;
 import grapevine.machine.internal.gpu.Devices;
 import grapevine.machine.internal.vector.Accelerate;
@@ -155,7 +156,10 @@ public final class Engines {
         if (EngineFetcher.canFetch(engine) && !isInstalled(engine)) EngineFetcher.load(engine);
         Engine loaded = Engine.getEngine(engine);
         if (engine.equals("MXNet")) OpenBlas.useOneThread();
-        if (engine.equals("PyTorch")) Accelerate.replaceNnpack();
+        if (engine.equals("PyTorch")) {
+            Accelerate.replaceNnpack();
+            MklDispatch.settle(loaded);
+        }
         return loaded;
     }
 
