@@ -304,6 +304,10 @@ class PhasesTest {
         Consumer<Client> send = me -> me.sendToNeighbors("model", me.model().weights());
         assertRefusal("got \"modle\", while nobody read \"model\"", RING.algorithm(each(send, me -> me.inbox("modle")
                 .size())));
+        assertRefusal("got \"upload\", while nobody read \"model\"", SERVER.algorithm(new Phased(all -> {
+            all.clients(send);
+            all.server(server -> server.model().set(server.inbox("upload").weightedMean()));
+        })));
         assertRefusal(
                 "inboxes are emptied when a round ends",
                 RING.algorithm(each(me -> me.inbox("model").size(), send)));

@@ -44,7 +44,7 @@ final class MessageRouter {
     private final Map<String, IntFunction<Optional<NDList>>> uploads = new HashMap<>();
     private final Set<String> unread = new TreeSet<>(), unknown = new TreeSet<>();
     private int position;
-    private boolean clientsHaveRun, averagedByServer;
+    private boolean clientsHaveRun, averagedByServer, serverReadUnknownName;
 
     private record Address(String name, boolean server) {}
 
@@ -189,6 +189,7 @@ final class MessageRouter {
             return known;
         }
         unknown.add(name);
+        serverReadUnknownName |= address.server;
         Optional<List<MessageKind>> late = address.server ? Optional.empty() : marks.kindsInTransit(numbered(name, 1));
         if (late.isEmpty()) return DeliveredMessages.NONE;
         MessageSpec spec =
@@ -203,6 +204,11 @@ final class MessageRouter {
         return Optional.ofNullable(uploads.get(name))
                 .flatMap(all -> all.apply(client))
                 .map(run::withLocalZeros);
+    }
+
+    /** Whether the server has read an inbox to which nobody has sent in this round. */
+    synchronized boolean serverReadUnknownName() {
+        return serverReadUnknownName;
     }
 
     /** Refuses a round in which messages were left unread while an inbox without any was read. */

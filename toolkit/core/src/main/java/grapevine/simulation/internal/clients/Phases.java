@@ -80,10 +80,12 @@ public final class Phases implements Federation {
         if (router.hasServer && !MixedArchitectures.in(plan.task())) server.startAt(all);
         try {
             run.algorithm.round(this);
+            router.requireRead();
         } catch (RoundServer.NoUploadsException nothingToAverage) {
             server.deliver();
+            // If the uploads were lost, the phases that are left out might have read the other messages.
+            if (router.serverReadUnknownName()) router.requireRead();
         }
-        router.requireRead();
         report();
         if (router.averagedByServer()) shareMean();
         server.shareWeights();
