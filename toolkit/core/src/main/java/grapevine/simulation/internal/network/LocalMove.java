@@ -2,6 +2,7 @@ package grapevine.simulation.internal.network;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.DataType;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.network.RunRules.Assumption;
 import java.util.Arrays;
@@ -18,7 +19,6 @@ import java.util.stream.IntStream;
  */
 record LocalMove(NDArray from, NDArray direction) {
     private static final double ON_LINE = 1e-3; // the ratio of the squared distances from the two lines
-    private static final double ROUNDING = 1e-5; // of a squared distance, relative to the message's squared length
 
     /** What the rows of all clients are, or the row of one; empty if they lie on neither line, or on both. */
     Optional<Assumption> shows(NDArray message, OptionalInt row) {
@@ -29,11 +29,16 @@ record LocalMove(NDArray from, NDArray direction) {
             double model = offLine(A.sub(X), D), update = offLine(A, D), farther = Math.max(model, update);
             boolean clear = Math.min(model, update) < ON_LINE * farther
                     && farther
-                            > ROUNDING
+                            > rounding(A)
                                     * Arrays.stream(ObservedReferences.products(A, A))
                                             .sum();
             return clear ? Optional.of(model < update ? Assumption.MODEL : Assumption.NO_MODEL) : Optional.empty();
         }
+    }
+
+    /** The error of a squared distance, relative to the message's squared length. */
+    private static double rounding(NDArray message) {
+        return message.getDataType() == DataType.FLOAT64 ? 1e-11 : 1e-5;
     }
 
     private static NDArray rows(NDArray all, OptionalInt row, NDManager scope) {
