@@ -1,6 +1,7 @@
 package grapevine.internal.warnings;
 
 import grapevine.channel.Availability;
+import grapevine.core.ClientAlgorithm;
 import grapevine.core.Promise;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
@@ -68,11 +69,16 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
 
     /** Methods that add updates to the server's model take that of client 0 for it. */
     private Optional<String> serverStart() {
-        return setup.served()
-                        && setup.algorithm().stepsItself()
-                        && setup.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE)
+        return setup.served() && addsUpdates() && setup.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE)
                 ? voided("start each round at the server's model", Condition.DIFFERENT_STARTS)
                 : Optional.empty();
+    }
+
+    /** Clients that only send to their neighbours have no use for the server's model. */
+    private boolean addsUpdates() {
+        return setup.algorithm() instanceof ClientAlgorithm
+                ? run.usage().any(message -> !message.mixed())
+                : setup.algorithm().stepsItself();
     }
 
     /** What follows from the kinds of an algorithm that declares no guarantee. */
