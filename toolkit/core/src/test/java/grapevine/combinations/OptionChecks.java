@@ -13,6 +13,7 @@ import grapevine.consensus.CentredClipping;
 import grapevine.core.Metric;
 import grapevine.core.OnUpdates;
 import grapevine.core.Records;
+import grapevine.fixtures.StandardError;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.OnePeerExponential;
 import grapevine.graph.RandomRegular;
@@ -31,11 +32,8 @@ final class OptionChecks {
     static String effect(Case c, Option option) {
         Case without = c.without(option::equals);
         if (!c.options().contains(option) || Trial.of(without).refused()) return "needed";
-        boolean saysNone = Trial.of(c).warnings().stream()
-                .filter(line -> !line.contains("The gamma of"))
-                .anyMatch(line -> line.matches(".*[ .]" + option.name() + "\\b.* no effect.*"));
         double distance = Trial.of(c).outcome().distance(Trial.of(without).outcome());
-        if (saysNone) {
+        if (saysNone(Trial.of(c).warnings(), option)) {
             assertTrue(
                     distance <= Invariances.rounding(c),
                     option + " is said to have no effect, but has one of " + distance);
@@ -58,24 +56,42 @@ final class OptionChecks {
                 && List.of("localSteps", "schedule").contains(option.name())) // longer updates are clipped to the same
         return effect(c.without(other -> other.name().equals("consensus")), option);
         boolean onUpdates = option.name().equals("compress") || option.value() instanceof OnUpdates;
-        // Without gradients, all updates to a server are 0.
-        if (onUpdates && c.served() && c.problem() == Problem.MEAN)
+        // Without gradients, all updates to a server are 0, and nothing changes after its first answer.
+        if ((onUpdates || option.name().equals("crash")) && c.served() && c.problem() == Problem.MEAN)
             return effect(Records.with(c, "problem", Problem.PARABOLAS), option);
         // Bristle rightly gives the weight 0 to a last layer that was forged behind other hidden layers.
         if (c.algorithm() instanceof Bristle && option.name().equals("attack") && c.has("differentStarts"))
             return effect(c.without(other -> other.name().equals("differentStarts")), option);
         if (namesTheDefault(c, option)) return "names the default";
+        if (Trial.of(c).outcome().bytes() == 0 && saysNoneLater(c, option)) return "none, and says so";
         assertTrue(
                 LongStream.range(0, 8).anyMatch(seed -> showsLater(Records.with(c, "seed", c.seed() + seed), option)),
                 option + " is silently ignored");
         return "has one";
     }
 
+    private static boolean saysNone(List<String> warnings, Option option) {
+        return warnings.stream()
+                .filter(line -> !line.contains("The gamma of"))
+                .anyMatch(line -> line.matches(".*[ .]" + option.name() + "\\b.* no effect.*"));
+    }
+
+    /** A run cannot know how its messages are used before it has sent one. */
+    private static boolean saysNoneLater(Case c, Option option) {
+        return saysNone(StandardError.warningsOf(() -> Outcome.of(c.experiment(), laterRound(c))), option)
+                && !showsLater(c, option);
+    }
+
+    /** An oscillation may pass another result at every multiple of the first rounds. */
+    private static int laterRound(Case c) {
+        return 4 * c.rounds() + 1;
+    }
+
     /** A random fault may not have happened yet. */
     private static boolean showsLater(Case c, Option option) {
         Case without = c.without(option::equals);
         if (Trial.of(c).refused() || Trial.of(without).refused()) return false;
-        int rounds = 4 * c.rounds() + 1; // an oscillation may pass the other result at every multiple
+        int rounds = laterRound(c);
         return Outcome.of(c.experiment(), rounds).distance(Outcome.of(without.experiment(), rounds)) > 1e-12;
     }
 

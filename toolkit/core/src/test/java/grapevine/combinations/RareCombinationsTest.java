@@ -1,11 +1,17 @@
 package grapevine.combinations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.algorithms.DFedSam;
 import grapevine.algorithms.Extra;
+import grapevine.algorithms.FedAvg;
+import grapevine.algorithms.Fzoos;
 import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.PushSum;
 import grapevine.algorithms.RelaySum;
+import grapevine.algorithms.Scaffold;
+import grapevine.attacks.InnerProductManipulation;
 import grapevine.channel.Choco;
 import grapevine.channel.Clocks;
 import grapevine.channel.Quantized;
@@ -22,6 +28,10 @@ class RareCombinationsTest {
 
     private static Case onStar(Problem problem, Algorithm<?> algorithm, Option... options) {
         return new Case(Topology.star(Problem.CLIENTS), problem, algorithm, List.of(options), 0);
+    }
+
+    private static Case served(Problem problem, Algorithm<?> algorithm, long seed, Option... options) {
+        return new Case(Topology.federated(Problem.CLIENTS, 5), problem, algorithm, List.of(options), seed);
     }
 
     @Test
@@ -48,5 +58,47 @@ class RareCombinationsTest {
         Case pairs = onStar(Problem.PARABOLAS, new Extra(), new Option("asynchronous", Clocks.clients(1)));
         assertEquals("exact", KnownAnswers.check(pairs));
         assertEquals("warned", KnownAnswers.check(pairs.with(new Option("localSteps", 3))));
+    }
+
+    /** Only one upload of round 1 arrives, so its sender's next update is almost parallel to the model. */
+    @Test
+    void anUpdateThatIsAlmostParallelToTheModelIsKnownInFloat64() {
+        Option attack = new Option("attack", new InnerProductManipulation().onUpdates());
+        assertEquals(
+                "same",
+                EqualAlgorithms.check(
+                        served(Problem.PARABOLAS, new FedAvg(0.1), 2490, new Option("drop", 0.6), attack)));
+    }
+
+    @Test
+    void clientsThatGossipThroughAServerMayStartApartWithoutAWarning() {
+        Case gossip = ClientForms.twin(served(Problem.BOWLS, new GossipSgd(0.1), 0));
+        assertEquals(List.of(), Trial.of(gossip).warnings());
+        Case uploads = ClientForms.twin(served(Problem.BOWLS, new FedAvg(0.1), 0));
+        assertTrue(Trial.of(uploads).warnings().toString().contains("start each round at the server's model"));
+    }
+
+    @Test
+    void scaffoldEqualsItsTwinIfAllFirstUploadsAreLost() {
+        List<Option> options = List.of(new Option("drop", 0.5), new Option("differentStarts", true));
+        Case c = new Case(Topology.federated(Problem.CLIENTS, 6), Problem.PARABOLAS, new Scaffold(0.1), options, 16);
+        assertEquals("same", ClientForms.check(c));
+    }
+
+    @Test
+    void aCrashAfterTheServerHasAveragedShowsOnlyWithGradients() {
+        Option crash = new Option("crash", 3);
+        assertEquals("has one", OptionChecks.effect(served(Problem.MEAN, new DFedSam(2), 90, crash), crash));
+    }
+
+    @Test
+    void anOptionIsSaidToHaveNoEffectOnceAMessageWasSent() {
+        Option duplicate = new Option("duplicate", 0.2);
+        List<Option> options =
+                List.of(duplicate, new Option("split", 0), new Option("asynchronous", Clocks.clients(1)));
+        Case c = new Case(
+                Topology.tree(Problem.CLIENTS, 2), Problem.PARABOLAS, new Fzoos(0.1, 10, 10, true), options, 72);
+        assertEquals(0, Trial.of(c).outcome().bytes());
+        assertEquals("none, and says so", OptionChecks.effect(c, duplicate));
     }
 }
