@@ -156,10 +156,8 @@ public final class Engines {
         if (EngineFetcher.canFetch(engine) && !isInstalled(engine)) EngineFetcher.load(engine);
         Engine loaded = Engine.getEngine(engine);
         if (engine.equals("MXNet")) OpenBlas.useOneThread();
-        if (engine.equals("PyTorch")) {
-            Accelerate.replaceNnpack();
-            MklDispatch.settle(loaded);
-        }
+        if (engine.equals("PyTorch")) Accelerate.replaceNnpack();
+        MklDispatch.settle(loaded);
         return loaded;
     }
 

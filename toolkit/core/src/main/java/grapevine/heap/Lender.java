@@ -5,6 +5,7 @@ import ai.djl.engine.Engine;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
+import grapevine.machine.internal.MklDispatch;
 import grapevine.machine.internal.gpu.Devices;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -40,6 +41,7 @@ record Lender(HeapArray array) implements InvocationHandler {
     static Object lend(HeapArray array, Function<NDManager, Object> target, Method method, Object[] arguments)
             throws Throwable {
         Engine other = Devices.loadWithoutTrial(() -> Engine.getEngine(engine(method)));
+        MklDispatch.settle(other);
         try (NDManager scope = other.newBaseManager(Device.cpu())) {
             Object[] there = arguments == null ? new Object[0] : arguments.clone();
             for (int k = 0; k < there.length; k++) there[k] = copied(there[k], scope);

@@ -14,10 +14,10 @@ public final class MklDispatch {
 
     private MklDispatch() {}
 
-    /** Makes the first call on one thread. */
-    public static synchronized void settle(Engine pyTorch) {
-        if (settled) return;
-        try (NDManager manager = pyTorch.newBaseManager(Device.cpu())) {
+    /** Makes the first call on one thread, if this engine is PyTorch. */
+    public static synchronized void settle(Engine engine) {
+        if (settled || !engine.getEngineName().equals("PyTorch")) return;
+        try (NDManager manager = engine.newBaseManager(Device.cpu())) {
             manager.create(new float[] {1}).sqrt().close();
         }
         settled = true;

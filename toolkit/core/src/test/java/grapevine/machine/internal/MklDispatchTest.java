@@ -2,15 +2,17 @@ package grapevine.machine.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import ai.djl.Device;
 import ai.djl.ndarray.NDManager;
 import com.sun.jna.Function;
 import grapevine.core.Engines;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.function.DoubleUnaryOperator;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MklDispatchTest {
 
@@ -19,7 +21,10 @@ class MklDispatchTest {
         private FirstCalls() {}
 
         public static void main(String[] args) {
-            try (NDManager manager = Engines.manager("PyTorch")) {
+            try (NDManager manager = Engines.manager(args[0])) {
+                if (args[0].equals("Java")) manager.create(new float[] {1, 0}).sort(); // it borrows this from PyTorch
+            }
+            try (NDManager manager = NDManager.newBaseManager(Device.cpu(), "PyTorch")) {
                 // Unless MKL has chosen already, it now takes the number that a second thread reads in the race.
                 Function.getFunction("c", "setenv").invokeInt(new Object[] {"MKL_VML_DEBUG_CPU_TYPE", "9", 1});
                 var x = manager.linspace(0.1f, 3f, 100_000);
@@ -34,14 +39,16 @@ class MklDispatchTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"PyTorch", "Java"})
     @EnabledOnOs(OS.LINUX)
-    void theKernelsAreChosenBeforeTheFirstOperationOnSeveralThreads() throws Exception {
+    void theKernelsAreChosenBeforeTheFirstOperationOnSeveralThreads(String engine) throws Exception {
         ProcessBuilder java = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                FirstCalls.class.getName());
+                FirstCalls.class.getName(),
+                engine);
         java.environment().put("DJL_CACHE_DIR", Engines.cache().toString());
         Process process = java.redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
