@@ -204,4 +204,21 @@ class MessageReferenceTest {
             assertArrayEquals(scheduled.models(), fork.models());
         }
     }
+
+    /** The models and all steps lie on one line, and the steps shrink to the models' rounding. */
+    @Test
+    void anUndeclaredUpdateStaysOneAtTheOptimum() {
+        double[] ones = {1, 1, 1}, optimum = {3, 1, -2};
+        Experiment experiment = Experiment.federated(4, 4)
+                .task(Quadratic.of(
+                        new double[][] {ones, ones, ones, ones}, new double[][] {optimum, optimum, optimum, optimum}))
+                .attack(1, new SignFlip().onUpdates())
+                .algorithm(new StepAlgorithm((X, round) -> X.abs().sum().getDouble() == 0
+                        ? X.add(X.getManager().create(optimum).mul(0.9))
+                        : X.add(round.mix(X.sub(round.gradients(X).mul(0.3)).sub(X)))));
+        try (Run run = experiment.run(100)) {
+            for (int t = 100; t < 300; t++)
+                assertArrayEquals(optimum, run.run(1).models()[3], 1e-6, "round " + t);
+        }
+    }
 }

@@ -27,18 +27,19 @@ record LocalMove(NDArray from, NDArray direction) {
             NDArray A = Rows.view(message, scope), X = rows(from, row, scope), D = rows(direction, row, scope);
             if (!A.getShape().equals(D.getShape()) || A.getDataType() != D.getDataType()) return Optional.empty();
             double model = offLine(A.sub(X), D), update = offLine(A, D), farther = Math.max(model, update);
-            boolean clear = Math.min(model, update) < ON_LINE * farther
-                    && farther
-                            > rounding(A)
-                                    * Arrays.stream(ObservedReferences.products(A, A))
-                                            .sum();
+            double size = Math.max(squaredLength(A), squaredLength(X));
+            boolean clear = Math.min(model, update) < ON_LINE * farther && farther > rounding(A) * size;
             return clear ? Optional.of(model < update ? Assumption.MODEL : Assumption.NO_MODEL) : Optional.empty();
         }
     }
 
-    /** The error of a squared distance, relative to the message's squared length. */
+    /** The error of a squared distance, relative to the squared length of the message or of the models. */
     private static double rounding(NDArray message) {
         return message.getDataType() == DataType.FLOAT64 ? 1e-11 : 1e-5;
+    }
+
+    private static double squaredLength(NDArray rows) {
+        return Arrays.stream(ObservedReferences.products(rows, rows)).sum();
     }
 
     private static NDArray rows(NDArray all, OptionalInt row, NDManager scope) {
