@@ -24,6 +24,7 @@ import grapevine.clients.ClientFixtures.Averaging;
 import grapevine.clients.ClientFixtures.Gossip;
 import grapevine.consensus.CoordinateMedian;
 import grapevine.core.Client;
+import grapevine.core.MessageKind;
 import grapevine.core.Metric;
 import grapevine.data.SharedExamples;
 import grapevine.fixtures.Phased;
@@ -297,6 +298,31 @@ class PhasesTest {
                 .availability(a -> a.churn(0.5))
                 .channel(c -> c.compress(new TopK(0.1)));
         assertRows(still.run(0).models(), still.run(8).models(), 1e-6);
+    }
+
+    @Test
+    void lostUploadsAreNoMistakeOfAServerThatAlsoAsksForARareMessage() {
+        Experiment lossy = SERVER.channel(c -> c.drop(0.8)).algorithm(new Phased(all -> {
+            all.clients(me -> me.sendToServer("model", me.model().weights()));
+            all.server(server -> {
+                assertTrue(server.inbox("statistics").isEmpty());
+                server.sendToClients("earlier", server.model().weights());
+                server.model().set(server.inbox("model").weightedMean());
+                server.shareModel();
+            });
+            all.clients(me -> me.inbox("earlier"));
+        }));
+        assertEquals(20, lossy.run(20).rounds());
+    }
+
+    @Test
+    void sharesThatCannotBringTheClientsTogetherGetAWarning() {
+        Experiment updates = SERVER.algorithm(each(
+                me -> me.sendToNeighbors("update", me.model().weights().zerosLike())
+                        .as(MessageKind.SHARES),
+                me -> me.model().set(me.model().weights().add(me.inbox("update").weightedMean()))));
+        List<String> said = StandardError.warningsOf(() -> updates.run(2));
+        assertTrue(said.toString().contains("start each round at the server's model"), said::toString);
     }
 
     @Test

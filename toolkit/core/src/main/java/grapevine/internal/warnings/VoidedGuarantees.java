@@ -74,20 +74,22 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
                 : Optional.empty();
     }
 
-    /** Clients that only send to their neighbours have no use for the server's model. */
+    /** Clients that only mix their models with their neighbours have no use for the server's model. */
     private boolean addsUpdates() {
         return setup.algorithm() instanceof ClientAlgorithm
-                ? run.usage().any(message -> !message.mixed())
+                ? run.usage().any(message -> !message.mixed()) || sendsOnlyShares()
                 : setup.algorithm().stepsItself();
+    }
+
+    private boolean sendsOnlyShares() {
+        return run.usage().sends() && run.usage().none(message -> !message.shares());
     }
 
     /** What follows from the kinds of an algorithm that declares no guarantee. */
     private Optional<String> sums() {
         if (setup.served())
             return voided(Guarantee.EQUAL_MODELS, Condition.LOCAL_STEPS)
-                    .filter(warning -> !setup.algorithm().stepsItself()
-                            && run.usage().sends()
-                            && run.usage().none(message -> !message.shares()));
+                    .filter(warning -> !setup.algorithm().stepsItself() && sendsOnlyShares());
         String goal = "keep the sum of its shares";
         return voided(goal, Condition.DROPS, Condition.CRASHES, Condition.DEFENCE, Condition.DUPLICATES)
                 .filter(warning -> run.usage().any(this::needsSum))

@@ -44,7 +44,7 @@ final class MessageRouter {
     private final Map<String, IntFunction<Optional<NDList>>> uploads = new HashMap<>();
     private final Set<String> unread = new TreeSet<>(), unknown = new TreeSet<>();
     private int position;
-    private boolean clientsHaveRun, averagedByServer, serverReadUnknownName;
+    private boolean clientsHaveRun, averagedByServer;
 
     private record Address(String name, boolean server) {}
 
@@ -189,7 +189,6 @@ final class MessageRouter {
             return known;
         }
         unknown.add(name);
-        serverReadUnknownName |= address.server;
         Optional<List<MessageKind>> late = address.server ? Optional.empty() : marks.kindsInTransit(numbered(name, 1));
         if (late.isEmpty()) return DeliveredMessages.NONE;
         MessageSpec spec =
@@ -206,9 +205,9 @@ final class MessageRouter {
                 .map(run::withLocalZeros);
     }
 
-    /** Whether the server has read an inbox to which nobody has sent in this round. */
-    synchronized boolean serverReadUnknownName() {
-        return serverReadUnknownName;
+    /** Whether a client has sent the server this message in this round, even if it was lost. */
+    boolean wasUploaded(String name) {
+        return uploads.containsKey(name);
     }
 
     /** Refuses a round in which messages were left unread while an inbox without any was read. */

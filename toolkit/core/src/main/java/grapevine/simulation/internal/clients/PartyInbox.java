@@ -166,7 +166,7 @@ record PartyInbox(RoundParty party, String name, DeliveredMessages delivered) im
                         "a message for a mean",
                         "none, although others have reached the server",
                         "check the name, call weightedMean(otherwise), or ask isEmpty() first");
-            if (weighsNothing(all)) throw new RoundServer.NoUploadsException();
+            if (weighsNothing(all)) throw new RoundServer.NoUploadsException(name);
             return mean(all, Optional.empty());
         }
         if (!all.isEmpty() && all.get(0).sender() == Message.SERVER)

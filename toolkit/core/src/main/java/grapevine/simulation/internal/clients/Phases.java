@@ -84,7 +84,7 @@ public final class Phases implements Federation {
         } catch (RoundServer.NoUploadsException nothingToAverage) {
             server.deliver();
             // If the uploads were lost, the phases that are left out might have read the other messages.
-            if (router.serverReadUnknownName()) router.requireRead();
+            if (!router.wasUploaded(nothingToAverage.inbox)) router.requireRead();
         }
         report();
         if (router.averagedByServer()) shareMean();

@@ -32,9 +32,11 @@ final class RoundServer extends RoundParty implements Server {
     /** Ends a round in which the server has nothing to average. */
     static final class NoUploadsException extends RuntimeException {
         private static final long serialVersionUID = 1;
+        final String inbox;
 
-        NoUploadsException() {
+        NoUploadsException(String inbox) {
             super("nothing has reached the server, so the round ends");
+            this.inbox = inbox;
         }
     }
 
