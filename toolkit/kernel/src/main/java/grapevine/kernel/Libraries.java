@@ -111,8 +111,7 @@ final class Libraries {
             searched.add(safe(option, left.get(0).replaceFirst("^--repo=|^-r=", "")));
         }
         check(coordinates);
-        String summary = addResolved(Artifacts.resolve(coordinates, searched));
-        if (!quiet) System.out.println(summary);
+        addResolved(Artifacts.resolve(coordinates, searched), quiet);
     }
 
     private static void check(List<String> coordinates) {
@@ -123,8 +122,8 @@ final class Libraries {
                 throw new IllegalArgumentException("%maven needs group:artifact:version, got " + c + example);
     }
 
-    /** Adds new artifacts, and returns a summary; if another version of one is already in use, that version is kept. */
-    private String addResolved(Map<String, Path> resolved) {
+    /** Adds new artifacts; if another version of one is already in use, that version is kept, which is always said. */
+    private void addResolved(Map<String, Path> resolved, boolean quiet) {
         int count = 0;
         List<String> kept = new ArrayList<>();
         for (Map.Entry<String, Path> artifact : resolved.entrySet()) {
@@ -138,7 +137,7 @@ final class Libraries {
             }
         }
         String stays = kept.isEmpty() ? "" : "; already in use and kept: " + String.join(", ", kept);
-        return counted(count, "jar") + stays;
+        if (!quiet || !kept.isEmpty()) System.out.println(counted(count, "jar") + stays);
     }
 
     private Optional<Path> present(String artifact, Path jar) {

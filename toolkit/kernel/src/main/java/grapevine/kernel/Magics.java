@@ -28,7 +28,9 @@ final class Magics {
         HELP.put("%%time", "               runs the cell and prints how long it took");
         HELP.put("%classpath", "PATH ...   adds jars, folders of classes, or globs of them");
         HELP.put("%jars", "PATH ...        the same");
-        HELP.put("%maven", "G:A:V ...      adds artifacts and what they need; --repo URL searches there as well");
+        HELP.put(
+                "%maven",
+                "G:A:V ...      adds artifacts and what they need; --repo URL searches there as well, -q is quiet");
         HELP.put("%mavenRepo", "ID URL     searches one more repository from now on");
         HELP.put("%load", "FILE ...        runs a .jsh or .java file, or the cells of a notebook");
         HELP.put("%who", "                 lists the names of the variables");

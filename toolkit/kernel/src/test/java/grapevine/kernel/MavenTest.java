@@ -287,6 +287,9 @@ class MavenTest {
                         "added 1 jar\nnothing new; already in use and kept: inner-1.0.jar (not inner-2.0.jar)\ninner\n",
                         ""),
                 ended);
+        assertEquals(
+                new Ended("nothing new; already in use and kept: inner-1.0.jar (not inner-2.0.jar)\n", ""),
+                exec("%maven -q test:inner:1.0\n%maven -q test:inner:2.0"));
     }
 
     private static String limit(int seconds) {
