@@ -12,7 +12,7 @@ from release import Release
 from sources import new_files
 from tools import HERE, NoHistory, Unavailable
 
-LAST_RELEASE = "1a4565011eaddb49684a1df5d7713e4fd4cfe80d"  # its public API must not break; see RELEASING.md
+LAST_RELEASE = "9e57561e2583678a19367c9ea705b9ee72f57aa1"  # its public API must not break; see RELEASING.md
 SKIPPED = 77  # the exit status of a check that cannot run here, as in Automake
 LINTERS = {
     "error-prone": linters.error_prone,

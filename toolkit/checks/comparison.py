@@ -45,36 +45,9 @@ class Case:
 
 
 # What may change a result, and thereby its warnings. The changelog tells users of each.
-CORRECTIONS: dict[str, Callable[[Case], bool]] = {
-    "DpFedAvg refuses error feedback, and accepts empty rounds": lambda case: (
-        "DpFedAvg needs clients that keep nothing" in case.now["result"].get("refusal", "")
-        or "DpFedAvg needs a server, got Topology.served" in case.before["result"].get("refusal", "")
-    ),
-    "a separable algorithm whose clients end with different models is refused": lambda case: (
-        case.has("typed (MIX_FIRST|PERIODIC)", "server") and "if it is separable()" in case.now["result"].get("refusal", "")
-    ),
-    "a normalised step keeps local layers apart": lambda case: (
-        case.has("typed NORMALISED") and case.before["result"].get("refusal", "").startswith("LocalLayers needs")
-    ),
-    "a server draws no crashed client": lambda case: (
-        case.has("server", "crash")
-        and not re.match(r"Experiment\.federated\((\d+), \1\)", case.now["call"])
-        and case.changes_only("models", "time", "messages", "bytes")
-    ),
-    "a longer loop has new mini-batches": lambda case: case.has("typed LONG_LOOP", "data") and case.changes_only("models"),
-    "a client that sits out has its true loss": lambda case: case.has("typed LOSSES", "server") and case.changes_only("models"),
-    "an exchange with durations is numbered when it begins": lambda case: case.has("typed .*", "pairs", "timed") and case.changes_only("models"),
-    "an undeclared message is judged by its numbers": lambda case: case.has("typed .*") and case.says("By its numbers") and case.changes_only("models"),
-}
+CORRECTIONS: dict[str, Callable[[Case], bool]] = {}
 # Patterns, and what replaces them in both warnings before these are compared.
-REWORDED: dict[str, str] = {
-    r"has had no effect, since (\w+) has not called": r"has no effect, since \1 does not call",
-    r"has had no effect, since (\w+) has sent": r"has no effect, since \1 sends",
-    r".* does not say what .* is relative to, .*": "",
-    r"warning: The diagonal of .* is taken for the links to the server, .*": "",
-    r".* seems to send updates; .*": "",
-    r"Spes\(8\) needs a model .*": "",  # said once in a process, also by a run that was then refused
-}
+REWORDED: dict[str, str] = {}
 
 
 def verdict(case: Case) -> str:
