@@ -120,7 +120,16 @@ class MavenTest {
 
     private Ended exec(String code) throws IOException, InterruptedException {
         Path script = script(code);
-        ScriptRunner.Ended ended = runner.run(script);
+        return withoutPath(script, runner.run(script));
+    }
+
+    /** An abandoned download deletes its files when the server closes, so its process must end before the next test. */
+    private Ended execAlone(String code) throws IOException, InterruptedException {
+        Path script = script(code);
+        return withoutPath(script, runner.runAlone(script, home));
+    }
+
+    private static Ended withoutPath(Path script, ScriptRunner.Ended ended) {
         return new Ended(ended.out(), ended.err().replace(script + ", ", ""));
     }
 
@@ -300,7 +309,7 @@ class MavenTest {
     private void assertGivenUpOnce(String ending, Fault fault, String file) throws Exception {
         try (StallingRepository server = new StallingRepository(repository, ending, fault)) {
             mirror(server.url());
-            Ended ended = exec(limit(4)
+            Ended ended = execAlone(limit(4)
                     + "try { grapevine.kernel.MavenJar.fetch(\"test:outer:1.0\"); }"
                     + " catch (IllegalArgumentException e) { System.err.print(e.getMessage()); }\n"
                     + limit(60) + "%maven test:outer:1.0");
@@ -335,7 +344,7 @@ class MavenTest {
     void aSilenceEndsTheSearchOfAllRepositories() throws Exception {
         try (StallingRepository server = new StallingRepository(repository, ".pom", Fault.NO_ANSWER)) {
             mirrorOnlyCentral();
-            Ended ended = exec(
+            Ended ended = execAlone(
                     limit(1) + "%maven --repo " + server.url() + " --repo " + server.url() + "other test:inner:1.0");
             assertTrue(ended.out().startsWith("fetching inner-1.0.pom: 0 kB\n"), ended.out());
             assertTrue(ended.err().contains("got nothing for 1 s while fetching inner-1.0.pom"), ended.err());
@@ -356,7 +365,7 @@ class MavenTest {
     void anInterruptEndsAStalledFetchAndTheNextTryWorks() throws Exception {
         try (StallingRepository server = new StallingRepository(repository, ".jar", Fault.HALF)) {
             mirror(server.url());
-            Ended ended = exec(
+            Ended ended = execAlone(
                     """
                     var fetch = new Thread(() -> {
                         try { grapevine.kernel.MavenJar.fetch("test:inner:1.0"); }
