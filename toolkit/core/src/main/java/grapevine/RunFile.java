@@ -11,6 +11,7 @@ import grapevine.internal.running.Runner;
 import grapevine.internal.saving.EarlierClients;
 import grapevine.internal.saving.EarlierFedProx;
 import grapevine.internal.saving.EarlierReaders;
+import grapevine.internal.saving.EarlierRules;
 import grapevine.internal.saving.Format3Defaults;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.RunIdentity;
@@ -22,6 +23,7 @@ import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.EarlierChannels;
+import grapevine.internal.stored.EarlierRule;
 import grapevine.internal.warnings.WarningLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -155,6 +157,7 @@ final class RunFile {
             setup = EarlierReaders.ofRun(
                     Format3Defaults.applyTo(saved) ? Format3Defaults.apply(typed, saved) : typed, saved);
             setup = EarlierClients.withRuleOf(saved, EarlierFedProx.withRuleOf(saved, setup));
+            setup = EarlierRules.withRulesOf(saved, setup);
             Saved.requireSame(saved, setup, ExperimentText.of(setup.unsaved()));
         }
         if (EarlierFedProx.isLegacy(setup))
@@ -164,6 +167,9 @@ final class RunFile {
             UserNotes.print(
                     file
                             + " goes on as it was saved, with availability(a -> a.legacy(true)): a server draws offline clients too, and sites are joined by position.");
+        for (EarlierRule kept : EarlierRule.named(setup.legacy()))
+            UserNotes.print(file + " goes on as it was saved, with legacy(\"" + kept.storedName() + "\"): "
+                    + kept.effect() + ".");
         if (Format3.isMigrated(saved))
             UserNotes.print(file + " has format 3. With the same meaning, it goes on as " + ExperimentText.of(setup)
                     + Format3Defaults.exceptions(setup));

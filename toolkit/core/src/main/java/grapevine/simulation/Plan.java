@@ -8,10 +8,12 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Subject;
 import grapevine.core.Task;
 import grapevine.graph.MixingMatrix;
+import grapevine.internal.stored.EarlierRule;
 import grapevine.simulation.internal.cost.Durations;
 import grapevine.simulation.internal.legacy.EarlierChannelRules;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.Timeline;
+import java.util.List;
 
 /**
  * Everything that defines a run; equal plans give equal numbers.
@@ -29,6 +31,7 @@ import grapevine.simulation.internal.plan.Timeline;
  * @param streams the source of all randomness
  * @param engine the name of the DJL engine
  * @param subject its description in charts
+ * @param legacy the names of the corrected rules of earlier releases that it still follows
  */
 public record Plan(
         Algorithm<?> algorithm,
@@ -43,7 +46,40 @@ public record Plan(
         Observation observation,
         RandomStreams streams,
         String engine,
-        Subject subject) {
+        Subject subject,
+        List<String> legacy) {
+
+    /** A plan that follows today's rules. */
+    public Plan(
+            Algorithm<?> algorithm,
+            Mixing mixing,
+            Task task,
+            boolean ownsTask,
+            Channel channel,
+            Timing timing,
+            Consensus consensus,
+            Attackers attackers,
+            Training training,
+            Observation observation,
+            RandomStreams streams,
+            String engine,
+            Subject subject) {
+        this(
+                algorithm,
+                mixing,
+                task,
+                ownsTask,
+                channel,
+                timing,
+                consensus,
+                attackers,
+                training,
+                observation,
+                streams,
+                engine,
+                subject,
+                List.of());
+    }
 
     /** Default settings on a fixed graph, with seed 0. */
     public Plan(Algorithm<?> algorithm, MixingMatrix mixing, Task task, String engine) {
@@ -88,6 +124,7 @@ public record Plan(
                 observation.draws() != null,
                 streams,
                 engine,
-                EarlierChannelRules.of(channel));
+                EarlierChannelRules.of(channel),
+                EarlierRule.named(legacy));
     }
 }

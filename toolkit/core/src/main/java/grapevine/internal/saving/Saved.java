@@ -53,6 +53,7 @@ public final class Saved {
         json.add(EVERY, JsonNull.INSTANCE);
         EarlierFedProx.mark(setup, json);
         EarlierClients.mark(setup, json);
+        EarlierRules.mark(setup, json);
         return json;
     }
 
@@ -248,6 +249,7 @@ public final class Saved {
         if (setup.checkpointEvery() != null || saves && file == null)
             throw reader.refusal("an experiment that names no file to be written, got checkpointEvery");
         setup = EarlierClients.withRuleOf(json, data.apply(EarlierFedProx.withRuleOf(json, setup)));
+        setup = EarlierRules.withRulesOf(json, setup);
         JsonObject defaults = json.getAsJsonObject("defaults");
         for (String axis : defaults.keySet()) {
             Object before = reader.value(

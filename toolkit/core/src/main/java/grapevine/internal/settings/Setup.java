@@ -37,6 +37,8 @@ import grapevine.graph.Weights;
 import grapevine.internal.Arguments;
 import grapevine.internal.code.Text;
 import grapevine.internal.report.FailedTraining;
+import grapevine.internal.stored.Added;
+import grapevine.internal.stored.EarlierRule;
 import grapevine.internal.stored.Persistent;
 import grapevine.metrics.ClientScores;
 import grapevine.metrics.ConsensusDistance;
@@ -74,6 +76,7 @@ import java.util.stream.IntStream;
  * @param attack null: all clients are honest
  * @param engine null: the default for the task
  * @param checkpointEvery null: the run does not save itself
+ * @param legacy the names of the {@link EarlierRule}s that it follows
  */
 @Persistent(value = "saved runs, pictures, sweep keys and job files", name = "grapevine.Setup")
 public record Setup(
@@ -92,7 +95,8 @@ public record Setup(
         long seed,
         String engine,
         boolean centralized,
-        Saving checkpointEvery) {
+        Saving checkpointEvery,
+        @Added("[]") List<String> legacy) {
 
     static final Set<String> GROUPS = Set.of("learning", "training", "observation");
 
@@ -125,7 +129,8 @@ public record Setup(
                 0,
                 null,
                 false,
-                null);
+                null,
+                List.of());
     }
 
     @SuppressWarnings({"ReferenceEquality", "StaticAssignmentInConstructor"})
@@ -141,6 +146,18 @@ public record Setup(
                 consensus == null || consensus.promises().contains(Promise.MERGES_MODELS),
                 "consensus(operator) needs an operator that merges models alone, got " + Text.of(consensus));
         require("algorithm(algorithm)", Arguments.required("algorithm", algorithm), "Algorithm<Name.State>");
+        legacy = EarlierRule.named(legacy).stream().map(EarlierRule::storedName).toList();
+    }
+
+    /** A copy that also follows the earlier rule of this name. */
+    public Setup withLegacy(String rule) {
+        List<String> all = new ArrayList<>(legacy);
+        all.add(rule);
+        return with("legacy", all);
+    }
+
+    public boolean follows(EarlierRule rule) {
+        return legacy.contains(rule.storedName());
     }
 
     private static String whyUnconnected(Topology graph) {
@@ -582,7 +599,8 @@ public record Setup(
                     Records.with(observation, "metric", metrics),
                     streams(),
                     runsOn(),
-                    subject(task));
+                    subject(task),
+                    legacy);
         } catch (RuntimeException refused) {
             if (owned) task.close();
             throw refused;

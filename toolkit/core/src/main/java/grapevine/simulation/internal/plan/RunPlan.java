@@ -12,11 +12,14 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Task;
 import grapevine.core.internal.Contexts;
 import grapevine.core.internal.TimedPoisoning;
+import grapevine.internal.stored.EarlierRule;
+import java.util.List;
 
 /**
  * The settings of a run, and what follows from them. The components are those of the public record {@code Plan}.
  *
  * @param rules those of the release whose messages the channel imitates
+ * @param earlierRules the corrected rules that the run still follows
  */
 public record RunPlan(
         Algorithm<?> algorithm,
@@ -30,7 +33,12 @@ public record RunPlan(
         boolean keepsDraws,
         RandomStreams streams,
         String engine,
-        ChannelRules rules) {
+        ChannelRules rules,
+        List<EarlierRule> earlierRules) {
+
+    public boolean follows(EarlierRule rule) {
+        return earlierRules.contains(rule);
+    }
 
     /** Whether clients exchange in pairs, instead of in synchronous rounds. */
     public boolean pairwise() {
@@ -61,7 +69,8 @@ public record RunPlan(
                 keepsDraws,
                 streams,
                 engine,
-                rules);
+                rules,
+                earlierRules);
     }
 
     /** Whether clients exchange through a server. */
