@@ -76,7 +76,7 @@ public final class TrainedModel {
     /**
      * Loads a model that was trained with {@code model(() -> block)}, since a file holds no code.
      *
-     * @throws IllegalArgumentException also if the weights do not fit the block
+     * @throws IllegalArgumentException also if the weights do not fit the block, or if it computes something else with them
      */
     public static TrainedModel load(Path path, Supplier<? extends Block> block) {
         require(block != null, "TrainedModel.load(path, block) needs a block, got null");
@@ -296,7 +296,7 @@ public final class TrainedModel {
     public Path save(Path path) {
         require(path != null, "save(path) needs a file, got null");
         try {
-            ModelFile.write(path, predictor.weights(), predictor.description());
+            ModelFile.write(path, predictor);
             if (AdapterFolder.isPeftName(path) && predictor.block().get() instanceof LanguageModel language)
                 AdapterFolder.writeConfig(path, language.adapterConfig());
             return path;

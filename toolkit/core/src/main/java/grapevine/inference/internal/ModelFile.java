@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -27,9 +28,14 @@ import java.util.zip.CRC32C;
  * @param description null if another program wrote the file
  * @param checksum of the weights and the description
  * @param earlierFeatures whether it was trained on features of a pretrained model in release 07a7cf10
+ * @param outputs see {@link OutputCheck}; none in files of releases up to 0.7.0
  */
 public record ModelFile(
-        Map<String, Tensor> weights, ModelDescription description, String checksum, boolean earlierFeatures) {
+        Map<String, Tensor> weights,
+        ModelDescription description,
+        String checksum,
+        boolean earlierFeatures,
+        List<Float> outputs) {
     /** Names the class that loads the file, if that is not {@code TrainedModel}; see {@link StudyFile}. */
     static final String KIND_KEY = "grapevine.kind";
 
@@ -39,6 +45,7 @@ public record ModelFile(
     /** Marks a model of pretrained features that was not written by release 07a7cf10, which shrank photos first. */
     private static final String FEATURES_KEY = "grapevine.features";
 
+    private static final String OUTPUTS_KEY = "grapevine.outputs";
     private static final String VERSION = "1";
     private static final Gson GSON = new Gson();
 
@@ -51,7 +58,19 @@ public record ModelFile(
 
     /** Writes a model file, completely or not at all. */
     public static void write(Path path, Map<String, Tensor> weights, ModelDescription description) throws IOException {
-        Map<String, String> more = usesFeatures(description) ? Map.of(FEATURES_KEY, "2") : Map.of();
+        write(path, weights, description, List.of());
+    }
+
+    /** Writes the file of a model, with what tells its block from others. */
+    public static void write(Path path, Predictor model) throws IOException {
+        write(path, model.weights(), model.description(), OutputCheck.toSave(model));
+    }
+
+    private static void write(Path path, Map<String, Tensor> weights, ModelDescription description, List<Float> outputs)
+            throws IOException {
+        Map<String, String> more = new HashMap<>();
+        if (usesFeatures(description)) more.put(FEATURES_KEY, "2");
+        if (!outputs.isEmpty()) more.put(OUTPUTS_KEY, GSON.toJson(outputs));
         write(path, weights, Map.of(), GSON.toJson(description), more);
     }
 
@@ -111,7 +130,17 @@ public record ModelFile(
         weights.forEach(ModelFile::requireFinite);
         ModelDescription description = described ? parse(json, ModelDescription.class) : null;
         return new ModelFile(
-                weights, description, checksum, usesFeatures(description) && !metadata.containsKey(FEATURES_KEY));
+                weights,
+                description,
+                checksum,
+                usesFeatures(description) && !metadata.containsKey(FEATURES_KEY),
+                outputs(metadata));
+    }
+
+    private static List<Float> outputs(Map<String, String> metadata) {
+        float[] outputs = parse(metadata.getOrDefault(OUTPUTS_KEY, "[]"), float[].class);
+        require(outputs != null, "its description of the model is invalid");
+        return IntStream.range(0, outputs.length).mapToObj(k -> outputs[k]).toList();
     }
 
     /** Whether Grapevine wrote the file. */

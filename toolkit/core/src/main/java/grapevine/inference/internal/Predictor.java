@@ -74,13 +74,17 @@ public record Predictor(
                     given.imageSize() == size,
                     "it was trained at " + size + " x " + size + " pixels, and this model has " + given.imageSize()
                             + "; add size(" + size + ")");
-        if (block != null)
-            return checked(
+        if (block != null) {
+            Predictor model = checked(
                     new ModelDescription(
                             null, saved.input(), saved.output(), saved.base(), size, saved.encoder(), saved.privacy()),
                     block,
                     file.weights(),
                     Engines.standard());
+            Optional<String> objection = OutputCheck.objection(file, model);
+            if (objection.isPresent()) throw new IllegalArgumentException(objection.get());
+            return model;
+        }
         requireBoundedLayers(saved.input().shape(), file.weights());
         return checked(saved, saved::block, file.weights(), Engines.standard());
     }

@@ -53,7 +53,10 @@ public final class WarmStart {
             file.featuresNote().ifPresent(warnings::add);
             if (file.description() == null && wanted.base() != null)
                 checkAdapters(path, adapterConfig, (LanguageModel) block.get(), warnings);
-            Predictor model = Predictor.checked(wanted, block, weights(file, wanted, engine, warnings), engine);
+            Map<String, Tensor> weights = weights(file, wanted, engine, warnings);
+            Predictor model = Predictor.checked(wanted, block, weights, engine);
+            if (weights.equals(file.weights()))
+                OutputCheck.objection(file, model).ifPresent(warnings::add);
             for (String warning : warnings) warn.accept(path.getFileName() + ": " + warning);
             return model;
         });
