@@ -10,6 +10,7 @@ import grapevine.core.Subject;
 import grapevine.core.internal.ClientStatistic;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.TargetCost;
+import grapevine.core.internal.evaluation.DerivedMetrics;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.data.DataFolder;
 import grapevine.internal.RateSearch;
@@ -17,6 +18,7 @@ import grapevine.internal.report.Checklist;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.report.Goal;
+import grapevine.internal.running.TargetSearch;
 import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.ReuseCheck;
@@ -66,6 +68,7 @@ final class Cell {
     private final boolean ownCode;
     private final Map<String, String> code; // the hashes of own records when the sweep began
     private final ReuseCheck reuse;
+    private final SavedRuns saved;
     private String data; // their DataIdentity, from the data or from a published run
     private final Map<String, Finished> finished = new LinkedHashMap<>(); // by the name of the job
     private final Map<Object, RunFolder> folders = new HashMap<>(); // for TensorBoard, by a job's name and experiment
@@ -89,18 +92,28 @@ final class Cell {
      * @param measured receives its measurements
      * @param failed receives the message of an error
      */
-    record Ready(Job job, Consumer<History> measured, Consumer<String> failed) {}
+    record Ready(Job job, Consumer<Finished> measured, Consumer<String> failed) {}
 
     /**
      * A run that ended or diverged.
      *
      * @param key among published runs
+     * @param published whether it was read from a published file, and so may lack its data
      */
-    private record Finished(Job job, SavedRuns.Whole whole, Supplier<StoredKey> key) {}
+    record Finished(Job job, SavedRuns.Whole whole, Supplier<StoredKey> key, TargetSearch search, boolean published) {
+        /** Repeats it for the exact round of a target, if that is possible and needed, and saves what that has found. */
+        void find(String metric, SavedRuns saved) {
+            if (!published
+                    && whole.history() != null
+                    && TargetSearch.mayMeasure(job.experiment().setup())
+                    && search.repeat(whole.history(), metric)) saved.amend(job, whole.withBetween(search.rows()));
+        }
+    }
 
     /** Takes its published runs, and rejects learning rates that do not fit. It loads data only to check the runs of a user's code. */
-    Cell(Sweep sweep, int number, Map<String, Level> levels, int rounds, ReuseCheck reuse) {
+    Cell(Sweep sweep, int number, Map<String, Level> levels, int rounds, ReuseCheck reuse, SavedRuns saved) {
         this.sweep = sweep;
+        this.saved = saved;
         this.reuse = reuse;
         this.rounds = rounds;
         name = SeedRuns.name(levels.values());
@@ -195,22 +208,38 @@ final class Cell {
     Stream<PublishedRuns.Entry> entries(boolean curves) {
         return finished.values().stream().map(run -> {
             History history = run.whole().history();
-            List<Measurement> rows = history == null ? List.of() : published(run.job(), history, curves);
+            List<Measurement> rows = history == null ? List.of() : withCosts(run, published(run, curves));
             return new PublishedRuns.Entry(run.job().name(), run.key().get(), data, run.whole(), rows);
         });
     }
 
-    /** A cost until a target needs its curve, also in a run for tuning. */
-    private List<Measurement> published(Job job, History history, boolean curves) {
+    /** The last of these rows also gets the costs of the run's targets, as far as they are exact. */
+    private List<Measurement> withCosts(Finished run, List<Measurement> rows) {
+        History history = run.whole().history();
+        Measurement last = rows.get(rows.size() - 1);
+        for (String target : sweep.parts.targets()) {
+            History with = run.search().with(history, target);
+            if (with.metrics().contains(target) && run.search().interval(history, target) == 1)
+                last = DerivedMetrics.plus(last, target, with.last().mean(target));
+        }
+        return Stream.concat(rows.stream().limit(rows.size() - 1L), Stream.of(last))
+                .toList();
+    }
+
+    /** A cost until a target comes with its curve, also in a run for tuning. */
+    private List<Measurement> published(Finished run, boolean curves) {
+        Job job = run.job();
+        History history = run.whole().history();
         String goal = sweep.goal(history).metric();
-        Optional<String> watched = TargetCost.of(goal).map(TargetCost::metric);
-        String[] kept = Stream.concat(Stream.of(watched.orElse(goal)), sweep.parts.kept().stream())
+        String[] kept = Stream.concat(Stream.of(goal), sweep.parts.kept().stream())
+                .map(name -> TargetCost.of(name).map(TargetCost::metric).orElse(name))
                 .filter(name -> ClientStatistic.of(name).isPresent())
                 .toArray(String[]::new);
         ExperimentMetrics derived = new ExperimentMetrics(job.experiment().setup());
         boolean reported = scores.curves.containsValue(history);
         Measurement last = derived.with(TestSample.finalScores(history), kept).last();
-        if (watched.isPresent() || (reported && curves))
+        if (TargetCost.of(goal).isPresent()
+                || (reported && (curves || !sweep.parts.targets().isEmpty())))
             return TestSample.withFinal(derived.with(history, kept), last, kept).rows();
         if (reported) return List.of(last);
         Map<String, double[]> values = new LinkedHashMap<>(last.values());
@@ -269,10 +298,11 @@ final class Cell {
         Experiment tried = curve ? held : held.evaluateEvery(Math.max(1, rounds));
         return new Ready(
                 job(name + tuning.name(one), tried, one.variant(), true),
-                history -> {
-                    History full = TestSample.finalScores(history);
+                run -> {
+                    History measured = run.whole().history(), full = TestSample.finalScores(measured);
                     Goal goal = sweep.goal(full);
-                    tuning.score(one, new ExperimentMetrics(tried.setup()).with(full, goal.metric()), goal);
+                    tuning.score(one, run.search().with(curve ? measured : full, goal.metric()), goal);
+                    tuning.interval = Math.max(tuning.interval, run.search().interval(measured, goal.metric()));
                 },
                 failure -> tuning.fail(one));
     }
@@ -280,7 +310,11 @@ final class Cell {
     /** Its folder is named on first use, when the data are known, and stays if the run changes what its code reads. */
     private Job job(String title, Experiment run, int variant, boolean tunes) {
         Path root = experiment.tensorBoard != null ? experiment.tensorBoard : sweep.parts.base().tensorBoard;
-        if (root == null) return new Job(title, run, data, rounds, budget);
+        List<String> targets = sweep.parts.targets().stream()
+                .filter(target -> TargetSearch.mayMeasure(run.setup()))
+                .filter(target -> !tunes || target.equals(sweep.parts.goal().metric()))
+                .toList();
+        if (root == null) return new Job(title, run, data, rounds, budget, () -> null, targets);
         Function<Object, RunFolder> folder = key -> {
             List<Factor> factors = new ArrayList<>(sweep.parts.design().factors());
             factors.addAll(sweep.parts.tunedFactors().factors());
@@ -288,25 +322,35 @@ final class Cell {
             levels.putAll(tunedLevels(candidates.get(variant)));
             return RunFolder.ofSweep(root, factors, levels, tunes, run.setup(), data + " " + rounds + " " + budget);
         };
-        return new Job(title, run, data, rounds, budget, () -> folders.computeIfAbsent(List.of(title, run), folder));
+        return new Job(
+                title, run, data, rounds, budget, () -> folders.computeIfAbsent(List.of(title, run), folder), targets);
     }
 
     private static Experiment withRate(Experiment experiment, double rate) {
         return Double.isNaN(rate) ? experiment : experiment.learningRate(rate);
     }
 
+    private String nameOf(long seed) {
+        return name + ", seed " + seed;
+    }
+
     private Ready report(long seed) {
         return new Ready(
                 job(
-                        name + ", seed " + seed,
+                        nameOf(seed),
                         rated().seed(seed),
                         tuning.best().orElseThrow().variant(),
                         false),
-                history -> {
-                    scores.curves.put(seed, history);
-                    scores.runs.put(seed, TestSample.finalScores(history));
-                },
+                run -> scores.add(seed, run.whole().history(), run.search()),
                 failure -> scores.failures.put(seed, failure));
+    }
+
+    /** Finds the exact rounds of a target in its reported runs. What a cluster has computed is too much to repeat here. */
+    void find(String metric) {
+        if (sweep.parts.cluster() != null) return;
+        for (Finished run : finished.values())
+            if (!PublishedRuns.triesRate(run.job().name())
+                    && !Thread.currentThread().isInterrupted()) run.find(metric, saved);
     }
 
     /**
@@ -320,6 +364,7 @@ final class Cell {
                 .setup()
                 .failedTraining(seed)
                 .warning(history)
+                .filter(any -> !"".equals(finished.get(nameOf(seed)).whole().warning()))
                 .or(() -> history.last().round() < rounds
                         ? Optional.empty()
                         : Job.unspent(history.last().bytes(), budget, rounds))
@@ -331,17 +376,24 @@ final class Cell {
     private boolean take(Ready run, Function<Job, SavedRuns.Whole> source) {
         try {
             StoredKey before = ownCode ? PublishedRuns.key(run.job()) : null;
-            SavedRuns.Whole whole = published(run.job()).orElseGet(() -> source.apply(run.job()));
+            Optional<SavedRuns.Whole> published = published(run.job());
+            SavedRuns.Whole whole = published.orElseGet(() -> source.apply(run.job()));
             if (whole == null) return false;
-            if (whole.failed() == null)
-                finished.put(run.job().name(), new Finished(run.job(), whole, key(run.job(), before)));
+            TargetSearch search = new TargetSearch(run.job().experiment().setup(), whole.between());
+            Finished done = new Finished(run.job(), whole, key(run.job(), before), search, published.isPresent());
+            for (String target : run.job().targets()) {
+                done.find(target, saved); // a run that was saved without it
+                if (Thread.currentThread().isInterrupted()) return false;
+            }
+            if (whole.failed() == null) finished.put(run.job().name(), done);
             if (whole.failed() == null && tuning.done() < tuning.planned())
                 tuning.earlierRule |= RateSearch.earlierRuleIn(whole.revision());
             if (whole.failed() == null) new EventWriter(run.job().folder().get()).finishIfMissing(whole.history());
             seconds += whole.seconds();
             if (optionWarnings != null && whole.usage() != null && examined.add(whole.usage()))
                 optionWarnings.print(OptionWarnings.find(experiment.setup(), whole.usage()));
-            run.measured().accept(whole.orThrow());
+            whole.orThrow();
+            run.measured().accept(done);
         } catch (RuntimeException | Error failure) {
             if (Thread.currentThread().isInterrupted()) return false; // not a failure of the run
             boolean diverged = failure instanceof NotFinite;
@@ -436,6 +488,7 @@ final class Cell {
                 scores.runs.values().stream().map(History::last).toList();
         boolean complete = !last.isEmpty() && done() == size();
         Map<String, Double> numbers = complete ? FinalNumbers.of(SeedRuns.averaged(last)) : null;
+        if (complete) numbers.keySet().removeAll(sweep.parts.targets()); // only published runs have them
         if (complete && !scores.failures.isEmpty())
             numbers.put("seeds averaged out of " + sweep.parts.seeds().length, (double) last.size());
         return new Origin.Part(

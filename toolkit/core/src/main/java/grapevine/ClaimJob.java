@@ -8,14 +8,17 @@ import grapevine.core.Measurement;
 import grapevine.core.NotFinite;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.core.internal.TargetCost;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.CodePieces;
 import grapevine.internal.report.Tolerance;
+import grapevine.internal.running.TargetSearch;
 import grapevine.internal.saving.FirstRounds;
 import grapevine.internal.saving.JobParcel;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.SavedRuns;
 import grapevine.internal.saving.StoredKey;
+import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
 import grapevine.internal.stored.Corrections;
@@ -63,7 +66,7 @@ record ClaimJob(
         return new ClaimJob(
                 parts.name(),
                 contender.code(value),
-                parts.trial() == null ? contender.setup(value, seed, heldOut) : null,
+                parts.trial() == null ? forMetric(contender.setup(value, seed, heldOut), metric) : null,
                 null,
                 parts.rounds(),
                 parts.bytes(),
@@ -75,6 +78,11 @@ record ClaimJob(
                 heldOut,
                 metric,
                 unit);
+    }
+
+    /** A claim scores on the whole test set, so a target is not watched on a sample. */
+    private static Setup forMetric(Setup setup, String metric) {
+        return TargetCost.of(metric).isPresent() ? setup.with("evaluateOn", null) : setup;
     }
 
     /** The job as another machine can do it. A function that no cell has defined is identified by what is sent. */
@@ -115,7 +123,9 @@ record ClaimJob(
         var recorder = setup == null || hasOwnFunction() ? null : new FirstRounds.Recorder(setup);
         Outcome outcome = outcome(
                 run -> {
-                    run.warning().ifPresent(found -> warning[0] = found);
+                    String sample = ClientSample.words(setup, run.history().last(), metric);
+                    warning[0] =
+                            run.warning().orElse(sample.isEmpty() ? "" : metric + " is approximate: " + sample + ".");
                     usage[0] = run.simulation().usage();
                 },
                 run -> {
@@ -136,7 +146,8 @@ record ClaimJob(
                 Corrections.REVISION,
                 warning[0],
                 first,
-                usage[0]);
+                usage[0],
+                null);
     }
 
     private Outcome outcome(Consumer<Run> ended, Consumer<Run> afterRound) {
@@ -154,7 +165,10 @@ record ClaimJob(
         if (data != null) Job.requireData(setup, data);
         try (Run run = Run.of(Experiment.of(setup.unsaved()), true)) { // all seeds would share one checkpoint
             long[] gradients = {0}; // a round that the budget takes back does not count
+            TargetSearch search = run.findingTargets();
+            if (measure == null) search.watch(List.of(metric));
             IntConsumer counted = round -> {
+                search.afterRound(run.simulation());
                 gradients[0] = run.gradients();
                 afterRound.accept(run);
             };
@@ -165,7 +179,7 @@ record ClaimJob(
             double cost = unit.equals(Contender.GRADIENTS)
                     ? (double) gradients[0]
                     : run.history().last().on(unit);
-            return new Outcome(measure == null ? run.value(metric) : measure.applyAsDouble(run), cost);
+            return new Outcome(measure == null ? run.valueWithoutNote(metric) : measure.applyAsDouble(run), cost);
         }
     }
 

@@ -344,9 +344,12 @@ public final class Comparison implements AutoCloseable, Drawable {
 
     /** The measurements of all runs, with a column that names the run. */
     public Table table() {
-        return RunTables.withTime(
-                Tables.of(histories(Run::history)),
-                runs.values().stream().map(run -> run.experiment().setup()));
+        return RunTables.measurements(histories(Run::history).entrySet().stream()
+                .map(run -> new RunTables.Measured(
+                        run.getKey(),
+                        run.getValue(),
+                        runs.get(run.getKey()).experiment().setup()))
+                .toList());
     }
 
     /** Writes {@link #table()} to a CSV file, completely or not at all. */

@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.core.LocalWork;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.core.internal.TargetCost;
 import grapevine.data.Source;
 import grapevine.internal.Arguments;
 import grapevine.internal.saving.DataIdentity;
@@ -237,7 +238,11 @@ public final class Contender {
         // Release 07a7cf10 saved costs in which the short last batch of an epoch counted as a full one.
         boolean recounted = measured.endsWith(" " + GRADIENTS)
                 && setup.training().trainWith().stream().anyMatch(LocalWork.class::isInstance);
-        String rest = length() + measured + (function != null), drawn = recounted ? " as drawn" : "";
+        // Releases up to 0.7.0 looked for a target only at the start and the end.
+        boolean target =
+                TargetCost.of(measured.substring(0, measured.lastIndexOf(' '))).isPresent();
+        String rest = length() + measured + (function != null) + (target ? " by round" : ""),
+                drawn = recounted ? " as drawn" : "";
         return RunIdentity.key(
                 setup,
                 withData ? DataIdentity.of(setup.learning()) : "",

@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.core.History;
 import grapevine.core.NotFinite;
 import grapevine.core.internal.evaluation.TestSample;
+import grapevine.internal.running.TargetSearch;
 import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.EarlierReaders;
 import grapevine.internal.saving.FirstRounds;
@@ -21,6 +22,7 @@ import grapevine.internal.tensorboard.RunFolder;
 import grapevine.internal.warnings.WarningLog;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.rounds.Execution;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -34,15 +36,23 @@ import java.util.function.Supplier;
  * @param data the {@link DataIdentity} of the data that the sweep is about
  * @param budget the bytes that all clients together may send
  * @param folder gives its folder for TensorBoard, or null
+ * @param targets for which it measures every round until they are reached; its history and its key stay the same
  */
-record Job(String name, Experiment experiment, String data, int rounds, long budget, Supplier<RunFolder> folder)
+record Job(
+        String name,
+        Experiment experiment,
+        String data,
+        int rounds,
+        long budget,
+        Supplier<RunFolder> folder,
+        List<String> targets)
         implements StoredRun {
     static final long UNLIMITED = Long.MAX_VALUE;
 
     private static final WarningLog NOTES = new WarningLog(); // each once, however many jobs there are
 
     Job(String name, Experiment experiment, String data, int rounds, long budget) {
-        this(name, experiment, data, rounds, budget, () -> null);
+        this(name, experiment, data, rounds, budget, () -> null, List.of());
     }
 
     /** A job of any kind that a cluster can do. */
@@ -93,14 +103,17 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
     SavedRuns.Whole run(BiConsumer<Integer, Run> afterRound) {
         long begun = System.nanoTime();
         History history = null;
-        String diverged = null;
+        String diverged = null, warning = null;
         AlgorithmUsage[] usage = {null};
         var first = new FirstRounds.Recorder(experiment.setup());
+        var search = new TargetSearch(experiment.setup(), null);
+        search.watch(targets);
         var events = new EventWriter(folder.get());
         try (Run run = Run.of(Experiment.of(experiment.setup()), rounds > 0)) {
             try {
                 run.run(rounds, budget, round -> {
                     first.afterRound(run.simulation());
+                    search.afterRound(run.simulation());
                     if (usage[0] == null) usage[0] = run.simulation().usage().soFar(); // in case it diverges
                     events.update(round, run.recorded());
                     afterRound.accept(round, run);
@@ -113,6 +126,7 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
             Execution.of(run.simulation()).absentTime.note().ifPresent(NOTES::note);
             Execution.of(run.simulation()).turnout.note(false).ifPresent(NOTES::note);
             usage[0] = run.simulation().usage();
+            if (run.hasOwnObjective()) warning = "";
             history = TestSample.withFinal(run.history(), run.simulation()::latestFull);
         } catch (CancellationException interrupted) {
             Thread.currentThread().interrupt();
@@ -130,7 +144,9 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
                         diverged,
                         null)
                 .withFirst(first.result(history))
-                .withUsage(usage[0]);
+                .withUsage(usage[0])
+                .withWarning(warning)
+                .withBetween(history == null ? List.of() : search.rows());
     }
 
     /** The job as another machine can do it. */
@@ -139,6 +155,9 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
         Setup sent = setup.with("engine", setup.runsOn());
         String checksum = setup.learning().checksum();
         var files = RunIdentity.files(setup, null);
+        if (!targets.isEmpty())
+            return JobParcel.pack(
+                    key(), files, sent, checksum, rounds, budget, folder.get(), targets.toArray(String[]::new));
         if (folder.get() != null) return JobParcel.pack(key(), files, sent, checksum, rounds, budget, folder.get());
         return budget == UNLIMITED
                 ? JobParcel.pack(key(), files, sent, checksum, rounds)
@@ -169,7 +188,8 @@ record Job(String name, Experiment experiment, String data, int rounds, long bud
         requireData(setup, data);
         long budget = parts.length > 3 ? (Long) parts[3] : UNLIMITED;
         RunFolder folder = parts.length > 4 ? (RunFolder) parts[4] : null;
-        return new Sent(new Job("", Experiment.of(setup), data, (Integer) parts[2], budget, () -> folder));
+        List<String> targets = parts.length > 5 ? List.of((String[]) parts[5]) : List.of();
+        return new Sent(new Job("", Experiment.of(setup), data, (Integer) parts[2], budget, () -> folder, targets));
     }
 
     /** Rejects data that differ from those on the machine that sent a job. */

@@ -7,6 +7,7 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Schedule;
 import grapevine.core.Task;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.TargetCost;
 import grapevine.core.internal.evaluation.DerivedMetrics;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.data.Dataset;
@@ -154,6 +155,7 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
         String main = MetricTable.mainMetric(saved.values().keySet());
         List<Pair> numbers = new ArrayList<>();
         for (String metric : saved.values().keySet().stream()
+                .filter(name -> TargetCost.of(name).isEmpty()) // no single measurement has it
                 .sorted(Comparator.comparing(name -> !name.equals(main)))
                 .toList()) {
             double before = saved.mean(metric), here = now.values().containsKey(metric) ? now.mean(metric) : Double.NaN;

@@ -10,12 +10,14 @@ import grapevine.charts.Tables;
 import grapevine.charts.internal.figure.Quantity;
 import grapevine.charts.internal.tidy.Factor;
 import grapevine.charts.internal.tidy.Level;
+import grapevine.charts.internal.tidy.SeedAverages;
 import grapevine.core.ConfidenceInterval;
 import grapevine.core.History;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.RoundText;
+import grapevine.core.internal.TargetCost;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.internal.Arguments;
 import grapevine.internal.names.FileNames;
@@ -35,14 +37,17 @@ import grapevine.internal.warnings.UnusedExamples;
 import grapevine.internal.warnings.WarningLog;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tech.tablesaw.api.Table;
@@ -52,6 +57,8 @@ import tech.tablesaw.api.Table;
  * mean and sample standard deviation over seeds, or says that a seed diverged or failed.
  */
 public final class Results implements Drawable {
+    private static final long PATIENCE = 5_000_000_000L; // nanoseconds before a wait is explained
+
     private final Sweep sweep;
     private final int rounds;
     private final List<Cell> cells;
@@ -60,6 +67,7 @@ public final class Results implements Drawable {
     private final SavedRuns saved;
     private Chart last;
     private final Set<String> notes = new HashSet<>(); // that were printed
+    private final Map<String, Integer> found = new HashMap<>(); // the runs that were done when a target was looked for
     private final Set<String> guesses = new HashSet<>(); // the warnings that were printed
 
     Results(Sweep sweep, int rounds) {
@@ -74,8 +82,9 @@ public final class Results implements Drawable {
         this.saved = new SavedRuns(sweep.parts.file(), check);
         Design<?> design = Design.of(sweep.factors());
         cells = IntStream.range(0, (int) design.size())
-                .mapToObj(k -> new Cell(sweep, k, design.levels(k), rounds, check))
+                .mapToObj(k -> new Cell(sweep, k, design.levels(k), rounds, check, saved))
                 .toList();
+        cells.forEach(cell -> cell.scores.beforeTarget = this::find);
         whole = Pivot.of(
                 design.factors(), cells.stream().map(cell -> cell.scores).toList());
         pivot = whole;
@@ -175,12 +184,55 @@ public final class Results implements Drawable {
                 .toList();
     }
 
+    /** Repeats the runs up to a target, as far as they have not measured every round on the way. */
+    private synchronized void find(String target) {
+        if (Objects.equals(found.put(target, done()), done())) return;
+        long start = System.nanoTime();
+        try {
+            for (Cell cell : cells) {
+                cell.find(target);
+                if (System.nanoTime() - start > PATIENCE && notes.add(target))
+                    UserNotes.print("The runs are repeated up to their target, to find its round; keep(\"" + target
+                            + "\") on the sweep finds it while they run.");
+            }
+        } finally {
+            saved.write();
+            if (Thread.currentThread().isInterrupted()) found.remove(target);
+        }
+    }
+
+    /** All that limits the precision of a metric, in words; empty if nothing does. */
+    private String limits(List<SeedRuns> some, String metric) {
+        return Stream.concat(pivot.sample(metric).stream(), SeedAverages.limits(some, List.of(metric)).stream())
+                .collect(Collectors.joining("; "));
+    }
+
+    /** A cell whose bare numbers are asked for, after a note on their precision. */
+    private SeedRuns cell(String setting, String algorithm, String metric) {
+        requireMeasured(metric);
+        SeedRuns cell = cell(setting, algorithm);
+        String limits = limits(List.of(cell), metric);
+        if (!limits.isEmpty() && notes.add(metric + limits))
+            UserNotes.print(metric + " is approximate: " + limits + ".");
+        return cell;
+    }
+
     /** The title of a table that shows a metric. */
     private String title(String shown, String metric) {
         warnOfTuning(metric);
+        String limits = limits(pivot.cells(), metric);
         return shown
-                + pivot.sample(metric).map(words -> " (" + words + ")").orElse("")
-                + (tunedBy().isEmpty() ? "" : ", tuned by " + String.join(" or ", tunedBy()));
+                + (limits.isEmpty() ? "" : " (" + limits + ")")
+                + (tunedBy().isEmpty() ? "" : ", tuned by " + String.join(" or ", tunedBy()) + coarseTuning());
+    }
+
+    /** Says in brackets if the sweep was tuned by coarse costs of a target. */
+    private String coarseTuning() {
+        int interval = pivot.cells().stream()
+                .mapToInt(cell -> cell.tuning.interval)
+                .max()
+                .orElse(1);
+        return interval > 1 ? " (" + TargetCost.coarseness(interval) + ")" : "";
     }
 
     private void warnOfTuning(String metric) {
@@ -255,7 +307,20 @@ public final class Results implements Drawable {
                             + ", so the one that ended nearest was taken; choose more rounds or an easier target.");
         if (sweep.parts.goal() == null && sweep.tuningRuns() > 0)
             histories().map(History::metrics).map(MetricTable::mainMetric).forEach(this::warnOfGuess);
+        noteTuningOfOwnLoss();
         return this;
+    }
+
+    private void noteTuningOfOwnLoss() {
+        if (sweep.parts.goal() != null) return;
+        all().stream()
+                .filter(cell -> cell.rated().setup().hasOwnLoss())
+                .flatMap(cell -> cell.tuning.goal().stream())
+                .map(goal ->
+                        "The sweep has tuned by " + goal.metric() + ", which is not the loss of your own that its runs"
+                                + " minimise; highest(metric) or lowest(metric) says what to tune by.")
+                .filter(notes::add)
+                .forEach(UserNotes::print);
     }
 
     /** Whether the highest value is best, as the user has said or else by the table of metrics. */
@@ -353,20 +418,17 @@ public final class Results implements Drawable {
 
     /** The mean over seeds; NaN if a seed diverged, failed or was not run. */
     public double mean(String setting, String algorithm, String metric) {
-        requireMeasured(metric);
-        return cell(setting, algorithm).mean(metric);
+        return cell(setting, algorithm, metric).mean(metric);
     }
 
     /** The sample standard deviation over seeds; NaN for a single seed, or if the mean is NaN. */
     public double deviation(String setting, String algorithm, String metric) {
-        requireMeasured(metric);
-        return cell(setting, algorithm).deviation(metric);
+        return cell(setting, algorithm, metric).deviation(metric);
     }
 
     /** The last value for each seed, in the order of {@link Sweep#seeds}; all NaN if one diverged, failed or was not run. */
     public double[] values(String setting, String algorithm, String metric) {
-        requireMeasured(metric);
-        return cell(setting, algorithm).values(metric);
+        return cell(setting, algorithm, metric).values(metric);
     }
 
     /** {@link #mean(String, String, String)} for a sweep without settings, or with one. */
@@ -561,12 +623,15 @@ public final class Results implements Drawable {
         return pivot.sample(metric)
                         .map(words -> " Measured on a " + words + ".")
                         .orElse("")
+                + SeedAverages.limits(pivot.cells(), List.of(metric)).stream()
+                        .map(words -> " " + Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".")
+                        .collect(Collectors.joining())
                 + (tunedBy().isEmpty()
                         ? ""
                         : " Tuned by "
                                 + String.join(
                                         " or ",
-                                        tunedBy().stream().map(Quantity::words).toList()) + ".");
+                                        tunedBy().stream().map(Quantity::words).toList()) + coarseTuning() + ".");
     }
 
     /**
@@ -611,7 +676,7 @@ public final class Results implements Drawable {
      * have no rows, and a warning counts them. For a sweep with other factors, it is {@link #tidy}.
      */
     public Table history() {
-        return sweep.hasOnlyNames() ? new TidyTable(pivot).named() : tidy();
+        return sweep.hasOnlyNames() ? new TidyTable(pivot, sweep.parts.kept().toArray(String[]::new)).named() : tidy();
     }
 
     /** Writes {@link #history()} to a CSV file, completely or not at all. */

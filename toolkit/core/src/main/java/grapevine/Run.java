@@ -11,6 +11,7 @@ import grapevine.charts.Pictures;
 import grapevine.charts.Tables;
 import grapevine.charts.Trajectories;
 import grapevine.charts.internal.card.CardPart;
+import grapevine.charts.internal.figure.MissingSeeds;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Messages.Message;
@@ -20,6 +21,7 @@ import grapevine.core.Snapshot;
 import grapevine.core.StoppingRule;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.RoundText;
+import grapevine.core.internal.TargetCost;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.inference.TrainedModel;
 import grapevine.internal.Arguments;
@@ -34,9 +36,11 @@ import grapevine.internal.running.ClientTable;
 import grapevine.internal.running.RunTables;
 import grapevine.internal.running.RunViews;
 import grapevine.internal.running.Runner;
+import grapevine.internal.running.TargetSearch;
 import grapevine.internal.running.TestingHint;
 import grapevine.internal.saving.Checkpointer;
 import grapevine.internal.saving.RunLimit;
+import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.ExperimentMetrics;
 import grapevine.internal.settings.Lineage;
@@ -51,11 +55,13 @@ import grapevine.simulation.Simulation;
 import grapevine.tasks.internal.ModelTask;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -88,6 +94,7 @@ public final class Run implements AutoCloseable, Drawable {
     private final Runner runner;
     private final Simulation<?> loop;
     private final RunViews views;
+    private final Set<String> notes = new HashSet<>(); // that were printed
     final RunEvents events;
     private Live lastShown = Live.open("", 0); // at first it shows nothing, and only tells where this was made
 
@@ -303,6 +310,10 @@ public final class Run implements AutoCloseable, Drawable {
         return this;
     }
 
+    boolean hasOwnObjective() {
+        return runner.hasOwnObjective();
+    }
+
     synchronized Optional<String> warning() {
         return runner.warning();
     }
@@ -386,6 +397,7 @@ public final class Run implements AutoCloseable, Drawable {
         return metric
                 + String.format(Locale.ROOT, " %.4g", history.last().mean(metric))
                 + TestSample.remark(history.last(), metric)
+                + ClientSample.remark(runner.setup, history.last(), metric)
                 + deviceNote(List.of(this));
     }
 
@@ -420,19 +432,40 @@ public final class Run implements AutoCloseable, Drawable {
 
     /**
      * The current mean of a metric over the clients that count, on the whole test set; {@code history().metrics()} lists
-     * the names. It also takes {@code accuracy_min}, {@code spectralGap} or {@code "rounds until accuracy >= 0.8"}.
+     * the names. It also takes {@code accuracy_min}, {@code spectralGap} or {@code "rounds until accuracy >= 0.8"},
+     * for which the run is repeated up to that round unless the experiment has {@code evaluateEvery}.
      */
     public synchronized double value(String metric) {
-        History all = historyWith(metric);
+        double value = valueWithoutNote(metric);
+        String sample = TargetCost.of(metric)
+                .map(target -> TestSample.words(loop.latest().mean(TestSample.SIZE), target.metric()))
+                .orElse("");
+        String limits = Stream.concat(Stream.of(sample).filter(words -> !words.isEmpty()), runner.limits(metric))
+                .collect(Collectors.joining("; "));
+        if (!limits.isEmpty() && notes.add(metric + limits))
+            UserNotes.print(metric + " is approximate: " + limits + ".");
+        return value;
+    }
+
+    synchronized double valueWithoutNote(String metric) {
+        History all = runner.historyWith(metric);
         all.require(metric);
         if (metric.equals(TestSample.SIZE)) return loop.latest().mean(metric);
         Measurement full = new ExperimentMetrics(runner.setup).with(loop.latestFull(), metric);
         return (full.values().containsKey(metric) ? full : all.last()).mean(metric);
     }
 
-    /** The history with metrics that are derived, such as {@code accuracy_min}. */
-    History historyWith(String... metrics) {
-        return new ExperimentMetrics(runner.setup).with(history(), metrics);
+    /** The history for a chart: with metrics that are derived, such as {@code accuracy_min}, and a note on their precision. */
+    synchronized History historyWith(String... metrics) {
+        History all = runner.historyWith(metrics);
+        return MissingSeeds.with(
+                all, Stream.of(metrics).flatMap(runner::limits).distinct().collect(Collectors.joining("; ")));
+    }
+
+    /** Finds the rounds of its targets. A claim's run does so although it measures only at its end. */
+    TargetSearch findingTargets() {
+        runner.findsTargets = true;
+        return runner.targets;
     }
 
     /** Measures a metric once, now, without adding it to the history: one row per client. */
@@ -632,7 +665,8 @@ public final class Run implements AutoCloseable, Drawable {
 
     /** One row per measurement: the mean over clients, and the lowest and highest values. */
     public Table table() {
-        return RunTables.withTime(Tables.of(history()), Stream.of(experiment().setup()));
+        return RunTables.measurements(List.of(new RunTables.Measured("", history(), runner.setup)))
+                .removeColumns("run");
     }
 
     /** Writes {@link #table()} to a CSV file, completely or not at all. */

@@ -12,6 +12,7 @@ import grapevine.internal.saving.EarlierClients;
 import grapevine.internal.saving.EarlierFedProx;
 import grapevine.internal.saving.EarlierReaders;
 import grapevine.internal.saving.EarlierRules;
+import grapevine.internal.saving.EditedCode;
 import grapevine.internal.saving.Format3Defaults;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.RunIdentity;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Saves a run to its file, and resumes it from there. */
@@ -41,7 +43,12 @@ final class RunFile {
 
     static void save(Runner run, Path path) {
         try {
-            run.checkpointer.save("save(path)", path, () -> experiment(run));
+            run.checkpointer.save("save(path)", path, () -> {
+                JsonObject json = experiment(run);
+                EditedCode.describe(
+                        json, run.setup, () -> run.newest().rows().stream().reduce((earlier, later) -> later));
+                return json;
+            });
         } catch (IOException e) {
             throw new UncheckedIOException("save(path) needs a place that can be written, got " + path + ": " + e, e);
         }
@@ -59,6 +66,7 @@ final class RunFile {
             json.addProperty(ALGORITHM_START, run.loop.algorithmStart());
         }
         run.checkpointer.describe(json);
+        run.stopping.describe(json);
         return json;
     }
 
@@ -105,6 +113,8 @@ final class RunFile {
         Setup setup = reading(file, () -> resumed(json, file, typed));
         Lineage lineage =
                 reading(file, () -> Saved.readForks(json.get(RunIdentity.FORKS), setup, checkpoint.round(), READER));
+        EditedCode code = reading(file, () -> new EditedCode(setup, checkpoint));
+        Optional<String> early = code.inFirstRounds(lineage); // before the run takes its own memory
         Runner run = new Runner(setup, lineage, null, false);
         try {
             if (!lineage.isEmpty())
@@ -113,6 +123,11 @@ final class RunFile {
             run.begunInFormat3 = Format3Defaults.applyTo(json);
             run.revision = Math.min(run.revision, RunIdentity.revision(json));
             run.checkpointer.resumed(json, file);
+            code.inSavedRound(run.loop)
+                    .or(() -> early)
+                    .ifPresent(difference ->
+                            System.err.println("Your code, or a variable that it reads, has changed since " + file
+                                    + " was saved: " + difference + ". Further rounds use it as it is now."));
             run.warnTo(new WarningLog());
             return run;
         } catch (IOException e) {

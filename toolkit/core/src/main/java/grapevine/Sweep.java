@@ -14,6 +14,7 @@ import grapevine.core.internal.ClientStatistic;
 import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.NumberText;
+import grapevine.core.internal.TargetCost;
 import grapevine.data.Source;
 import grapevine.internal.Arguments;
 import grapevine.internal.RateSearch;
@@ -79,6 +80,7 @@ public final class Sweep {
      * @param latest the factor that was named last
      * @param varied whether {@code vary} or {@code tune} has added one
      * @param kept the derived metrics that are published
+     * @param targets those of the goal and of the kept metrics, whose exact rounds the runs find
      * @param listed the experiments of a picture, cell by cell; else empty
      * @param file where runs are saved; null: nowhere
      * @param cluster the machines that do the runs; null: this one
@@ -98,6 +100,7 @@ public final class Sweep {
             String latest,
             boolean varied,
             List<String> kept,
+            List<String> targets,
             List<Experiment> listed,
             Path file,
             Cluster cluster,
@@ -144,6 +147,7 @@ public final class Sweep {
                 List.of(),
                 "",
                 false,
+                List.of(),
                 List.of(),
                 List.of(),
                 null,
@@ -262,13 +266,28 @@ public final class Sweep {
                         tuned ? parts.tunedFactors : parts.design, parts.latest, Arguments.required("labels", labels)));
     }
 
-    /** Publishes these statistics over the clients beside the means, such as {@code accuracy_min}. Published runs without them are computed again. */
+    /**
+     * Publishes these statistics over the clients, or costs until a target, beside the means: {@code keep("accuracy_min",
+     * "rounds until accuracy >= 0.8")}. Published runs without them are computed again. Runs watch for these targets, so
+     * they need not be repeated to find them.
+     */
     public Sweep keep(String... metrics) {
         for (String metric : Arguments.required("keep", metrics))
             require(
-                    ClientStatistic.of(metric).isPresent(),
-                    "keep(metrics) needs statistics over the clients, such as accuracy_min, got " + Quoted.of(metric));
-        return with("kept", List.of(metrics));
+                    ClientStatistic.of(metric).isPresent()
+                            || TargetCost.of(metric).isPresent(),
+                    "keep(metrics) needs statistics over the clients or targets, such as accuracy_min or \"rounds until"
+                            + " accuracy >= 0.8\", got " + Quoted.of(metric));
+        return with("kept", List.of(metrics)).withTargets();
+    }
+
+    private Sweep withTargets() {
+        return with(
+                "targets",
+                Stream.concat(Stream.ofNullable(parts.goal).map(Goal::metric), parts.kept.stream())
+                        .filter(metric -> TargetCost.of(metric).isPresent())
+                        .distinct()
+                        .toList());
     }
 
     /** Adds a value to the factor "setting": a change to the experiment, such as {@code e -> e.dirichlet(0.1)}. */
@@ -439,12 +458,14 @@ public final class Sweep {
      * of the main metric. For a metric of your own, this also tells tables and rankings which value is best.
      */
     public Sweep highest(String metric) {
-        return with("goal", new Goal(Arguments.required("highest", metric), true));
+        return with("goal", new Goal(Arguments.required("highest", metric), true))
+                .withTargets();
     }
 
     /** Tunes learning rates for the lowest value of this metric, such as {@code loss}. */
     public Sweep lowest(String metric) {
-        return with("goal", new Goal(Arguments.required("lowest", metric), false));
+        return with("goal", new Goal(Arguments.required("lowest", metric), false))
+                .withTargets();
     }
 
     /**
@@ -534,13 +555,14 @@ public final class Sweep {
                         .flatMap(cell ->
                                 Collections.nCopies(runs, cell.get(0).setup().checkpointEvery()).stream()));
         if (parts.varied)
-            FactorRules.checkEffects(parts.design, parts.tunedFactors, parts.base, (cell, variant) -> {
-                Experiment seeded = cells.get(cell).get(variant).seed(0);
-                return (parts.rates.length > 0 || !Double.isNaN(tunedElsewhere(parts.design.levels(cell)))
-                                ? seeded.learningRate(ANY_RATE)
-                                : seeded)
-                        .setup();
-            });
+            FactorRules.checkEffects(
+                    parts.design, parts.tunedFactors, parts.base, Experiment::setup, (cell, variant) -> {
+                        Experiment seeded = cells.get(cell).get(variant).seed(0);
+                        return (parts.rates.length > 0 || !Double.isNaN(tunedElsewhere(parts.design.levels(cell)))
+                                        ? seeded.learningRate(ANY_RATE)
+                                        : seeded)
+                                .setup();
+                    });
         return this;
     }
 
@@ -613,6 +635,7 @@ public final class Sweep {
         if (goal != null) sweep = goal.highest() ? sweep.highest(goal.metric()) : sweep.lowest(goal.metric());
         sweep = sweep.with("design", Design.of(saved.reported()))
                 .with("tunedFactors", Design.of(saved.tunedOrNone()))
+                .with("targets", saved.targets() == null ? List.of() : saved.targets())
                 .with("listed", cells);
         require(
                 cells.size() == sweep.parts.design.size() * sweep.parts.tunedFactors.size(),
@@ -638,7 +661,8 @@ public final class Sweep {
                 parts.design.factors().equals(SweepParts.factors(settings(), algorithms()))
                         ? null
                         : parts.design.factors(),
-                parts.tunedFactors.factors().isEmpty() ? null : parts.tunedFactors.factors());
+                parts.tunedFactors.factors().isEmpty() ? null : parts.tunedFactors.factors(),
+                parts.targets.isEmpty() ? null : parts.targets);
     }
 
     /** The learning rate that another sweep chose for a cell; NaN if there is none. */

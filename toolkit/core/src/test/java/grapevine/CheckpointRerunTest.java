@@ -277,6 +277,17 @@ class CheckpointRerunTest {
     }
 
     @Test
+    @Tag("slow")
+    void aCheckpointThatIsTooShortToBeCheckedIsComputedAgainWithoutANote() throws IOException {
+        String cell = "ring.metric(Metric.of(\"a\", now -> 1)).evaluateEvery(10).checkpointEvery(5, " + Text.of(file())
+                + ").run(10);";
+        try (NotebookCells cells = session()) {
+            cells.run(cell);
+            assertEquals(List.of(), warningsOf(() -> cells.run(cell)));
+        }
+    }
+
+    @Test
     void aCallThatHasEndedAtAnyLimitIsNotRepeated() throws IOException {
         double error = RING.run(17).value("error");
         List<UnaryOperator<Run>> calls = List.of(

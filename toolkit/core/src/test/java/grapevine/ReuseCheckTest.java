@@ -115,7 +115,8 @@ class ReuseCheckTest {
                 .setting("a", e -> e)
                 .setting("b", e -> e.batch(8))
                 .algorithm("it", e -> e)
-                .rates(0.003, 0.03, 0.3);
+                .rates(0.003, 0.03, 0.3)
+                .lowest("rmse");
         NotebookCells.CALLS.set(0);
         line(".trainWith(new Counted())").run(10);
         int ofTenRounds = NotebookCells.CALLS.get();

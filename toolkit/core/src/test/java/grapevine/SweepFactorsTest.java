@@ -171,6 +171,34 @@ class SweepFactorsTest {
     }
 
     @Test
+    void tuningMayNotReplaceWhatAFactorHasSet() {
+        Sweep both = Sweep.of(BOWLS).vary("work", (e, k) -> e.localSteps(k).learningRate(0.1 / k), 1, 2);
+        for (Sweep undone : List.of(
+                both.tune("steps", Experiment::localSteps, 1, 4),
+                Sweep.of(BOWLS)
+                        .vary("work", Experiment::localSteps, 1, 2)
+                        .tune("steps", Experiment::localSteps, null, 4),
+                Sweep.of(BOWLS).vary("work", Experiment::localSteps, 2).tune("steps", Experiment::localSteps, 1, 4),
+                Sweep.of(BOWLS)
+                        .tune("work", (e, k) -> e.localSteps(k).learningRate(0.1 / k), 1, 2)
+                        .tune("steps", Experiment::localSteps, 1, 4)))
+            assertEquals(
+                    "run(rounds) needs tuned factors that leave the others as they are, but \"steps\" replaces the"
+                            + " localSteps that \"work\" has set; set it in only one of them",
+                    refusal(() -> undone.run(1)));
+        assertEquals(
+                List.of("warning: \"steps\" replaces the localSteps that \"work\" has set."),
+                warningsOf(
+                        () -> both.vary("steps", Experiment::localSteps, 3, 4).checked(1)));
+        assertEquals(
+                List.of("warning: the sweep's rate or seed replaces the learningRate that \"work\" has set."),
+                warningsOf(() -> both.rates(0.1, 0.2).checked(1)));
+        Sweep built = both.tune(
+                "times", (e, k) -> e.localSteps(k * e.setup().training().localSteps()), 1, 2);
+        assertEquals(List.of(), warningsOf(() -> built.checked(1)));
+    }
+
+    @Test
     void noLabelNamesAValueThatNeverRan() {
         Sweep partly = Sweep.of(BOWLS)
                 .seeds(0)

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.charts.internal.figure.ChartNotes;
 import grapevine.charts.internal.figure.MissingSeeds;
 import grapevine.charts.internal.figure.NamedCurve;
 import grapevine.charts.internal.figure.PlotlyText;
@@ -53,6 +54,11 @@ public final class Chart implements Drawable {
     private final Export export;
     private boolean warned;
     private String base64;
+
+    static {
+        ChartNotes.declare((chart, note) -> ((Chart) chart)
+                .changeEach(figure -> MissingSeeds.note(figure.withObject("/layout"), MissingSeeds.ALL, note)));
+    }
 
     private Chart(ChartLayout layout, Grid grid, Film film, Export export) {
         this.layout = layout;

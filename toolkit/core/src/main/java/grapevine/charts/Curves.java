@@ -11,6 +11,7 @@ import grapevine.charts.internal.figure.Words;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.TargetCost;
 import grapevine.core.internal.evaluation.DerivedMetrics;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,8 +48,18 @@ public final class Curves {
     /** The same with a band of your choice; null chooses one that suits the number of curves. Dots have none. */
     public static Chart of(Map<String, History> runs, String metric, String axis, Band band) {
         Map<String, History> derived = new LinkedHashMap<>(runs);
-        derived.replaceAll((name, run) -> DerivedMetrics.with(run, metric, false));
+        derived.replaceAll((name, run) -> with(run, metric));
         return of(derived, metric, axis, band, Look.byName(runs));
+    }
+
+    /** A history alone cannot be repeated, so a note says how coarse the cost of a target is. */
+    private static History with(History run, String metric) {
+        History all = DerivedMetrics.with(run, metric, false);
+        if (run.rows().isEmpty() || all.metrics().equals(run.metrics())) return all;
+        return TargetCost.of(metric)
+                .map(target ->
+                        MissingSeeds.with(all, TargetCost.coarseness(DerivedMetrics.interval(target, all.rows()))))
+                .orElse(all);
     }
 
     /** Draws a metric of some runs, with a given look for each name. */

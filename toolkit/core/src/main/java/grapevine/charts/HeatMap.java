@@ -15,6 +15,7 @@ import grapevine.core.History;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.evaluation.TestSample;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
@@ -129,6 +130,12 @@ public final class HeatMap {
     /** Says which clients are not counted, and why cells are empty. */
     private static void note(Plot plot, String metric, Collection<History> runs) {
         if (!MetricTable.coversCrashed(metric)) Words.noteCrashes(plot.layout, runs);
+        runs.stream()
+                .filter(run -> !run.rows().isEmpty())
+                .map(run -> TestSample.words(run.last().mean(TestSample.SIZE), metric))
+                .filter(words -> !words.isEmpty())
+                .distinct()
+                .forEach(words -> Words.addToSubtitle(plot.layout, words));
         List<String> notes = runs.stream()
                 .filter(run -> !MissingSeeds.isShown(run))
                 .map(run -> run.subject().missingSeeds())

@@ -1,11 +1,13 @@
 package grapevine.charts;
 
+import grapevine.charts.internal.figure.ChartNotes;
 import grapevine.charts.internal.figure.Look;
 import grapevine.charts.internal.figure.Quantity;
 import grapevine.charts.internal.figure.Words;
 import grapevine.charts.internal.tidy.Mark;
 import grapevine.charts.internal.tidy.PlotMapping;
 import grapevine.charts.internal.tidy.PlotRoles;
+import grapevine.charts.internal.tidy.SeedAverages;
 import grapevine.core.History;
 import grapevine.core.internal.evaluation.DerivedMetrics;
 import java.util.Arrays;
@@ -42,7 +44,10 @@ record SweepPanels(PlotMapping mapping, Optional<Band> band) {
     }
 
     private Chart panel(List<Mark> marks, Map<String, Look> looks) {
-        Chart chart = drawn(marks, looks);
+        List<String> limits = SeedAverages.limits(
+                marks.stream().map(mark -> mark.of().runs()).distinct().toList(),
+                mapping.roles.columns().stream().filter(mapping.data::isMeasure).toList());
+        Chart chart = ChartNotes.add(drawn(marks, looks), limits);
         return mapping.fixed().isEmpty()
                 ? chart
                 : chart.changeEach(figure ->

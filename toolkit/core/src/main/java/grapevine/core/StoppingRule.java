@@ -2,7 +2,8 @@ package grapevine.core;
 
 /**
  * Says when a run has trained enough: {@code run.until(new EarlyStopping(50))}. The rule sees the current measurement,
- * and then each one that is due, so {@code evaluateEvery} decides how soon it can stop.
+ * and then one after every round. If the experiment has {@code evaluateEvery}, or once a measurement {@link #improves}, it
+ * sees only those of the run's history.
  */
 public interface StoppingRule {
     /** The rounds that one call does at most, unless a rule says otherwise. */

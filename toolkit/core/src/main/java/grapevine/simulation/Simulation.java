@@ -20,6 +20,7 @@ import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.CrashedClients;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.ReceivedMessage;
+import grapevine.core.internal.Thresholds;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.machine.Parallel;
 import grapevine.machine.internal.fusion.SparseRows;
@@ -188,7 +189,8 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
                         if (timeless.getAsInt() >= LONGEST_PAUSE)
                             throw new IllegalStateException("until(time) needs rounds that take time, got "
                                     + LONGEST_PAUSE + " without a client or link at work; run(rounds) ends by itself");
-                        return execution.time() < time && !execution.trace.stopsAt(execution.round, execution.time());
+                        return Thresholds.below(execution.time(), time)
+                                && !execution.trace.stopsAt(execution.round, execution.time());
                     },
                     afterRound);
         } catch (TraceLimits.EndOfTraceException ended) {

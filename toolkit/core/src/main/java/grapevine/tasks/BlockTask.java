@@ -19,6 +19,7 @@ import grapevine.core.Statistics;
 import grapevine.core.internal.CommonStart;
 import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.SiteTests;
+import grapevine.core.internal.evaluation.TestSample;
 import grapevine.core.internal.gradients.ClippedGradients;
 import grapevine.core.internal.gradients.PassTask;
 import grapevine.core.internal.networks.Architecture;
@@ -73,7 +74,6 @@ abstract sealed class BlockTask
                 TokenClassification {
     private static final int EVALUATION_BATCH = 250;
     private static final long EVALUATION_SEED = 0;
-    private static final int MOST_TESTED = 100; // clients
 
     final Dataset data;
     private final List<int[]> shares;
@@ -87,6 +87,7 @@ abstract sealed class BlockTask
     private List<Integer> declaredSamples; // null: the real numbers
     private StatisticsEstimator statistics;
     private final TestSet allTests;
+    private volatile boolean replacedLoss;
     private TestSet sampledTests; // all, unless a sample was drawn
     private TestSet tests; // the one in use
     private ShiftedData shift; // null: none
@@ -537,11 +538,18 @@ abstract sealed class BlockTask
         if (further.differ())
             return further.byClient(X, batch, X.size(1), (own, x, one) -> own.passGradients(x, one, request));
         try (Learning learning = network.learn(atOnce())) {
-            return learning.rowsOf(
-                    X, (from, to) -> lesson(learning.scope(), X, batch, from, to), (r, leaves, part) -> new NetworkPass(
-                                    loss(batch), part, leaves, request, batch.clients()[r], true)
-                            .objective());
+            return learning.rowsOf(X, (from, to) -> lesson(learning.scope(), X, batch, from, to), (r, leaves, part) -> {
+                var pass = new NetworkPass(loss(batch), part, leaves, request, batch.clients()[r], true);
+                NDArray objective = pass.objective();
+                if (!pass.hasReadTaskLoss()) replacedLoss = true;
+                return objective;
+            });
         }
+    }
+
+    @Override
+    public boolean hasReplacedLoss() {
+        return replacedLoss;
     }
 
     @Override
@@ -729,7 +737,7 @@ abstract sealed class BlockTask
 
     @Override
     public int tested() {
-        return Math.min(MOST_TESTED, clients());
+        return Math.min(TestSample.MOST_CLIENTS, clients());
     }
 
     @Override

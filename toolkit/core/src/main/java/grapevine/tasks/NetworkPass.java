@@ -60,6 +60,10 @@ final class NetworkPass implements TrainingPass {
         return store.withAddedLosses(value);
     }
 
+    boolean hasReadTaskLoss() {
+        return taskLossRead;
+    }
+
     private static IllegalArgumentException unused(String option) {
         return new IllegalArgumentException(
                 option + " needs a loss that uses pass.loss(), got one that does not; leave out one of the two");

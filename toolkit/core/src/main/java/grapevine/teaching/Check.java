@@ -1,6 +1,7 @@
 package grapevine.teaching;
 
 import grapevine.core.internal.FailedChecks;
+import grapevine.core.internal.Thresholds;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -97,12 +98,12 @@ public record Check(boolean right, String sentence) {
 
     /** Expects an amount that is no larger than this, such as the bytes that a run has sent. */
     public static Check within(double amount, double most) {
-        return compared(amount, most, (a, b) -> a <= b, "at most %2$s is allowed, and yours is %1$s.");
+        return compared(amount, most, Thresholds::atMost, "at most %2$s is allowed, and yours is %1$s.");
     }
 
     /** Expects an amount that is no smaller than this: {@code Check.atLeast(run.accuracy(), 0.5)}. */
     public static Check atLeast(double amount, double least) {
-        return compared(amount, least, (a, b) -> a >= b, "at least %2$s is needed, and yours is %1$s.");
+        return compared(amount, least, Thresholds::atLeast, "at least %2$s is needed, and yours is %1$s.");
     }
 
     /**

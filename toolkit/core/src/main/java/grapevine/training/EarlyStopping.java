@@ -6,6 +6,7 @@ import grapevine.core.Measurement;
 import grapevine.core.Quoted;
 import grapevine.core.StoppingRule;
 import grapevine.core.internal.MetricTable;
+import grapevine.core.internal.Thresholds;
 
 /**
  * Stops a run when a metric has not improved for some rounds, and keeps the best one.
@@ -74,7 +75,9 @@ public record EarlyStopping(String metric, int patience, boolean maximize, doubl
     public boolean improves(Measurement now, Measurement best) {
         double value = now.mean(metric);
         if (best == null) return !Double.isNaN(value);
-        return maximize ? value > best.mean(metric) + minDelta : value < best.mean(metric) - minDelta;
+        return maximize
+                ? Thresholds.above(value, best.mean(metric) + minDelta)
+                : Thresholds.below(value, best.mean(metric) - minDelta);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.core.Measurement;
 import grapevine.core.StoppingRule;
+import grapevine.core.internal.Thresholds;
 
 /**
  * Stops a run when the mean of a metric over the clients is at most a value: {@code run.until(new
@@ -33,6 +34,6 @@ public record MetricBelow(String metric, double value, int maxRounds) implements
 
     @Override
     public boolean stops(Measurement now, Measurement best) {
-        return now.mean(metric) <= value;
+        return Thresholds.atMost(now.mean(metric), value);
     }
 }

@@ -24,7 +24,17 @@ public record TargetCost(String axis, String metric, String relation, double val
     }
 
     public boolean reachedBy(double score) {
-        return relation.endsWith("=") ? shortfall(score) <= 0 : shortfall(score) < 0;
+        return switch (relation) {
+            case ">=" -> Thresholds.atLeast(score, value);
+            case "<=" -> Thresholds.atMost(score, value);
+            case ">" -> Thresholds.above(score, value);
+            default -> Thresholds.below(score, value);
+        };
+    }
+
+    /** What is said beside a cost that was measured up to so many rounds apart; empty if the cost is exact. */
+    public static String coarseness(int interval) {
+        return interval > 1 ? "measured up to " + interval + " rounds apart" : "";
     }
 
     MetricInfo info(MetricInfo base) {

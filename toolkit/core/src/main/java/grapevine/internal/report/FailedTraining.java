@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  * @param suspect a likelier cause than the learning rate, such as "The attackers"; null: none
  */
 public record FailedTraining(ChanceLevel chance, int localSteps, String suspect) {
+    /** For a run that minimises a loss of the user's, of whose success the task's scores say nothing. */
+    public static final FailedTraining NO_VERDICT = new FailedTraining(null, 0, null);
+
     private static final String LOSS = "loss";
     private static final double EXPLODED = 100; // times the initial loss, or times 1 if that is smaller
     private static final double CLEARLY = 0.2; // of the way from chance level to a perfect score
@@ -24,7 +27,7 @@ public record FailedTraining(ChanceLevel chance, int localSteps, String suspect)
 
     /** What to tell the user about the end of a run; empty if nothing is amiss. */
     public Optional<String> warning(History history) {
-        if (history.rows().isEmpty()) return Optional.empty();
+        if (history.rows().isEmpty() || equals(NO_VERDICT)) return Optional.empty();
         Measurement first = history.rows().get(0), last = history.last();
         if (exploded(first, last)) return Optional.of(explosion(first, last) + " " + remedy());
         if (chance == null || personalised(last)) return Optional.empty();

@@ -37,6 +37,11 @@ public record LatexTable(
 
         double deviation(String metric);
 
+        /** More than 1 if the cost of a target is only an upper bound, since so many rounds lay between measurements. */
+        default int interval(String metric) {
+            return 1;
+        }
+
         /** What to show if the mean is not finite. */
         String text(String metric);
     }
@@ -93,7 +98,7 @@ public record LatexTable(
         rows.add(row("", cells.values().iterator().next().keySet(), LatexText::escape));
         cells.forEach((setting, row) -> {
             String top = top(row.values());
-            rows.add(row(setting, row.values(), cell -> number(cell, top)));
+            rows.add(row(setting, row.values(), cell -> bound(cell) + number(cell, top)));
         });
         return rows;
     }
@@ -138,6 +143,10 @@ public record LatexTable(
                 .toArray();
         if (means.length < 2 || best().isEmpty()) return "";
         return number(means[best().equals("highest") ? means.length - 1 : 0], Double.NaN);
+    }
+
+    private String bound(Entry cell) {
+        return cell.interval(metric) > 1 && Double.isFinite(cell.mean(metric)) ? "$\\leq$ " : "";
     }
 
     private String number(Entry cell, String top) {

@@ -17,6 +17,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -71,7 +72,14 @@ public record Replay(
             throw new IllegalStateException(needs + "other data" + changed + remedy);
         try {
             return repeat(
-                    "repeating the run for " + call, setup, lineage, done, last, earlierRelease, (copy, progress) -> {
+                    "repeating the run for " + call,
+                    setup,
+                    lineage,
+                    done,
+                    last,
+                    earlierRelease,
+                    Replay::advance,
+                    (copy, progress) -> {
                         copy.logMessages();
                         use.accept(copy, () -> {
                             advance(copy, copy.round() + 1, progress);
@@ -90,7 +98,33 @@ public record Replay(
      * @throws CancellationException if the thread is interrupted
      */
     static Simulation<?> upTo(String title, Setup setup, Lineage lineage, int rounds, boolean earlierRelease) {
-        return repeat(title, setup, lineage, rounds, rounds, earlierRelease, (copy, progress) -> {});
+        return repeat(title, setup, lineage, rounds, rounds, earlierRelease, Replay::advance, (copy, progress) -> {});
+    }
+
+    /**
+     * Repeats at most this many rounds of a run, and shows the copy to a function after each, as long as that returns true.
+     *
+     * @throws CancellationException if the thread is interrupted
+     */
+    static void roundByRound(
+            String title,
+            Setup setup,
+            Lineage lineage,
+            int rounds,
+            boolean earlierRelease,
+            Predicate<Simulation<?>> goesOn) {
+        Advance watched = (copy, until, progress) -> {
+            while (copy.round() < until)
+                if (!advance(copy, copy.round() + 1, progress) || !goesOn.test(copy)) return false;
+            return true;
+        };
+        repeat(title, setup, lineage, rounds, rounds, earlierRelease, watched, (copy, progress) -> {})
+                .close();
+    }
+
+    private interface Advance {
+        /** Brings a copy to a round; false if the repetition ends before it. */
+        boolean to(Simulation<?> copy, int until, IntConsumer progress);
     }
 
     private static Simulation<?> repeat(
@@ -100,6 +134,7 @@ public record Replay(
             int done,
             int last,
             boolean earlierRelease,
+            Advance advance,
             BiConsumer<Simulation<?>, IntConsumer> then) {
         long start = System.nanoTime();
         List<Live> live = new ArrayList<>(); // empty as long as nobody has to wait
@@ -117,7 +152,7 @@ public record Replay(
             Execution.of(copy).earlierRelease = earlierRelease;
             if (references && !forks.isEmpty()) Execution.of(copy).history().keepReferences();
             for (int k = 0; k < forks.size() && forks.get(k).round() <= done; k++) {
-                advance(copy, forks.get(k).round(), progress);
+                if (!advance.to(copy, forks.get(k).round(), progress)) return copy;
                 Setup after = k + 1 < forks.size() ? forks.get(k + 1).before().get() : setup;
                 try (Simulation<?> parent = copy) {
                     copy = new Lineage(forks.subList(0, k + 1)).start(after, null, false);
@@ -127,8 +162,7 @@ public record Replay(
                     copy.markFork(parent);
                 }
             }
-            advance(copy, done, progress);
-            then.accept(copy, progress);
+            if (advance.to(copy, done, progress)) then.accept(copy, progress);
             return copy;
         } catch (RuntimeException | Error failed) {
             copy.close();
@@ -154,9 +188,10 @@ public record Replay(
         }
     }
 
-    private static void advance(Simulation<?> copy, int until, IntConsumer progress) {
+    private static boolean advance(Simulation<?> copy, int until, IntConsumer progress) {
         copy.run(until - copy.round(), progress);
         if (copy.round() < until) throw new CancellationException("repeating the run was interrupted");
+        return true;
     }
 
     private static List<Double> summary(Simulation<?> loop) {

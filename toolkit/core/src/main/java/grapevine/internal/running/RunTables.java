@@ -3,10 +3,14 @@ package grapevine.internal.running;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
+import grapevine.charts.Tables;
 import grapevine.charts.internal.csv.NumberFormats;
+import grapevine.core.History;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
+import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.ReceivedMessage;
+import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.Setup;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.Simulation;
@@ -16,6 +20,7 @@ import grapevine.simulation.internal.rounds.Execution;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -32,8 +37,28 @@ public final class RunTables {
 
     private RunTables() {}
 
+    /** The history of a run under its name in a table. */
+    public record Measured(String name, History history, Setup setup) {
+        private boolean ofSomeClients() {
+            return history.rows().stream().anyMatch(row -> row.values().keySet().stream()
+                    .anyMatch(metric -> ClientSample.usedFor(setup, row, metric)));
+        }
+    }
+
+    /** Runs below each other. If a score is that of only some clients, a column has their number. */
+    public static Table measurements(List<Measured> runs) {
+        Map<String, History> histories = new LinkedHashMap<>();
+        runs.forEach(run -> histories.put(run.name(), run.history()));
+        Table table = withTime(Tables.of(histories), runs.stream().map(Measured::setup));
+        if (runs.stream().noneMatch(Measured::ofSomeClients)) return table;
+        return table.addColumns(IntColumn.create(
+                ColumnNames.unique(ClientSample.SIZE, table.columnNames()),
+                runs.stream().flatMapToInt(run -> run.history().rows().stream()
+                        .mapToInt(row -> ClientSample.size(run.setup())))));
+    }
+
     /** Gives measurements the column {@code time} if durations were chosen, even if all times equal the rounds. */
-    public static Table withTime(Table measurements, Stream<Setup> setups) {
+    private static Table withTime(Table measurements, Stream<Setup> setups) {
         if (measurements.containsColumn("time") || setups.noneMatch(Setup::timed)) return measurements;
         DoubleColumn time = measurements.intColumn("round").asDoubleColumn().setName("time");
         return NumberFormats.plain(measurements.insertColumn(measurements.columnIndex("seconds") + 1, time));

@@ -8,16 +8,20 @@ import grapevine.core.Metric;
 import grapevine.core.Schedule;
 import grapevine.core.Snapshot;
 import grapevine.core.internal.ReceivedMessage;
+import grapevine.core.internal.TargetCost;
+import grapevine.core.internal.gradients.PassTask;
 import grapevine.data.Dataset;
 import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
+import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.Text;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.saving.Checkpointer;
 import grapevine.internal.saving.OwnCode;
+import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.ForkRules;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Lineage;
@@ -61,6 +65,8 @@ public final class Runner implements AutoCloseable {
     public final String data; // their checksum
     public final String device;
     public final Stopping stopping;
+    public final TargetSearch targets;
+    public boolean findsTargets; // whether it is repeated for the exact round of a target
     public final Checkpointer checkpointer;
     public boolean begunInFormat3;
     public int revision = Corrections.REVISION; // the earliest that has computed some of its rounds
@@ -87,7 +93,9 @@ public final class Runner implements AutoCloseable {
         data = setup.learning().checksum();
         failedTraining = setup.failedTraining(setup.seed());
         loop = lineage.start(setup, initialModel, rounds);
-        stopping = new Stopping(setup, lineage, loop);
+        targets = new TargetSearch(setup, null);
+        findsTargets = TargetSearch.mayMeasure(setup);
+        stopping = new Stopping(setup, lineage, loop, targets);
         code = OwnCode.hashes(setup);
         device = Devices.name(Devices.of(Engine.getEngine(setup.runsOn())));
         describe = setup.learning() instanceof FromData from
@@ -219,11 +227,18 @@ public final class Runner implements AutoCloseable {
 
     /** A sentence if the loss has exploded or the models are at chance level; only once while that lasts. */
     public Optional<String> warning() {
-        if (Thread.currentThread().isInterrupted()) return Optional.empty();
+        if (Thread.currentThread().isInterrupted() || hasOwnObjective()) return Optional.empty();
         Optional<String> warning = failedTraining.warning(newest(), warned ? Map::of : this::personalScores);
         boolean known = warned;
         warned = warning.isPresent();
         return known ? Optional.empty() : warning;
+    }
+
+    /** Whether a user's algorithm has minimised something else than the task's loss, so that its scores give no verdict. */
+    public boolean hasOwnObjective() {
+        return loop.task() instanceof PassTask task
+                && task.hasReplacedLoss()
+                && !CodeHash.isToolkit(setup.algorithm().getClass());
     }
 
     /** The clients' scores on examples like their own; none if they have one model, or the task has no such examples. */
@@ -255,6 +270,23 @@ public final class Runner implements AutoCloseable {
             if (failing instanceof CancellationException) Thread.currentThread().interrupt();
             return loop.recorded();
         }
+    }
+
+    /** The history with derived metrics, such as {@code accuracy_min}. For the cost of a target, the run may be repeated. */
+    public History historyWith(String... metrics) {
+        History history = loop.history();
+        if (findsTargets)
+            for (String metric : metrics) targets.repeat(history, metric, lineage, Execution.of(loop).earlierRelease);
+        return targets.with(history, metrics);
+    }
+
+    /** What limits the precision of a metric, apart from a sample of the test set. */
+    public Stream<String> limits(String metric) {
+        History history = loop.history();
+        return Stream.of(
+                        TargetCost.coarseness(targets.interval(history, metric)),
+                        ClientSample.words(setup, history.last(), metric))
+                .filter(words -> !words.isEmpty());
     }
 
     /** The final mean of each metric; null if the last round could not be measured. */

@@ -46,7 +46,7 @@ final class CheckpointProbes {
         taken = new ArrayList<>(in(saved));
     }
 
-    private static List<FirstRounds> in(JsonObject saved) {
+    static List<FirstRounds> in(JsonObject saved) {
         return saved.has(NAME) ? List.of(SavedRuns.GSON.fromJson(saved.get(NAME), FirstRounds[].class)) : List.of();
     }
 

@@ -36,6 +36,7 @@ final class CheckpointStore {
     private String own = ""; // the stamp of the file that this run wrote or went on from
     private boolean keepOwn, toldObstacle;
     private Path superseded; // null: none
+    private CheckpointSummary repeated, stopped; // why the run in the file is not used; null: not for this reason
 
     /** @param upgrade puts the identities of earlier releases into today's terms */
     CheckpointStore(Path file, UnaryOperator<RunIdentity> upgrade) {
@@ -59,6 +60,16 @@ final class CheckpointStore {
     /** Keeps a copy of this run's last checkpoint if it is ever replaced. */
     void keepOwn() {
         keepOwn = true;
+    }
+
+    /** The call repeats the rounds of this checkpoint, since checking it would take as long. */
+    void repeats(CheckpointSummary saved) {
+        if (saved.file().equals(file)) repeated = saved;
+    }
+
+    /** The rule of the call stops before this checkpoint, or may do so in a round that it has not measured. */
+    void stopsBefore(CheckpointSummary saved) {
+        if (saved.file().equals(file)) stopped = saved;
     }
 
     /** This run goes on from a copy, which is deleted once the file holds the run. */
@@ -133,17 +144,20 @@ final class CheckpointStore {
         summaries.put(stamp(copy), Optional.of(copied));
         if (kept != null && !kept.contains(copied)) kept.add(0, copied);
         toldObstacle |= !isOwn && obstacle != null && difference.orElse("").contains(obstacle);
-        if (!isOwn && told.add(held.identity()))
+        if (!isOwn && !(difference.isEmpty() && held.equals(repeated)) && told.add(held.identity()))
             UserNotes.stream()
                     .println(file + " held " + rounds(held) + " "
-                            + difference.orElse(
-                                    own.isEmpty() ? "of this run, more than this call asks for" : "of this run")
+                            + difference.orElse("of this run" + (own.isEmpty() ? whyUnused(held) : ""))
                             + ". It is kept as " + copy
                             + "."
                             + (own.isEmpty()
                                     ? ""
                                     : " Two runs share this file, and each finds its own checkpoints again."));
         return true;
+    }
+
+    private String whyUnused(CheckpointSummary held) {
+        return held.equals(stopped) ? ", but the rule may stop it earlier" : ", more than this call asks for";
     }
 
     private void prune() throws IOException {

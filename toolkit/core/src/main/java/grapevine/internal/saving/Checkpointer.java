@@ -116,7 +116,11 @@ public final class Checkpointer {
      */
     public void run(RunLimit limit, Supplier<JsonObject> experiment, IntConsumer afterRound, Rounds rounds) {
         if (saving == null) {
-            rounds.run(limit.rounds(), afterRound);
+            if (loop.round() == 0 && RunIdentity.hasOwnCode(setup)) probes.begin(); // for EditedCode
+            rounds.run(limit.rounds(), round -> {
+                probes.afterRound();
+                afterRound.accept(round);
+            });
             return;
         }
         String before = code;
@@ -153,10 +157,9 @@ public final class Checkpointer {
                 for (CheckpointSummary saved : ahead) {
                     if (!saved.identity().matches(identity)) continue;
                     Checkpoint checkpoint = Checkpoint.read(saved.file());
-                    if (checkpoint.round() == saved.round()
-                            && limit.notStopped().test(checkpoint)
-                            && isConfirmed(saved, checkpoint, checked)
-                            && restore(saved, checkpoint, experiment)) return;
+                    if (checkpoint.round() != saved.round()) continue;
+                    if (!limit.notStopped().test(checkpoint)) store.stopsBefore(saved);
+                    else if (isConfirmed(saved, checkpoint, checked) && restore(saved, checkpoint, experiment)) return;
                 }
             });
         } catch (CancellationException interrupted) {
@@ -173,7 +176,10 @@ public final class Checkpointer {
             CheckpointSummary saved, Checkpoint checkpoint, Map<FirstRounds, Optional<Objection>> checked) {
         if (!ownCode && !(saved.identity().earlierRule() && !data.equals(DataIdentity.checksum(data)))) return true;
         Optional<FirstRounds> next = probes.next(checkpoint);
-        if (next.isEmpty()) return false;
+        if (next.isEmpty()) {
+            store.repeats(saved);
+            return false;
+        }
         String call = Saved.call(checkpoint.experiment().getAsJsonObject());
         Optional<Objection> objection =
                 checked.computeIfAbsent(next.get(), first -> ReuseCheck.repeat(this::difference, first, call));

@@ -31,7 +31,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  */
 @Persistent("saved runs, saved and published sweeps, and the answers of jobs")
 public record FirstRounds(int round, Map<String, Double> numbers, String machine, String batch) {
-    private static final int LATEST = 10; // the round, if none before it is measured
+    static final int LATEST = 10; // the round, if none before it is measured
     private static final String THIS_MACHINE =
             DigestUtils.sha256Hex(Platform.CURRENT).substring(0, 8);
 
@@ -62,6 +62,11 @@ public record FirstRounds(int round, Map<String, Double> numbers, String machine
                 .filter(measured -> measured.round() > round)
                 .findFirst()
                 .orElse(history.last());
+        return ofEarlier(row);
+    }
+
+    /** What a stored history has, from a machine that is not known. */
+    static FirstRounds ofEarlier(Measurement row) {
         return new FirstRounds(row.round(), numbers(row), null, null);
     }
 

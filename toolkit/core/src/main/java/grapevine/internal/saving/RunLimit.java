@@ -1,6 +1,7 @@
 package grapevine.internal.saving;
 
 import grapevine.checkpoint.Checkpoint;
+import grapevine.core.internal.Thresholds;
 import java.util.function.Predicate;
 
 /**
@@ -30,6 +31,6 @@ public record RunLimit(int rounds, long bytes, double time, Predicate<Checkpoint
         return saved.round() > start
                 && saved.round() - start <= rounds
                 && saved.bytes() <= bytes
-                && (saved.time() < time || saved.until() <= time);
+                && (Thresholds.below(saved.time(), time) || saved.until() <= time);
     }
 }

@@ -4,7 +4,9 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
 import grapevine.core.History;
+import grapevine.core.Measurement;
 import grapevine.core.NotFinite;
+import grapevine.core.Records;
 import grapevine.core.WholeFile;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.files.Journal;
@@ -52,9 +54,10 @@ public final class SavedRuns {
      * @param diverged the error message if it diverged; else null
      * @param failed what went wrong on another machine; else null. Failures are not saved
      * @param revision see {@link Corrections}
-     * @param warning of failed training, for a claim's run, which keeps no history; empty: none; null: not known
+     * @param warning of failed training, for a claim's run, which keeps no history; empty: none; null: its numbers tell
      * @param first null if it has no code of a user, or if a release up to 0.6.0 computed it
      * @param usage for the warnings about its options; null if it is not known
+     * @param between the scores for its targets in the rounds that its history leaves out; null: none
      */
     public record Whole(
             String experiment,
@@ -65,10 +68,11 @@ public final class SavedRuns {
             int revision,
             @Added("null") String warning,
             @Added("null") FirstRounds first,
-            @Added("null") AlgorithmUsage usage) {
+            @Added("null") AlgorithmUsage usage,
+            @Added("null") List<Measurement> between) {
         public Whole(
                 String experiment, double seconds, History history, String diverged, Failure failed, int revision) {
-            this(experiment, seconds, history, diverged, failed, revision, null, null, null);
+            this(experiment, seconds, history, diverged, failed, revision, null, null, null, null);
         }
 
         public Whole(String experiment, double seconds, History history, String diverged, Failure failed) {
@@ -76,11 +80,19 @@ public final class SavedRuns {
         }
 
         public Whole withFirst(FirstRounds rounds) {
-            return new Whole(experiment, seconds, history, diverged, failed, revision, warning, rounds, usage);
+            return new Whole(experiment, seconds, history, diverged, failed, revision, warning, rounds, usage, between);
         }
 
         public Whole withUsage(AlgorithmUsage used) {
-            return new Whole(experiment, seconds, history, diverged, failed, revision, warning, first, used);
+            return new Whole(experiment, seconds, history, diverged, failed, revision, warning, first, used, between);
+        }
+
+        public Whole withWarning(String text) {
+            return Records.with(this, "warning", text);
+        }
+
+        public Whole withBetween(List<Measurement> rows) {
+            return Records.with(this, "between", rows.isEmpty() ? null : rows);
         }
 
         /** The run in a {@linkplain FirstRounds#batch batch}, unless it has one or needs none. */
@@ -202,6 +214,17 @@ public final class SavedRuns {
         if (System.nanoTime() - written > OFTEN) write();
         else append(new Line(name, run));
         return run;
+    }
+
+    /** Gives a run of the file further measurements, which the next {@link #write} saves. */
+    public void amend(StoredRun job, Whole run) {
+        if (file == null) return;
+        job.key().names().filter(runs::containsKey).limit(1).forEach(name -> {
+            if (runs.get(name).seconds != run.seconds) return; // another run has this key by now
+            runs.put(name, run);
+            unwritten.put(name, run);
+            changed = true;
+        });
     }
 
     /** Saves a run at once, without rewriting all others. */

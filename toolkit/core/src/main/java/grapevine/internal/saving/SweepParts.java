@@ -23,7 +23,8 @@ public record SweepParts(
         @Added Map<String, Long> budgets,
         @Added List<String> tunedByEarlierRule,
         @Added List<Factor> factors,
-        @Added List<Factor> tuned) {
+        @Added List<Factor> tuned,
+        @Added List<String> targets) {
     /** The factors of a sweep that has only these names, which then need not be saved. */
     public static List<Factor> factors(List<String> settings, List<String> algorithms) {
         return Stream.of(

@@ -9,6 +9,7 @@ import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Consensus;
+import grapevine.core.LossFunction;
 import grapevine.core.Metric;
 import grapevine.core.Promise;
 import grapevine.core.Quoted;
@@ -618,11 +619,17 @@ public record Setup(
                 training.trainWith());
     }
 
+    /** Whether the clients minimise a loss of the user's instead of the task's. */
+    public boolean hasOwnLoss() {
+        return training.trainWith().stream().anyMatch(LossFunction.class::isInstance);
+    }
+
     /** Tells when the run with a seed has failed; it loads the data. */
     public FailedTraining failedTraining(long ofSeed) {
         String messages = lateness() != null ? "The delay" : channel.reliable() ? null : "The channel's faults";
         if (channel.compress() != null && channel.compress().squaredError(Integer.MAX_VALUE) >= 1)
             messages = "The compression";
+        if (hasOwnLoss()) return FailedTraining.NO_VERDICT;
         return new FailedTraining(
                 training.weightsClasses() ? null : learning.chance(ofSeed), // weights give up accuracy on purpose
                 training.localSteps(),

@@ -149,10 +149,31 @@ public final class FactorRules {
         return Records.with(algorithm, name, (int) value);
     }
 
-    /** Rejects a factor without any effect, and warns of values that are replaced, given the settings of each cell and variant. */
+    /**
+     * Rejects a factor that has no effect or that tuning undoes, and warns of other values that are replaced.
+     *
+     * @param settings those of any experiment
+     * @param setup those with which each cell and variant runs
+     */
     public static <E> void checkEffects(
-            Design<E> design, Design<E> tuned, E base, BiFunction<Integer, Integer, Setup> setup) {
+            Design<E> design,
+            Design<E> tuned,
+            E base,
+            Function<E, Setup> settings,
+            BiFunction<Integer, Integer, Setup> setup) {
         requireEffect(design, tuned, setup);
+        int variants = (int) tuned.size();
+        ReplacedSettings replaced = new ReplacedSettings(
+                design,
+                tuned,
+                base,
+                settings,
+                IntStream.range(0, (int) design.size() * variants)
+                        .mapToObj(k -> setup.apply(k / variants, k % variants))
+                        .toList());
+        Stream.concat(design.factors().stream(), tuned.factors().stream())
+                .filter(factor -> !factor.isSettingOrAlgorithm())
+                .forEach(factor -> requireNotTuned(factor, replaced.of(factor), tuned));
         Set<String> untrue = new LinkedHashSet<>();
         for (int cell = 0; cell < design.size(); cell++)
             for (int variant = 0; variant < tuned.size(); variant++)
@@ -164,14 +185,45 @@ public final class FactorRules {
                     + "; labels(labels) gives them names that stay true.");
         for (Factor factor : design.factors())
             design.replaced(factor, base, cell -> setup.apply(cell, 0))
-                    .ifPresent(cells -> System.err.println("warning: "
-                            + cells.stream()
-                                    .map(cell -> '"'
-                                            + SeedRuns.name(design.levels(cell).values())
-                                            + '"')
-                                    .collect(Collectors.joining(" and "))
-                            + " are the same runs, since a later factor or the tuning replaces what "
-                            + Quoted.of(factor.name()) + " has set."));
+                    .ifPresentOrElse(
+                            cells -> System.err.println("warning: "
+                                    + cells.stream()
+                                            .map(cell -> '"'
+                                                    + SeedRuns.name(
+                                                            design.levels(cell).values())
+                                                    + '"')
+                                            .collect(Collectors.joining(" and "))
+                                    + " are the same runs, since a later factor or the tuning replaces what "
+                                    + Quoted.of(factor.name()) + " has set."),
+                            () -> warnOfParts(factor, replaced.of(factor)));
+    }
+
+    /** A table would name a value that no run has had. */
+    private static void requireNotTuned(Factor factor, List<ReplacedSettings.Found> replaced, Design<?> tuned) {
+        for (ReplacedSettings.Found found : replaced)
+            require(
+                    found.by().filter(tuned.factors()::contains).isEmpty(),
+                    "run(rounds) needs tuned factors that leave the others as they are, but " + words(factor, found)
+                            + "; set it in only one of them");
+    }
+
+    /** An algorithm is meant to overrule its setting, and to get other hyperparameters; so is a lone one of either. */
+    private static void warnOfParts(Factor factor, List<ReplacedSettings.Found> replaced) {
+        replaced.stream()
+                .filter(found -> !factor.isSettingOrAlgorithm()
+                        || (factor.levels().size() > 1
+                                && !found.path().get(0).equals("algorithm")
+                                && found.by()
+                                        .filter(Factor::isSettingOrAlgorithm)
+                                        .isEmpty()))
+                .findFirst()
+                .ifPresent(found -> System.err.println("warning: " + words(factor, found) + "."));
+    }
+
+    private static String words(Factor factor, ReplacedSettings.Found found) {
+        return found.by().map(by -> '"' + Quoted.of(by.name()) + '"').orElse("the sweep's rate or seed")
+                + " replaces the " + found.path().get(found.path().size() - 1) + " that \"" + Quoted.of(factor.name())
+                + "\" has set";
     }
 
     private static void requireEffect(Design<?> design, Design<?> tuned, BiFunction<Integer, Integer, Setup> setup) {

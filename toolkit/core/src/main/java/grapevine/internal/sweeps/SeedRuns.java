@@ -11,6 +11,8 @@ import grapevine.core.internal.SeedCount;
 import grapevine.core.internal.TargetCost;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.internal.report.LatexTable;
+import grapevine.internal.running.TargetSearch;
+import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.ExperimentMetrics;
 import grapevine.internal.settings.Setup;
 import java.util.ArrayList;
@@ -26,10 +28,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.DoubleFunction;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 
 /** The reported runs of one cell of a sweep, one for each seed, and their statistics. */
@@ -51,7 +55,10 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
 
     final Supplier<Setup> setup;
     private final List<Long> planned;
-    private final Map<Long, ExperimentMetrics> derived = new HashMap<>();
+    private final Map<Long, TargetSearch> derived = new HashMap<>();
+
+    /** Is told each target before its cost is read, so that its exact round can be found. */
+    public Consumer<String> beforeTarget = metric -> {};
 
     /** Here {@code setup} gives the settings after tuning. */
     public SeedRuns(Map<String, Level> levels, long[] seeds, Tuning tuning, Supplier<Setup> setup) {
@@ -61,6 +68,13 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
         planned = Arrays.stream(seeds).boxed().toList();
         runs = new TreeMap<>(Comparator.comparing(planned::indexOf));
         curves = new TreeMap<>(Comparator.comparing(planned::indexOf));
+    }
+
+    /** Adds the run of a seed, as it was measured. */
+    public void add(long seed, History run, TargetSearch targets) {
+        curves.put(seed, run);
+        runs.put(seed, TestSample.finalScores(run));
+        derived.put(seed, targets);
     }
 
     /** The name of the cell with these values. */
@@ -100,12 +114,33 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
 
     /** Some of its runs, with these derived metrics too. */
     List<History> with(Map<Long, History> some, String... metrics) {
+        Stream.of(metrics).filter(metric -> TargetCost.of(metric).isPresent()).forEach(beforeTarget);
         return some.entrySet().stream()
-                .map(run -> derived.computeIfAbsent(
-                                run.getKey(),
-                                seed -> new ExperimentMetrics(setup.get().with("seed", seed)))
-                        .with(run.getValue(), metrics))
+                .map(run -> derived.get(run.getKey()).with(run.getValue(), metrics))
                 .toList();
+    }
+
+    @Override
+    public int interval(String metric) {
+        return curves.keySet().stream()
+                .mapToInt(seed -> interval(seed, metric))
+                .max()
+                .orElse(1);
+    }
+
+    int interval(long seed, String metric) {
+        if (TargetCost.of(metric).isEmpty()) return 1;
+        beforeTarget.accept(metric);
+        return derived.get(seed).interval(curves.get(seed), metric);
+    }
+
+    @Override
+    public String clientSample(String metric) {
+        return runs.values().stream()
+                .map(run -> ClientSample.words(setup.get(), run.last(), metric))
+                .filter(words -> !words.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** The runs that end with a metric's score. A target is watched on the curve. */
@@ -184,7 +219,7 @@ public final class SeedRuns implements LatexTable.Entry, SeedAverages {
         double[] scores = scores(metric);
         boolean none = scores.length > 0 && Arrays.stream(scores).noneMatch(Double::isFinite); // such as infinity
         if ((!none || TargetCost.of(metric).isPresent()) && !Double.isFinite(mean(metric))) return missingSeeds(metric);
-        String mean = format.apply(mean(metric));
+        String mean = (interval(metric) > 1 ? "≤ " : "") + format.apply(mean(metric));
         double deviation = deviation(metric);
         return Double.isNaN(deviation) ? mean : mean + " ± " + format.apply(deviation);
     }

@@ -9,6 +9,7 @@ import grapevine.charts.HeatMap;
 import grapevine.charts.Ranks;
 import grapevine.charts.Scores;
 import grapevine.charts.SweepPlot;
+import grapevine.charts.internal.figure.ChartNotes;
 import grapevine.charts.internal.figure.MissingSeeds;
 import grapevine.charts.internal.figure.Words;
 import grapevine.charts.internal.tidy.Combination;
@@ -17,11 +18,13 @@ import grapevine.charts.internal.tidy.Level;
 import grapevine.charts.internal.tidy.PlotData;
 import grapevine.charts.internal.tidy.PlotFactory;
 import grapevine.charts.internal.tidy.PlotRoles;
+import grapevine.charts.internal.tidy.SeedAverages;
 import grapevine.core.History;
 import grapevine.core.Quoted;
 import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.NumberText;
+import grapevine.core.internal.TargetCost;
 import grapevine.internal.report.Goal;
 import java.util.Collection;
 import java.util.Comparator;
@@ -135,14 +138,17 @@ public record SweepCharts(Pivot pivot, Optional<Goal> goal, Supplier<String> ori
                         .mapToDouble(row -> row.get(column).mean(metric))
                         .toArray())
                 .toArray(double[][]::new);
-        return HeatMap.byColumn(
-                        new HeatMap.Parameter("", pivot.columns()),
-                        new HeatMap.Parameter("", pivot.rows()),
-                        means,
-                        metric,
-                        highest,
-                        pivot.cells().stream().map(cell -> score(cell, metric)).toList())
-                .from(origin);
+        Chart map = HeatMap.byColumn(
+                new HeatMap.Parameter("", pivot.columns()),
+                new HeatMap.Parameter("", pivot.rows()),
+                means,
+                metric,
+                highest,
+                pivot.cells().stream().map(cell -> score(cell, metric)).toList());
+        List<String> limits = Stream.concat(
+                        pivot.sample(metric).stream(), SeedAverages.limits(pivot.cells(), List.of(metric)).stream())
+                .toList();
+        return ChartNotes.add(map, limits).from(origin);
     }
 
     /** A line for each column along a factor of this name, or else along rows whose names are numbers. */
@@ -219,7 +225,8 @@ public record SweepCharts(Pivot pivot, Optional<Goal> goal, Supplier<String> ori
                 order(ranked.stream(), there, highest),
                 order(ranked.stream(), here, highest),
                 runs);
-        return named(ranks, setting);
+        return ChartNotes.add(
+                named(ranks, setting), SeedAverages.limits(row(setting).pivot.cells(), List.of(metric)));
     }
 
     /** A score for which higher is better, in the unit of the metric. */
@@ -245,7 +252,14 @@ public record SweepCharts(Pivot pivot, Optional<Goal> goal, Supplier<String> ori
                 note += " at the chosen rate " + NumberText.asTyped(cell.tuning.rate());
             runs.put(algorithm, MissingSeeds.with(cell.averageCurves(), note));
         });
-        Chart chart = named(Scores.along(goal.metric(), "learning rate", scores, runs), setting);
+        Chart chart = ChartNotes.add(
+                named(Scores.along(goal.metric(), "learning rate", scores, runs), setting),
+                pivot.table().get(setting).values().stream()
+                        .flatMap(cell -> Stream.of(
+                                TargetCost.coarseness(cell.tuning.interval), cell.clientSample(goal.metric())))
+                        .filter(words -> !words.isEmpty())
+                        .distinct()
+                        .toList());
         boolean positive = scores.values().stream().allMatch(rates -> rates.isEmpty() || rates.firstKey() > 0);
         return positive ? chart.x(x -> x.log()) : chart;
     }

@@ -1,21 +1,19 @@
 package grapevine.internal.sweeps;
 
-import grapevine.charts.Tables;
 import grapevine.charts.internal.csv.NumberFormats;
 import grapevine.charts.internal.tidy.Factor;
 import grapevine.charts.internal.tidy.Level;
-import grapevine.core.History;
 import grapevine.core.internal.ColumnNames;
 import grapevine.internal.running.RunTables;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import tech.tablesaw.api.DoubleColumn;
+import tech.tablesaw.api.IntColumn;
 import tech.tablesaw.api.LongColumn;
 import tech.tablesaw.api.StringColumn;
 import tech.tablesaw.api.Table;
@@ -51,13 +49,25 @@ public final class TidyTable {
                                 .flatMap(cell -> cell.with(cell.curves, metric).stream())
                                 .flatMap(run -> run.rows().stream())
                                 .mapToDouble(row -> row.mean(metric))));
+        for (String metric : metrics)
+            if (pivot.cells().stream().anyMatch(cell -> cell.interval(metric) > 1))
+                table.addColumns(IntColumn.create(
+                        ColumnNames.unique(metric + ", rounds between measurements", table.columnNames()),
+                        pivot.ordered().stream()
+                                .flatMap(cell -> cell.curves.entrySet().stream()
+                                        .flatMap(run -> Collections.nCopies(
+                                                run.getValue().rows().size(), cell.interval(run.getKey(), metric))
+                                                .stream()))
+                                .mapToInt(interval -> interval)));
     }
 
     private Table measurements() {
-        Map<String, History> runs = new LinkedHashMap<>();
-        for (SeedRuns cell : pivot.ordered()) cell.curves.values().forEach(run -> runs.put("" + runs.size(), run));
-        return RunTables.withTime(Tables.of(runs), pivot.cells().stream().map(cell -> cell.setup.get()))
-                .removeColumns("run");
+        List<RunTables.Measured> runs = new ArrayList<>();
+        for (SeedRuns cell : pivot.ordered())
+            cell.curves
+                    .values()
+                    .forEach(run -> runs.add(new RunTables.Measured("" + runs.size(), run, cell.setup.get())));
+        return RunTables.measurements(runs).removeColumns("run");
     }
 
     /** With a column for each factor, for what was tuned, and for the seed; those of numbers hold numbers. */

@@ -34,6 +34,9 @@ public final class Tuning {
     /** Whether its picture, or a run for tuning, was stored under the earlier rule of {@link RateSearch}. */
     public boolean earlierRule;
 
+    /** The most rounds between two measurements on its runs' way to a target; 1 if their scores are exact. */
+    public int interval = 1;
+
     /** A variant at a rate, which is NaN if the algorithm keeps its own. */
     public record Candidate(int variant, double rate) {}
 

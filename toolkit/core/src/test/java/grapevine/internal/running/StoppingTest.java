@@ -60,7 +60,8 @@ class StoppingTest {
     @Test
     void aRuleThatIsNeverMetEndsAndSaysSo() {
         assertEquals(
-                List.of("new MetricAbove(\"x\", 17.0).maxRounds(3) was not met by round 3: x is 14.00."),
+                List.of(
+                        "new MetricAbove(\"x\", 17.0).maxRounds(3) was not met by round 3: x is 14.00. It was measured up to 2 rounds apart."),
                 warningsOf(() -> HALVING.evaluateEvery(2).until(new MetricAbove("x", 17).maxRounds(3))));
     }
 

@@ -14,11 +14,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The notes of a figure on averages that lack seeds. They stand in its subtitle, and stay if the user chooses another.
+ * The notes of a figure on averages that lack seeds, and on other limits of its numbers. They stand in its subtitle, and stay if the user chooses another.
  * A history that has such a note and no rows is left out of the figure, but keeps its colour from being taken.
  */
 public final class MissingSeeds {
     private static final String NOTES = "/meta/missingSeeds"; // by the name of the curve
+
+    /** Stands for the name of a curve in a note that concerns the whole figure. */
+    public static final String ALL = "";
+
     private static final String LEFT_OUT = "not shown, ";
     private static final int MOST_PLACES = 3; // that a note lists
 
@@ -89,7 +93,13 @@ public final class MissingSeeds {
 
     /** Adds the notes of these runs to the subtitle. */
     public static void note(ObjectNode layout, Map<String, History> runs, String metric) {
-        runs.forEach((name, run) -> note(layout, name, text(run, metric)));
+        boolean ofAll = runs.values().stream().noneMatch(run -> run.subject().overSeeds())
+                && runs.values().stream()
+                                .map(run -> text(run, metric))
+                                .distinct()
+                                .count()
+                        == 1;
+        runs.forEach((name, run) -> note(layout, ofAll ? ALL : name, text(run, metric)));
     }
 
     /** Adds a note to the subtitle, unless it is empty. */
@@ -128,7 +138,8 @@ public final class MissingSeeds {
                 .properties()
                 .forEach(note -> notes.put(note.getKey(), note.getValue().asText()));
         return grouped(notes).entrySet().stream()
-                .map(same -> String.join(", ", same.getValue()) + ": " + same.getKey())
+                .map(same -> (same.getValue().equals(List.of(ALL)) ? "" : String.join(", ", same.getValue()) + ": ")
+                        + same.getKey())
                 .collect(Collectors.joining("; "));
     }
 }

@@ -32,12 +32,25 @@ public final class DerivedMetrics {
         History watched = with(run, target.get().metric(), oneClient);
         Measurement first = watched.rows().get(0);
         if (first.round() > 0 || !first.values().containsKey(target.get().metric())) return run; // it lacks the curve
-        double cost = watched.rows().stream()
-                .filter(row -> target.get().reachedBy(row.mean(target.get().metric())))
-                .mapToDouble(row -> row.on(target.get().axis()))
+        double cost = cost(target.get(), watched.rows());
+        return mapped(watched, row -> plus(row, metric, cost));
+    }
+
+    /** The cost at the first of these measurements that reaches a target. */
+    public static double cost(TargetCost target, List<Measurement> rows) {
+        return rows.stream()
+                .filter(row -> target.reachedBy(row.mean(target.metric())))
+                .mapToDouble(row -> row.on(target.axis()))
                 .findFirst()
                 .orElse(Double.POSITIVE_INFINITY);
-        return mapped(watched, row -> plus(row, metric, cost));
+    }
+
+    /** The most rounds between two measurements, up to the first that reaches a target; 1 if its cost is exact. */
+    public static int interval(TargetCost target, List<Measurement> rows) {
+        int most = 1;
+        for (int k = 1; k < rows.size() && !target.reachedBy(rows.get(k - 1).mean(target.metric())); k++)
+            most = Math.max(most, rows.get(k).round() - rows.get(k - 1).round());
+        return most;
     }
 
     /** One measurement with a statistic or an axis too. */

@@ -18,6 +18,10 @@ import java.util.function.Supplier;
  */
 public final class TestSample {
     public static final String SIZE = "test_sample";
+
+    /** The most clients of a run on data that are tested. */
+    public static final int MOST_CLIENTS = 100;
+
     private static final String FULL = "_full";
 
     private TestSample() {}

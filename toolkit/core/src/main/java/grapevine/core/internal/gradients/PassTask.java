@@ -23,6 +23,9 @@ public interface PassTask {
     /** The gradients of the function, in X's manager. */
     NDArray passGradients(NDArray X, Batch batch, Request request);
 
+    /** Whether some of these gradients so far were those of a function that does not use the task's loss. */
+    boolean hasReplacedLoss();
+
     /** For each row, the function's sum over the parts of its batch, or its mean weighted by their sizes. */
     NDArray passValues(NDArray X, Batch batch, Request request, boolean mean);
 }

@@ -1,0 +1,143 @@
+package grapevine;
+
+import static grapevine.fixtures.Refusals.refusal;
+import static grapevine.fixtures.StandardError.warningsOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDList;
+import ai.djl.nn.Activation;
+import ai.djl.nn.Block;
+import ai.djl.nn.Blocks;
+import ai.djl.nn.SequentialBlock;
+import ai.djl.nn.core.Linear;
+import ai.djl.nn.norm.Dropout;
+import grapevine.core.LossFunction;
+import grapevine.core.Metric;
+import grapevine.core.Snapshot;
+import grapevine.core.TrainingPass;
+import grapevine.data.Digits;
+import grapevine.fixtures.NotebookCells;
+import grapevine.inference.TrainedModel;
+import grapevine.internal.code.Text;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Saved runs and models meet code that has the same shapes, but computes something else. */
+@Tag("slow")
+class EditedLambdaTest {
+    private static final Experiment RING = Experiment.ring(3).data(new Digits(60, 20, 0));
+    private static final Supplier<Block> RELU = network(Activation::relu, 0.1f);
+    private static final Supplier<Block> SIGMOID = network(Activation::sigmoid, 0.1f);
+
+    @TempDir
+    Path folder;
+
+    private static Supplier<Block> network(Function<NDList, NDList> activation, float dropout) {
+        return () -> new SequentialBlock()
+                .add(Blocks.batchFlattenBlock())
+                .add(Linear.builder().setUnits(8).build())
+                .add(activation)
+                .add(Dropout.builder().optRate(dropout).build())
+                .add(Linear.builder().setUnits(10).build());
+    }
+
+    private void assertNoticed(Experiment saved, Experiment edited, Path file) {
+        assertEquals(List.of(), warningsOf(() -> saved.resume(file)));
+        List<String> lines = warningsOf(() -> edited.resume(file));
+        assertEquals(1, lines.size(), lines.toString());
+        assertTrue(lines.get(0).startsWith("Your code, or a variable that it reads, has changed since " + file));
+    }
+
+    private void assertNoticed(Experiment saved, Experiment edited) {
+        Path file = folder.resolve("saved.run");
+        saved.run(13).save(file);
+        assertNoticed(saved, edited, file);
+    }
+
+    @Test
+    void anotherModelIsNoticedAlsoIfItDiffersOnlyInTraining() {
+        assertNoticed(RING.model(RELU), RING.model(SIGMOID));
+        Experiment rarely = RING.evaluateEvery(50);
+        assertNoticed(rarely.model(RELU), rarely.model(network(Activation::relu, 0.5f)));
+    }
+
+    @Test
+    void aCheckpointAndAForkAreChecked() {
+        Path file = folder.resolve("long.run"), fork = folder.resolve("fork.run");
+        RING.model(RELU)
+                .checkpointEvery(3, file)
+                .run(4)
+                .fork(e -> e.batch(4))
+                .run(3)
+                .save(fork);
+        assertNoticed(RING.model(RELU), RING.model(SIGMOID), file);
+        assertNoticed(RING.model(RELU).batch(4), RING.model(SIGMOID).batch(4), fork);
+    }
+
+    @Test
+    void anotherMetricIsNoticedAlsoIfItDiffersOnlyLater() {
+        Experiment softmax = RING.model("softmax");
+        double early =
+                softmax.metric(Metric.of("a", EditedLambdaTest::spread)).run(10).value("a");
+        assertNoticed(
+                softmax.metric(Metric.of("a", EditedLambdaTest::spread)),
+                softmax.metric(Metric.of("a", now -> Math.min(early, spread(now)))));
+    }
+
+    private static double spread(Snapshot now) {
+        return now.meanModel().square().sum().getFloat();
+    }
+
+    private static float scale = 1;
+
+    private record Scaled() implements LossFunction {
+        @Override
+        public NDArray of(TrainingPass pass) {
+            return pass.loss().mul(scale);
+        }
+    }
+
+    @Test
+    void anotherLossIsNoticedOutsideANotebook() {
+        Path file = folder.resolve("loss.run");
+        Experiment own = RING.model("softmax").trainWith(new Scaled());
+        own.run(3).save(file);
+        assertEquals(List.of(), warningsOf(() -> own.resume(file)));
+        scale = 2;
+        assertEquals(1, warningsOf(() -> own.resume(file)).size());
+    }
+
+    @Test
+    void theSameLambdaInAnotherStatementIsNoEdit() throws IOException {
+        String file = Text.of(folder.resolve("cell.run"));
+        String line = RING.model("softmax") + ".metric(Metric.of(\"a\", now -> 0.25))";
+        try (NotebookCells cells = new NotebookCells()) {
+            cells.run(line + ".run(3).save(" + file + ");");
+            String resume = line + ".resume(" + file + ");";
+            assertEquals(List.of(), warningsOf(() -> cells.run(resume)));
+            assertEquals(
+                    1,
+                    warningsOf(() -> cells.run(resume.replace("0.25", "0.5"))).size());
+        }
+    }
+
+    @Test
+    void aModelFileRefusesAnotherActivationAndAWarmStartWarnsOfIt() {
+        Path file = RING.model(RELU).run(2).model().save(folder.resolve("relu.safetensors"));
+        TrainedModel.load(file, network(Activation::relu, 0.5f));
+        assertTrue(refusal(() -> TrainedModel.load(file, SIGMOID)).endsWith("another activation or pooling"));
+        assertEquals(
+                List.of(), warningsOf(() -> RING.model(RELU).startFrom(file).run(0)));
+        assertTrue(warningsOf(() -> RING.model(SIGMOID).startFrom(file).run(0))
+                .get(0)
+                .endsWith("another activation or pooling"));
+    }
+}
