@@ -45,16 +45,18 @@ public final class EditedCode {
         last.get().ifPresent(row -> json.add(NUMBERS, SavedRuns.GSON.toJsonTree(FirstRounds.of(row, setup))));
     }
 
-    /** How the first rounds now differ, in words. A correction since the run was saved would make them differ too. */
+    /** How the first rounds now differ, in words. After a correction, which may change them too, only the start is compared. */
     public Optional<String> inFirstRounds(Lineage lineage) {
-        if (!inDoubt || RunIdentity.revision(json) < Corrections.REVISION) return Optional.empty();
-        if (lineage.readable().count() < lineage.forks().size()) return Optional.empty();
+        if (!inDoubt || lineage.readable().count() < lineage.forks().size()) return Optional.empty();
         Setup first = lineage.readable().findFirst().orElse(setup);
         int end = lineage.isEmpty() ? saved.round() : lineage.forks().get(0).round() - 1;
+        boolean corrected = RunIdentity.revision(json) < Corrections.REVISION;
         return Stream.concat(
                         CheckpointProbes.in(json).stream(),
                         saved.history().stream().map(FirstRounds::ofEarlier))
-                .filter(then -> then.round() > 0 && then.round() <= Math.min(end, FirstRounds.LATEST))
+                .filter(then -> corrected
+                        ? then.round() == 0
+                        : then.round() > 0 && then.round() <= Math.min(end, FirstRounds.LATEST))
                 .findFirst()
                 .flatMap(then -> then.differenceFromStart(first, then.round(), Long.MAX_VALUE));
     }
