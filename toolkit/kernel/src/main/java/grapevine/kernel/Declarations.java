@@ -67,6 +67,10 @@ final class Declarations {
         stale = new StaleValues(linker, tracker);
     }
 
+    void beginCell(String code) {
+        stale.beginCell(code);
+    }
+
     /** Sets where the notes on stale and lost values go. */
     void notes(Consumer<String> notes) {
         this.notes = notes;

@@ -152,6 +152,7 @@ final class Evaluator {
     Optional<Failure> run(String label, String code, Consumer<Object> show) {
         thread.begin();
         try {
+            declarations.beginCell(code);
             Optional<Failure> failure = run(label, code, 0, show);
             declarations.reportLosses();
             return failure;

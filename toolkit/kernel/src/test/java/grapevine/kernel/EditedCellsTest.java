@@ -179,7 +179,7 @@ class EditedCellsTest {
         value("int n = 5;", type, "int n = 1;", "C.TWICE", type, "int n = 5;");
         assertEquals(
                 List.of("The static fields of `C` were computed with the earlier `n`"),
-                notebook.notes("C.TWICE", "C.TWICE"));
+                notebook.notes("C.TWICE", "C.TWICE + 1"));
         assertEquals(2, value("C.TWICE"));
         assertEquals(1, notebook.counted.get());
         assertEquals(10, value(type, "C.TWICE"));

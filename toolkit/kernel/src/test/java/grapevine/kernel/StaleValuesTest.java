@@ -34,9 +34,17 @@ class StaleValuesTest {
     @Test
     void anEditedAlgorithmIsNamedOnceForEachValueThatIsUsed() {
         assertQuiet(ALGORITHM.replace("n + rate", "n * rate"), "{ int run = 1; run++; }");
-        assertNote("`run` was computed with the earlier `Edm`", "run", "run", "var same = run; same");
-        assertNote("`experiment` was computed with the earlier `Edm`", RUN, "run");
+        assertNote("`run` was computed with the earlier `Edm`", "run", "(run)", "var same = run; same");
+        assertNote("`experiment` was computed with the earlier `Edm`", RUN, "(run)");
         assertQuiet(EXPERIMENT, RUN, "run");
+    }
+
+    @Test
+    void aCellThatRunsAgainKeepsItsNoteWhileThatIsTrue() {
+        String cell = "run.length(); run.length();";
+        assertQuiet(ALGORITHM.replace("n + rate", "n * rate"));
+        for (int time = 0; time < 3; time++) assertNote("`run` was computed with the earlier `Edm`", cell);
+        assertQuiet(EXPERIMENT, RUN, cell);
     }
 
     @Test
@@ -73,9 +81,9 @@ class StaleValuesTest {
     }
 
     @Test
-    void aCellThatDeclaresANameTwiceDoesNotRepeatItsNote() {
+    void aCellThatDeclaresANameTwiceHasOneNoteEachTime() {
         String cell = EXPERIMENT + RUN + EXPERIMENT.replace("clients", "4") + "run";
-        assertNote("`run` was computed with the earlier `experiment`", cell, cell);
+        for (int time = 0; time < 2; time++) assertNote("`run` was computed with the earlier `experiment`", cell);
     }
 
     @Test

@@ -4,6 +4,8 @@ import grapevine.kernel.internal.values.Provenance.Edit;
 import grapevine.kernel.internal.values.ProvenanceTracker.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +23,26 @@ import java.util.stream.Stream;
 public final class StaleValues {
     private final Linker linker;
     private final ProvenanceTracker tracker;
+    private final Map<String, Set<Told>> toldByCell = new HashMap<>(); // by the code of the cell
+    private Set<Told> told = new HashSet<>(); // in the cell that runs
+    private Set<Told> toldAgain = new HashSet<>(); // those of its earlier runs, until they are repeated
+
+    /** A note on a variable or on the static fields of a class. */
+    private record Told(String subject, Edit edit) {}
 
     public StaleValues(Linker linker, ProvenanceTracker tracker) {
         this.linker = linker;
         this.tracker = tracker;
     }
 
-    /** The notes for a statement that is about to run; each is given once. */
+    /** A cell is about to run. That erases its output, so it gets its notes again as long as they are true. */
+    public void beginCell(String code) {
+        toldByCell.values().removeIf(Set::isEmpty);
+        told = toldByCell.computeIfAbsent(code, any -> new HashSet<>());
+        toldAgain = new HashSet<>(told);
+    }
+
+    /** The notes for a statement that is about to run; each is given in one cell. */
     public List<String> notes(Statement statement) {
         Map<Set<String>, List<String>> byCause = new LinkedHashMap<>();
         for (Variable variable : statement.variables()) {
@@ -40,7 +55,8 @@ public final class StaleValues {
         for (String wrapper : statement.code()) {
             if (!linker.isCurrent(wrapper)) continue;
             Set<String> causes = new TreeSet<>();
-            tracker.ofStaticFields(wrapper).ifPresent(fields -> report(fields, any -> true, statement, causes));
+            tracker.ofStaticFields(wrapper)
+                    .ifPresent(fields -> report(wrapper, fields, any -> true, statement, causes));
             if (causes.isEmpty()) continue;
             for (Definition type : tracker.definitions(wrapper))
                 notes.add(note("The static fields of `" + type.name() + "`", true, causes));
@@ -61,21 +77,27 @@ public final class StaleValues {
         Set<String> causes = new TreeSet<>();
         Object value = linker.variables().value(variable.name());
         if (value == null || Definition.isPlain(value)) return causes;
-        for (Provenance result : tracker.ofResultsIn(variable)) report(result, any -> true, statement, causes);
-        tracker.of(variable).ifPresent(own -> report(own, Definition::isType, statement, causes));
+        for (Provenance result : tracker.ofResultsIn(variable))
+            report(variable.name(), result, any -> true, statement, causes);
+        tracker.of(variable).ifPresent(own -> report(variable.name(), own, Definition::isType, statement, causes));
         return causes;
     }
 
-    private void report(Provenance value, Predicate<Definition> counts, Statement statement, Set<String> causes) {
+    private void report(
+            String subject, Provenance value, Predicate<Definition> counts, Statement statement, Set<String> causes) {
         Stream<Edit> ofCode = value.code().stream()
                 .flatMap(wrapper -> linker.snippet(wrapper).deferredUses.stream())
                 .flatMap(this::notFollowed);
         for (Edit edit : Stream.concat(edits(value.inputs().stream().filter(counts)), ofCode)
-                .toList())
-            if (value.reported().add(edit)) {
+                .toList()) {
+            Told note = new Told(subject, edit);
+            boolean again = toldAgain.remove(note);
+            if (value.reported().add(edit) || again) {
+                told.add(note);
                 statement.reported.add(edit);
                 causes.add(edit.name());
             }
+        }
     }
 
     /** Code stays with the earlier version of a variable or a method whose types have changed. */
