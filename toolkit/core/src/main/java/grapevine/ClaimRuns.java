@@ -123,9 +123,11 @@ final class ClaimRuns {
                 values.append(value);
                 scores.append(outcome.value());
                 costs.append(outcome.cost());
-                String missing = SeedCount.ofScores(known(heldOut(contender, value)).stream()
-                                .mapToDouble(Outcome::value)
-                                .toArray())
+                String missing = SeedCount.ofScores(
+                                claim.goal().metric(),
+                                known(heldOut(contender, value)).stream()
+                                        .mapToDouble(Outcome::value)
+                                        .toArray())
                         .text();
                 chosen.append(
                         value.equals(tuning.chosen) ? "yes" + (missing.isEmpty() ? "" : "; " + missing) : missing);

@@ -369,7 +369,7 @@ public final class Judgement implements Drawable {
             double[] finite =
                     Arrays.stream(values(side.role)).filter(Double::isFinite).toArray();
             List<Measurement> last = List.of(new Measurement(0, 0, 0, 0, Map.of(data.metric, finite)));
-            String missing = SeedCount.ofScores(values(side.role)).text();
+            String missing = SeedCount.ofScores(data.metric, values(side.role)).text();
             History seeds = new History(last, new Subject("", List.of(), true, List.of(), missing));
             dots.put(
                     side.role + ": " + side.name,

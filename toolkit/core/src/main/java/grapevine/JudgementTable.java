@@ -129,8 +129,10 @@ final class JudgementTable {
     private String score(Role role) {
         long diverged = judgement.side(role).diverged();
         int seeds = data.seeds().size();
-        if (diverged == seeds) return "diverged";
-        return judgement.score(role) + (diverged == 0 ? "" : "; " + diverged + " of " + seeds + " diverged");
+        String failure =
+                SeedCount.ofScores(data.metric(), judgement.values(role)).failure();
+        if (diverged == seeds) return failure;
+        return judgement.score(role) + (diverged == 0 ? "" : "; " + diverged + " of " + seeds + " " + failure);
     }
 
     private static String rounded(double cost) {

@@ -157,6 +157,22 @@ class ExactTargetsTest {
     }
 
     @Test
+    @Tag("slow")
+    void aContenderThatMissesTheTargetHasNotDiverged() {
+        Contender slow = Contender.of("slow", HALVING.gossipSgd(0.01), 20);
+        Judgement judgement = Claim.that("it is fast")
+                .system(Contender.of("halving", HALVING, 20))
+                .rival(slow)
+                .control(slow)
+                .floor(slow)
+                .lowest(TARGET)
+                .untuned()
+                .run();
+        assertTrue(judgement.table().toString().contains("missed the target"));
+        assertFalse((judgement.table() + judgement.chart().json()).contains("diverged"));
+    }
+
+    @Test
     void aCoarseNumberSaysSoWhereverItIsShown() {
         Path file = folder.resolve("curves.csv");
         SWEEP.run(20).publishCurves(file);

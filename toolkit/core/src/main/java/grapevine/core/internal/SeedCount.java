@@ -16,8 +16,16 @@ public record SeedCount(int scored, int all, int failed, String failure, int not
 
     /** Counts the scores of a claim, in which one that is not finite means that the run diverged. */
     public static SeedCount ofScores(double... scores) {
+        return ofScores("", scores);
+    }
+
+    /** The same for a metric that may be the cost of a target, which is infinite if that was missed. */
+    public static SeedCount ofScores(String metric, double... scores) {
+        String failure = "diverged";
+        if (TargetCost.of(metric).isPresent() && Arrays.stream(scores).anyMatch(Double::isInfinite))
+            failure = (Arrays.stream(scores).anyMatch(Double::isNaN) ? "diverged or " : "") + "missed the target";
         int scored = (int) Arrays.stream(scores).filter(Double::isFinite).count();
-        return new SeedCount(scored, scores.length, scores.length - scored, "diverged", 0);
+        return new SeedCount(scored, scores.length, scores.length - scored, failure, 0);
     }
 
     /** Such as {@code 2 of 6 seeds}. */
