@@ -143,6 +143,7 @@ public record Bristle(
         Local local = round.local();
         NDArray X = state.models();
         List<Slice> slices = local.layout().slices();
+        LastLayer.requireAtEnd("Bristle", local);
         boolean layered = slices.size() > 1;
         long all = X.getShape().get(1), from = layered ? lastLayer(slices).offset() : 0;
         NDArray body = from == 0 ? null : columns(X, 0, from);

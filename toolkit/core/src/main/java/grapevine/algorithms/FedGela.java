@@ -126,6 +126,7 @@ public record FedGela(
         NDManager manager = X.getManager();
         int n = (int) X.getShape().get(0);
         if (slices.size() < 2) return manager.zeros(new Shape(n, 0), X.getDataType());
+        LastLayer.requireAtEnd("FedGela", local);
         Slice weight = slices.get(slices.size() - 2);
         int classes = (int) (long) weight.shape().get(0), units = weight.size() / classes;
         double[][] M = simplex(classes, units);

@@ -153,6 +153,7 @@ public record Kafal(double learningRate, int labels, int times, int rounds, Choi
     /** The number of labelled examples per client and class; no classes if the model has no layers. */
     private static double[][] counts(Local local, int[]... labelled) {
         List<Slice> slices = local.layout().slices();
+        LastLayer.requireAtEnd("Kafal", local);
         int classes = slices.size() < 2 ? 0 : slices.get(slices.size() - 1).size();
         double[][] counts = new double[labelled.length][classes];
         if (classes > 0) {

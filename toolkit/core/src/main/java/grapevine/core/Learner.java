@@ -25,7 +25,7 @@ public interface Learner {
     Layout layout();
 
     /**
-     * Some of the parameters: {@code "head"} is the last layer that has any, and {@code "body"} is all others. Layers and
+     * Some of the parameters: {@code "head"} is the last layer to run that has any, and {@code "body"} is all others. Layers and
      * parameters also go by the names in the {@link #layout}, such as {@code "3"} or {@code "3.bias"}.
      */
     Learner part(String... names);
@@ -35,6 +35,17 @@ public interface Learner {
 
     /** A view with further training options, each of which replaces one of its kind as in {@code trainWith}. */
     Learner with(TrainingOption... options);
+
+    /**
+     * A view whose optimizer has the buffers of this name, whatever its settings. Without a name, optimizers with the same
+     * settings share their buffers, and others have their own.
+     *
+     * <pre>{@code me.model().with("outer", new Momentum(0.9)).minimize(1, 1, k -> loss);}</pre>
+     */
+    default Learner with(String name, LocalOptimizer optimizer) {
+        throw new UnsupportedOperationException(
+                "with(name, optimizer) needs a network of a client or a server, got " + this);
+    }
 
     /** A view without the options of a class, such as {@code Momentum.class}; {@code TrainingOption.class} removes all. */
     Learner without(Class<? extends TrainingOption> kind);

@@ -15,7 +15,7 @@ public interface SentMessage {
     /**
      * Says from what its first arrays differ, so that compressed uploads, attacks on updates and a server's defence act on
      * that difference. The result of {@link Learner#weights} is relative to the weights that were last received or began
-     * the round. Any other array is by default taken as it is.
+     * the round. Any other array is judged by its numbers, and the run says what it took it for. Give zeros for an update.
      *
      * @param references arrays that the receiver knows already, in the order of the parts
      */

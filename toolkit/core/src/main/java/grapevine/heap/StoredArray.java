@@ -10,6 +10,7 @@ import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.DoubleBuffer;
+import java.util.function.BooleanSupplier;
 
 /**
  * The numbers of an array, and its owner. Numbers of all types are held as doubles, and rounded to their type after
@@ -17,7 +18,7 @@ import java.nio.DoubleBuffer;
  */
 abstract class StoredArray extends NDArrayAdapter implements OnHeap {
     private double[] numbers;
-    private boolean temporary;
+    private boolean temporary, read;
 
     StoredArray(HeapManager manager, double[] numbers, Shape shape, DataType type) {
         super(manager, Lender.MANAGER, shape, type, null);
@@ -32,6 +33,7 @@ abstract class StoredArray extends NDArrayAdapter implements OnHeap {
     /** The numbers themselves. */
     final double[] numbers() {
         requireOpen();
+        read = true;
         return numbers;
     }
 
@@ -68,6 +70,12 @@ abstract class StoredArray extends NDArrayAdapter implements OnHeap {
     @Override
     public DoubleBuffer window() {
         return dataType == DataType.FLOAT64 ? DoubleBuffer.wrap(numbers()) : null;
+    }
+
+    @Override
+    public BooleanSupplier watch() {
+        read = false;
+        return () -> read;
     }
 
     @Override

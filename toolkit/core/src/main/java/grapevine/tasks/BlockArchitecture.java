@@ -103,7 +103,7 @@ final class BlockArchitecture implements Architecture {
 
     /** A model that is no sequence of layers may still know the input of its last one. */
     private NDArray aroundFeatures(ModelPart part, RowParameters store, NDArray inputs, boolean training) {
-        ModelPart head = all.lastLayer();
+        ModelPart head = part.union(part.rest()).lastLayer();
         if (part.equals(head.rest())) {
             NDList features = network.features(store, inputs, training);
             if (!features.isEmpty()) return features.head();

@@ -21,9 +21,9 @@ import grapevine.tasks.internal.EngineLock;
 import grapevine.tasks.internal.FeatureBlock;
 import grapevine.tasks.internal.InputLayout;
 import grapevine.tasks.internal.LanguageModel;
+import grapevine.tasks.internal.LayerOrder;
 import grapevine.tasks.internal.NamedBlock;
 import grapevine.tasks.internal.OutputLayer;
-import grapevine.tasks.internal.ParameterNames;
 import grapevine.tasks.internal.ParameterRole;
 import grapevine.tasks.internal.WholeModel;
 import grapevine.tasks.internal.layers.DirectNetwork;
@@ -58,6 +58,7 @@ final class Network implements AutoCloseable {
     private final List<NDIndex> columns = new ArrayList<>();
     private final UntrainedParameters untrained;
     private final Layout layout;
+    private final List<String> names;
     private final Loss loss;
     private final BlockAdapter adapter;
     private final Stack stack;
@@ -106,7 +107,7 @@ final class Network implements AutoCloseable {
                 && ChannelsLast.suits(block, input)
                 && TorchScript.oneDnn(manager);
         if (block instanceof LanguageModel) draws = false; // finding out would take two costly passes
-        requireAsking(input);
+        names = LayerOrder.of(block, parameters, askedParameters(input));
     }
 
     /** The direct network, once it has given the block's outputs for two random examples. */
@@ -154,8 +155,8 @@ final class Network implements AutoCloseable {
                 e);
     }
 
-    /** Throws if a layer ignores the given parameters and would always use the initial ones. */
-    private void requireAsking(Shape input) {
+    /** What a pass asks for, in order. Throws if a layer ignores the given parameters and would always use the initial ones. */
+    private List<Parameter> askedParameters(Shape input) {
         try (NDManager scope = manager.newSubManager()) {
             RowParameters lent = parameters(row(scope), scope);
             try {
@@ -164,11 +165,12 @@ final class Network implements AutoCloseable {
                 throw unfit(e);
             }
             for (int p = 0; p < parameters.size(); p++)
-                if (lent.unasked(parameters.get(p)))
+                if (!lent.asked().contains(parameters.get(p)))
                     throw new IllegalArgumentException(
                             NamedBlock.call(block) + " needs layers that ask the ParameterStore they"
                                     + " are given for their parameters, got one that does not ask for "
                                     + layout.slices().get(p).name());
+            return lent.asked();
         }
     }
 
@@ -267,9 +269,7 @@ final class Network implements AutoCloseable {
 
     /** The name of each slice of the layout, as in PyTorch. */
     List<String> parameterNames() {
-        Map<Parameter, String> names = new LinkedHashMap<>();
-        ParameterNames.of(block).forEach((name, parameter) -> names.put(parameter, name));
-        return parameters.stream().map(names::get).toList();
+        return names;
     }
 
     /** The examples as its first layer may get them. */

@@ -14,7 +14,7 @@ import java.util.Map;
 /** The parameters of one or several clients, taken from their rows of X, for one pass of a block. */
 final class RowParameters extends ParameterStore implements GivenMasks {
     private final Map<Parameter, NDArray> arrays;
-    private final Map<Parameter, NDArray> unasked;
+    private final List<Parameter> asked = new ArrayList<>();
     private final List<NDArray> losses = new ArrayList<>();
     private List<NDArray> masks = List.of();
     private int usedMasks;
@@ -23,7 +23,6 @@ final class RowParameters extends ParameterStore implements GivenMasks {
     RowParameters(NDManager scope, Map<Parameter, NDArray> arrays) {
         super(scope, false);
         this.arrays = new IdentityHashMap<>(arrays);
-        unasked = new IdentityHashMap<>(arrays);
     }
 
     @Override
@@ -31,7 +30,7 @@ final class RowParameters extends ParameterStore implements GivenMasks {
         if (parameter == null) return null; // a layer without bias asks for it anyway
         NDArray array = arrays.get(parameter);
         if (array == null) throw new IllegalStateException("Bug: nobody lent " + parameter.getName());
-        unasked.remove(parameter);
+        asked.add(parameter);
         return array;
     }
 
@@ -60,8 +59,8 @@ final class RowParameters extends ParameterStore implements GivenMasks {
         return losses.stream().reduce(loss, NDArray::add);
     }
 
-    /** Whether the block never asked for this parameter. */
-    boolean unasked(Parameter parameter) {
-        return unasked.containsKey(parameter);
+    /** The parameters for which the block has asked, in that order. */
+    List<Parameter> asked() {
+        return asked;
     }
 }

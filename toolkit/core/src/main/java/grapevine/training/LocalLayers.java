@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.core.LocalParameters;
 import grapevine.core.Quoted;
+import grapevine.core.internal.networks.LayeredNames;
 import grapevine.core.internal.networks.ModelPart;
 import java.util.Arrays;
 import java.util.List;
@@ -43,7 +44,7 @@ public record LocalLayers(int last, List<String> names) implements LocalParamete
         names = List.copyOf(names);
     }
 
-    /** The last layers that have trained parameters; a normalisation counts as a layer. */
+    /** The last layers to run that have trained parameters; a normalisation counts as a layer. */
     public LocalLayers(int last) {
         this(last, List.of());
     }
@@ -55,17 +56,20 @@ public record LocalLayers(int last, List<String> names) implements LocalParamete
 
     @Override
     public List<String> among(List<String> parameters) {
-        List<String> layers =
-                parameters.stream().map(ModelPart::layer).distinct().toList();
+        List<List<Integer>> layers = LayeredNames.layers(parameters);
         for (String name : names)
             if (parameters.stream().noneMatch(parameter -> ModelPart.covers(name, parameter)))
                 throw new IllegalArgumentException(
                         "LocalLayers(names) needs trained layers or parameters of the model, "
                                 + Quoted.of(String.join(", ", parameters)) + ", got " + Quoted.of(name)
                                 + "; run.model().weights().keySet() lists the names");
-        List<String> lastLayers = layers.subList(Math.max(0, layers.size() - last), layers.size());
+        List<String> ofLast = layers.stream()
+                .skip(Math.max(0, layers.size() - last))
+                .flatMap(List::stream)
+                .map(parameters::get)
+                .toList();
         return parameters.stream()
-                .filter(parameter -> lastLayers.contains(ModelPart.layer(parameter))
+                .filter(parameter -> ofLast.contains(parameter)
                         || names.stream().anyMatch(name -> ModelPart.covers(name, parameter)))
                 .toList();
     }

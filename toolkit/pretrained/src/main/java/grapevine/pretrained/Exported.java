@@ -60,14 +60,20 @@ public record Exported(Path file, String sha256, @Added("false") boolean legacy)
     }
 
     /**
-     * The model that is now in this file. Prints a line if layers were exported in evaluation mode, or the last is a softmax or a sigmoid.
+     * The model that is now in this file. Prints a line if layers were exported in evaluation mode, if the last is a softmax or a sigmoid, or if parameters get no gradient.
      *
      * @throws IllegalArgumentException if the file cannot be used, with all operators that are not supported
      */
     public Exported(Path file) {
         this(file, ExportedFiles.checksum(file));
         var model = ExportedFiles.model(file, sha256);
-        Stream.concat(model.modeNotice().stream(), model.activationNotice().stream())
+        model.lostParameters().ifPresent(reason -> {
+            throw new IllegalArgumentException(
+                    "Exported(file) needs a model whose parameters reach its output, got " + file + ": " + reason
+                            + ". To open earlier results with it, call new Exported(file, \"" + sha256 + "\")");
+        });
+        Stream.of(model.modeNotice().stream(), model.activationNotice().stream(), model.gradientNotices().stream())
+                .flatMap(notices -> notices)
                 .forEach(notice -> System.err.println(file.getFileName() + ": " + notice + "."));
     }
 

@@ -23,6 +23,7 @@ import grapevine.data.Texts;
 import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.safetensors.SafetensorsReader;
+import grapevine.training.LocalLayers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,6 +92,18 @@ class LoraTest {
                 .model(tiny("llama3").testTokens(128))
                 .batch(2)
                 .euclideanAdam(0.03);
+    }
+
+    @Test
+    void theLastLayerIsTheWholeLastAdapter() {
+        try (Run counted = gossip().trainWith(new LocalLayers(1)).run(0)) {
+            List<String> names = List.copyOf(counted.model().weights().keySet());
+            String last = names.get(names.size() - 1).replace(".lora_B.weight", "");
+            assertTrue(last.endsWith("down_proj"), last);
+            try (Run named = gossip().trainWith(new LocalLayers(last)).run(1)) {
+                assertEquals(named.value("bytes"), counted.run(1).value("bytes"));
+            }
+        }
     }
 
     /** 20 examples are computed in three parts. */

@@ -46,6 +46,9 @@ public final class CellCode {
 
     final Set<FileUse> fileUses = EnumSet.noneOf(FileUse.class);
 
+    /** The methods of DJL's arrays and managers that they call. */
+    public final Set<String> arrayCalls = new LinkedHashSet<>();
+
     public CellCode() {
         this(false);
     }
@@ -116,6 +119,7 @@ public final class CellCode {
             @Override
             public String mapMethodName(String owner, String name, String descriptor) {
                 FileUse.of(owner, name, descriptor).forEach(fileUses::add);
+                if (owner.startsWith("ai/djl/ndarray/ND")) arrayCalls.add(name);
                 return name;
             }
 

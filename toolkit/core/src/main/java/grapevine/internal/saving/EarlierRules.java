@@ -3,11 +3,16 @@ package grapevine.internal.saving;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import grapevine.core.Algorithm;
+import grapevine.core.ClientAlgorithm;
+import grapevine.core.LocalParameters;
+import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.EarlierRule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Lets stored experiments keep each {@link EarlierRule} that held when they were written. A file lists the corrections
@@ -24,8 +29,26 @@ public final class EarlierRules {
      */
     private static boolean concerns(EarlierRule rule, Setup setup) {
         return switch (rule) {
+            case MODELS_AS_UPDATES ->
+                isOwn(setup.algorithm())
+                        && (setup.channel().compress() != null || setup.attack() != null || setup.consensus() != null);
+            case SHARED_BUFFERS -> setup.algorithm() instanceof ClientAlgorithm;
+            case LAYERS_AS_DECLARED -> setup.algorithm() instanceof ClientAlgorithm || namesLayersOfOwnModel(setup);
             case HALF_BYTES_AT_SERVER -> false;
         };
+    }
+
+    private static boolean isOwn(Algorithm<?> algorithm) {
+        return !algorithm.getClass().getName().matches("grapevine\\.(algorithms|studies)\\..*");
+    }
+
+    private static boolean namesLayersOfOwnModel(Setup setup) {
+        return setup.learning() instanceof FromData data
+                && data.model() instanceof FromData.Own
+                && (isOwn(setup.algorithm())
+                        || Set.of("Bristle", "FedGela", "Kafal")
+                                .contains(setup.algorithm().getClass().getSimpleName())
+                        || setup.training().trainWith().stream().anyMatch(LocalParameters.class::isInstance));
     }
 
     private static List<String> concerning(Setup setup) {

@@ -11,7 +11,10 @@ import java.util.List;
  * and ask {@code RunPlan.follows} or {@code Setup.follows} at the one place where the two rules part.
  */
 public enum EarlierRule {
-    HALF_BYTES_AT_SERVER("halfBytesAtServer", "uploads and downloads take half the time of their bytes");
+    HALF_BYTES_AT_SERVER("halfBytesAtServer", "uploads and downloads take half the time of their bytes"),
+    MODELS_AS_UPDATES("modelsAsUpdates", "an undeclared model may be taken for an update"),
+    SHARED_BUFFERS("sharedBuffers", "optimizers of one class share their buffers"),
+    LAYERS_AS_DECLARED("layersAsDeclared", "the last layer is the one that was declared last");
 
     private final String storedName;
     private final String effect;

@@ -49,8 +49,19 @@ public final class OptionWarnings {
     /** Notes and the attack's target wait for the end of a call, since the first rounds may mislead. */
     public static Findings find(Setup setup, ObservedRun run) {
         if (!run.usage().complete()) return new Findings(of(setup, run), List.of(), Optional.empty());
-        return new Findings(
-                of(setup, run), new ReferenceNotes(setup, run.usage()).notes(), AttackTarget.of(setup, run));
+        List<String> notes = new ArrayList<>(new ReferenceNotes(setup, run.usage()).notes());
+        ArrayCallNotes.of(setup).forEach(notes::add);
+        honestStatistics(setup, run).ifPresent(notes::add);
+        return new Findings(of(setup, run), notes, AttackTarget.of(setup, run));
+    }
+
+    private static Optional<String> honestStatistics(Setup setup, ObservedRun run) {
+        if (setup.attack() == null
+                || setup.centralized()
+                || run.loop().get().task().statistics().sent() == 0) return Optional.empty();
+        return Optional.of(
+                "The attack does not forge the statistics of batch normalisation, which are estimated from all"
+                        + " clients' examples; with localStatistics(), none are shared.");
     }
 
     /** Recorded times often count from 1970. */

@@ -1,6 +1,7 @@
 package grapevine.internal.warnings;
 
 import grapevine.channel.Channel;
+import grapevine.core.ClientAlgorithm;
 import grapevine.core.OnUpdates;
 import grapevine.core.Promise;
 import grapevine.internal.code.Text;
@@ -9,13 +10,28 @@ import grapevine.simulation.internal.AlgorithmUsage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says what undeclared messages were taken for, where the results depend on that. */
+/** Says what undeclared messages were taken for, where the results depend on that, and which ones nobody has read. */
 record ReferenceNotes(Setup setup, AlgorithmUsage usage) {
     private static final String UPLOADS = "compressed uploads";
+    private static final int MOST_NAMED = 3; // of the messages that nobody has read
 
-    /** A sentence for each message that has always looked the same. */
+    /** A sentence for each message that has always looked the same, for each other assumption, and for unread messages. */
     List<String> notes() {
-        return sentences(false);
+        List<String> notes = new ArrayList<>(sentences(false));
+        String algorithm = Text.name(setup.algorithm().getClass());
+        usage.assumptions().forEach(sentence -> notes.add(algorithm + " " + sentence + "."));
+        if (!usage.unread().isEmpty()) notes.add(unread(algorithm, usage.unread()));
+        return notes;
+    }
+
+    private String unread(String algorithm, List<String> messages) {
+        List<String> named =
+                messages.size() <= MOST_NAMED ? messages : List.of(messages.get(0), messages.get(1), "others");
+        return "Nobody has read " + OptionWarnings.listed(named) + " of " + algorithm
+                + ", so sending only costs bytes; "
+                + (setup.algorithm() instanceof ClientAlgorithm
+                        ? "call inbox(name) in a later phase of the same round."
+                        : "use what the call that sends returns, as in X = round.mix(X).");
     }
 
     /** A sentence for each message that was taken for different things in different rounds, and for each doubt. */
@@ -53,13 +69,15 @@ record ReferenceNotes(Setup setup, AlgorithmUsage usage) {
                 .toList();
     }
 
-    private static String assumed(AlgorithmUsage.Guessed guess) {
-        if (guess.varies())
-            return "taken for a model in some rounds and not in others; declare it with"
-                    + " messages().relativeTo(MessageReference.LAST_EXCHANGE) if it is one, and with ZERO if not.";
-        return guess.model()
-                ? "taken for a model; messages().relativeTo(MessageReference.LAST_EXCHANGE) declares that."
-                : "taken as it is, like an update; messages().relativeTo(MessageReference.ZERO) declares that.";
+    /** The guess may be wrong, so the note gives both declarations and recommends neither. */
+    private String assumed(AlgorithmUsage.Guessed guess) {
+        String taken = guess.varies()
+                ? "taken for a model in some rounds and not in others"
+                : guess.model() ? "taken for a model" : "taken as it is, like an update";
+        return taken
+                + (setup.algorithm() instanceof ClientAlgorithm
+                        ? ". If it is a model, send it with .relativeTo(the weights before its training), and otherwise with .relativeTo(array.zerosLike())."
+                        : ". If it is a model, declare messages().relativeTo(MessageReference.LAST_EXCHANGE), and otherwise MessageReference.ZERO.");
     }
 
     /** The options that read references. */

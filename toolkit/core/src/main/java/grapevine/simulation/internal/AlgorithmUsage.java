@@ -23,6 +23,8 @@ import java.util.function.Predicate;
  * @param ignoresSteps whether it is written client by client, and no client has used the experiment's local steps
  * @param ignoresOptions whether it is written client by client, and no client has computed a gradient
  * @param ignoresServer whether it is written client by client, and its server has changed a model that nothing reads
+ * @param unread the messages that no receiver has read in any round, in words
+ * @param assumptions what the run has assumed of it, as sentences without their subject and their full stop
  */
 @Persistent("saved sweeps and claims, and the answers of jobs")
 public record AlgorithmUsage(
@@ -38,7 +40,9 @@ public record AlgorithmUsage(
         List<Doubt> doubts,
         @Added("false") boolean ignoresSteps,
         @Added("false") boolean ignoresOptions,
-        @Added("false") boolean ignoresServer) {
+        @Added("false") boolean ignoresServer,
+        @Added("[]") List<String> unread,
+        @Added("[]") List<String> assumptions) {
 
     /** A use of a model for which the beginning of the round need not be the last exchange. */
     public enum Doubt {
@@ -88,7 +92,8 @@ public record AlgorithmUsage(
     /** What is known of an algorithm before its first round. */
     public static AlgorithmUsage unknown(boolean silent) {
         return new AlgorithmUsage(
-                List.of(), false, silent, false, false, true, 0, true, List.of(), List.of(), false, false, false);
+                List.of(), false, silent, false, false, true, 0, true, List.of(), List.of(), false, false, false,
+                List.of(), List.of());
     }
 
     /** What is known in the middle of a call, whose later rounds may use more. */

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import ai.djl.nn.Blocks;
+import ai.djl.nn.SequentialBlock;
+import ai.djl.nn.core.Linear;
+import ai.djl.nn.norm.BatchNorm;
 import grapevine.Claim;
 import grapevine.Contender;
 import grapevine.Experiment;
@@ -34,6 +38,7 @@ import grapevine.core.Attack;
 import grapevine.core.Consensus;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
+import grapevine.data.Digits;
 import grapevine.data.Showers;
 import grapevine.graph.LazyWeights;
 import grapevine.graph.RandomEdges;
@@ -42,6 +47,8 @@ import grapevine.graph.UniformWeights;
 import grapevine.schedules.CosineDecay;
 import grapevine.tasks.Quadratic;
 import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The exact text of the warnings before the first round. */
@@ -55,6 +62,21 @@ class OptionWarningsTest {
 
     private static List<String> said(Experiment experiment) {
         return warningsOf(() -> experiment.run(3).close());
+    }
+
+    @Test
+    @Tag("slow")
+    void anAttackSaysThatItLeavesSharedStatisticsAlone() {
+        Experiment attacked = Experiment.ring(3)
+                .data(new Digits(60, 10, 0))
+                .model(() -> new SequentialBlock()
+                        .add(Blocks.batchFlattenBlock())
+                        .add(Linear.builder().setUnits(10).build())
+                        .add(BatchNorm.builder().build()))
+                .attack(1, new SignFlip());
+        Predicate<String> note = line -> line.startsWith("The attack does not forge the statistics");
+        assertTrue(said(attacked).stream().anyMatch(note));
+        assertTrue(said(attacked.localStatistics()).stream().noneMatch(note));
     }
 
     private static void warns(String warning, Experiment experiment) {
@@ -155,8 +177,8 @@ class OptionWarningsTest {
         assertEquals(
                 List.of(
                         "MessageKindsTest.Updates does not say what message 1 is relative to, which matters for the centre of"
-                                + " the defence. By its numbers, it was taken as it is, like an update;"
-                                + " messages().relativeTo(MessageReference.ZERO) declares that."),
+                                + " the defence. By its numbers, it was taken as it is, like an update. If it is a model,"
+                                + " declare messages().relativeTo(MessageReference.LAST_EXCHANGE), and otherwise MessageReference.ZERO."),
                 said(server.data(new Showers(40, 20, 0))
                         .algorithm(new MessageKindsTest.Updates(MessageKind.MODEL))
                         .consensus(new CentredClipping())));

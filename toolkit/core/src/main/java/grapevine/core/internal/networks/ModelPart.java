@@ -22,8 +22,9 @@ import java.util.stream.Stream;
  *
  * @param whole the model's layout, with the names that users type
  * @param slices the positions of the chosen ones, in ascending order
+ * @param layers the positions of the slices of each of the model's layers, in the order in which these run
  */
-public record ModelPart(Layout whole, List<Integer> slices) {
+public record ModelPart(Layout whole, List<Integer> slices, List<List<Integer>> layers) {
     public static final String HEAD = "head", BODY = "body";
 
     /** All parameters of a model, which have these names. */
@@ -33,7 +34,21 @@ public record ModelPart(Layout whole, List<Integer> slices) {
             named.add(new Layout.Slice(names.get(named.size()), one.offset(), one.shape(), one.kind()));
         return new ModelPart(
                 new Layout(List.copyOf(named)),
-                IntStream.range(0, named.size()).boxed().toList());
+                IntStream.range(0, named.size()).boxed().toList(),
+                LayeredNames.layers(names));
+    }
+
+    /** The same part of a model whose layers are taken to run in the order of its layout. */
+    public ModelPart asDeclared() {
+        return new ModelPart(
+                whole,
+                slices,
+                LayeredNames.layers(
+                        whole.slices().stream().map(Layout.Slice::name).toList()));
+    }
+
+    private ModelPart with(List<Integer> chosen) {
+        return new ModelPart(whole, chosen, layers);
     }
 
     /** The layer of a parameter. One without a dot in its name is a layer of its own. */
@@ -61,7 +76,7 @@ public record ModelPart(Layout whole, List<Integer> slices) {
                         + Quoted.of(toString()) + ", got " + Quoted.of(String.valueOf(name)) + "; layout() lists all");
             chosen.addAll(found);
         }
-        return new ModelPart(whole, List.copyOf(chosen));
+        return with(List.copyOf(chosen));
     }
 
     private List<Integer> find(String name) {
@@ -72,34 +87,33 @@ public record ModelPart(Layout whole, List<Integer> slices) {
         return slices.stream().filter(slice -> !head.contains(slice)).toList();
     }
 
+    /** Its parameters in the last of its layers to run. */
     public ModelPart lastLayer() {
-        String last = layer(name(slices.get(slices.size() - 1)));
-        return where(parameter -> layer(parameter).equals(last));
+        List<Integer> last = layers.stream()
+                .filter(layer -> !Collections.disjoint(layer, slices))
+                .reduce((before, next) -> next)
+                .orElseThrow();
+        return with(slices.stream().filter(last::contains).toList());
     }
 
     /** Those of its parameters whose names pass a test. */
     public ModelPart where(Predicate<String> test) {
-        return new ModelPart(
-                whole, slices.stream().filter(slice -> test.test(name(slice))).toList());
+        return with(slices.stream().filter(slice -> test.test(name(slice))).toList());
     }
 
     /** The model's other parameters. */
     public ModelPart rest() {
-        return new ModelPart(
-                whole,
-                IntStream.range(0, whole.slices().size())
-                        .filter(slice -> !slices.contains(slice))
-                        .boxed()
-                        .toList());
+        return with(IntStream.range(0, whole.slices().size())
+                .filter(slice -> !slices.contains(slice))
+                .boxed()
+                .toList());
     }
 
     public ModelPart union(ModelPart other) {
-        return new ModelPart(
-                whole,
-                Stream.concat(slices.stream(), other.slices.stream())
-                        .distinct()
-                        .sorted()
-                        .toList());
+        return with(Stream.concat(slices.stream(), other.slices.stream())
+                .distinct()
+                .sorted()
+                .toList());
     }
 
     public boolean isWhole() {

@@ -9,6 +9,7 @@ import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.core.Layout;
 import grapevine.core.Learner;
+import grapevine.core.LocalOptimizer;
 import grapevine.core.LocalParameters;
 import grapevine.core.Quoted;
 import grapevine.core.TrainingOption;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
 /**
  * A part of a network with its training options, as the algorithm holds it. The {@link Trainer} does its steps.
  *
+ * @param optimizerName empty if the optimizer has none
  * @param again whether it repeats the last mini-batch
  * @param partners the views that its loss trains too
  */
@@ -42,12 +44,13 @@ record LearnerView(
         NetworkState state,
         ModelPart columns,
         TrainingSettings options,
+        String optimizerName,
         boolean again,
         List<LearnerView> partners)
         implements Learner {
 
     LearnerView(RoundParty party, NetworkState state) {
-        this(party, state, state.type.parameters(), party.options(), false, List.of());
+        this(party, state, state.type.parameters(), party.options(), "", false, List.of());
     }
 
     /** The whole network's weights, shape (1, d), for computing in this phase. */
@@ -114,7 +117,7 @@ record LearnerView(
 
     @Override
     public Learner part(String... names) {
-        return on(columns.named(names));
+        return on(party.plan.ordered(columns).named(names));
     }
 
     @Override
@@ -125,7 +128,8 @@ record LearnerView(
 
     private Learner on(ModelPart part) {
         requireAlone("a part");
-        return new LearnerView(party, state, part, options, again, partners);
+        party.sources.named(state, part);
+        return new LearnerView(party, state, part, options, optimizerName, again, partners);
     }
 
     @Override
@@ -139,6 +143,23 @@ record LearnerView(
         return changed(own -> own.with(
                 own.batch(),
                 Stream.concat(own.trainWith().stream(), Arrays.stream(more)).toList()));
+    }
+
+    @Override
+    public Learner with(String name, LocalOptimizer optimizer) {
+        RoundParty.named("with(name, optimizer)", name);
+        return ((LearnerView) with(optimizer)).named(name);
+    }
+
+    private LearnerView named(String name) {
+        return new LearnerView(
+                party,
+                state,
+                columns,
+                options,
+                name,
+                again,
+                partners.stream().map(one -> one.named(name)).toList());
     }
 
     @Override
@@ -159,19 +180,22 @@ record LearnerView(
         return changed(own -> own.with(size, own.trainWith()));
     }
 
+    /** A name belongs to the optimizer with which it was given. */
     private LearnerView changed(UnaryOperator<TrainingSettings> change) {
+        TrainingSettings next = change.apply(options);
         return new LearnerView(
                 party,
                 state,
                 columns,
-                change.apply(options),
+                next,
+                Objects.equals(next.optimizer(), options.optimizer()) ? optimizerName : "",
                 again,
                 partners.stream().map(one -> one.changed(change)).toList());
     }
 
     @Override
     public Learner sameBatch() {
-        return new LearnerView(party, state, columns, options, true, partners);
+        return new LearnerView(party, state, columns, options, optimizerName, true, partners);
     }
 
     @Override
@@ -188,6 +212,7 @@ record LearnerView(
                 state,
                 columns,
                 options,
+                optimizerName,
                 again,
                 Stream.concat(partners.stream(), more.all().stream()).toList());
     }
@@ -203,11 +228,18 @@ record LearnerView(
     @Override
     public Learner at(NDArray weights) {
         NDArray packed = packed("at(weights)", weights);
+        if (party.sources.noted()
+                && party.plan.served()
+                && party.inLoss.isEmpty()
+                && party.arrays()
+                        .originOfNumbers(weights)
+                        .filter(PhaseArrays.Received.class::isInstance)
+                        .isPresent()) party.sources.received(packed);
         if (party.inLoss.isPresent() && !LazyCopy.isUnused(weights))
             packed = weights.reshape(1, -1).mul(1).toType(packed.getDataType(), false);
         NetworkState copy = state.temporary(columns.unpack(packed, model()));
         party.guard.copies(state, copy);
-        return new LearnerView(party, copy, columns, options, again, partners);
+        return new LearnerView(party, copy, columns, options, optimizerName, again, partners);
     }
 
     @Override

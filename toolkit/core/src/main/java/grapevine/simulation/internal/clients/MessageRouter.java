@@ -7,6 +7,7 @@ import ai.djl.ndarray.NDList;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Quoted;
+import grapevine.internal.stored.EarlierRule;
 import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.local.LocalStep;
@@ -16,6 +17,7 @@ import grapevine.simulation.internal.network.Exchange;
 import grapevine.simulation.internal.network.MessageRules;
 import grapevine.simulation.internal.network.MessageSpec;
 import grapevine.simulation.internal.network.Network;
+import grapevine.simulation.internal.network.UsageRecorder;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +36,7 @@ import java.util.stream.Stream;
 /** Collects the messages of each phase by their names, hands them to the pipeline, and keeps the inboxes of one round. */
 final class MessageRouter {
     final boolean simulated, hasServer;
+    final boolean findsModels; // among the undeclared arrays
     private final ClientRun run;
     private final RunPlan plan;
     private final LocalStep step;
@@ -43,6 +46,7 @@ final class MessageRouter {
     private final Map<Address, Integer> uses = new HashMap<>();
     private final Map<String, IntFunction<Optional<NDList>>> uploads = new HashMap<>();
     private final Set<String> unread = new TreeSet<>(), unknown = new TreeSet<>();
+    private final Map<Address, Boolean> readBy = new LinkedHashMap<>(); // whether a receiver has opened the inbox
     private int position;
     private boolean clientsHaveRun, averagedByServer;
 
@@ -57,6 +61,9 @@ final class MessageRouter {
         plan = run.plan;
         hasServer = served || plan.clients() == 1;
         marks = new RouteMarks(step);
+        findsModels = !plan.follows(EarlierRule.MODELS_AS_UPDATES)
+                && network instanceof Exchange exchange
+                && exchange.tellsModelsApart();
     }
 
     static IllegalArgumentException needsServer(String call, RunPlan plan) {
@@ -113,6 +120,7 @@ final class MessageRouter {
             Address address = new Address(name, call.toServer());
             MessageSpec spec = MessageSpec.UNDECLARED.named(nextUse(address)).at(position++);
             if (call.toServer()) {
+                call.findModels(spec, findsModels);
                 arrive(address, call.upload(spec));
                 uploads.put(name, call::encoded);
             } else arrive(address, betweenClients(call, spec, clients));
@@ -135,6 +143,7 @@ final class MessageRouter {
                 "sendToNeighbors through a server needs arrays of the same shapes from all participants, got others as \""
                         + Quoted.of(spec.name()) + "\"; use sendToServer and all.server");
         averagedByServer |= plan.served();
+        call.findModels(spec, findsModels);
         if (marks.choose(spec.name(), alike, call.kinds()) == RouteMarks.Route.MATRIX) return call.mix(spec);
         if (run.localColumns.any())
             throw plan.localLayersRefusal(
@@ -178,6 +187,7 @@ final class MessageRouter {
     private void arrive(Address address, DeliveredMessages messages) {
         delivered.put(address, messages);
         unread.add(address.name);
+        readBy.putIfAbsent(address, false);
     }
 
     /** The messages with a name for the clients or the server. Late ones also arrive in a round in which nobody sends. */
@@ -186,6 +196,7 @@ final class MessageRouter {
         DeliveredMessages known = delivered.get(address);
         if (known != null) {
             unread.remove(name);
+            readBy.put(address, true);
             return known;
         }
         unknown.add(name);
@@ -195,6 +206,7 @@ final class MessageRouter {
                 MessageSpec.UNDECLARED.named(nextUse(address)).of(late.get().toArray(MessageKind[]::new));
         DeliveredMessages due = new PipelineCall(run, step, network, Map.of()).send(spec, this::neighbors);
         delivered.put(address, due);
+        readBy.put(address, true);
         return due;
     }
 
@@ -208,6 +220,23 @@ final class MessageRouter {
     /** Whether a client has sent the server this message in this round, even if it was lost. */
     boolean wasUploaded(String name) {
         return uploads.containsKey(name);
+    }
+
+    /**
+     * Tells the run which messages were read in this round.
+     *
+     * @param complete false if phases were left out, which might have read more
+     */
+    void reportReading(boolean complete) {
+        readBy.forEach((address, read) -> {
+            if (read || complete)
+                network.usage()
+                        .delivered(
+                                address.server
+                                        ? "the upload \"" + Quoted.of(address.name) + '"'
+                                        : UsageRecorder.words(address.name),
+                                read);
+        });
     }
 
     /** Refuses a round in which messages were left unread while an inbox without any was read. */

@@ -3,14 +3,8 @@ package grapevine.simulation.internal.clients;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
-import ai.djl.ndarray.types.Shape;
-import grapevine.core.LocalOptimizer;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.machine.internal.fusion.LazyCopy;
-import grapevine.simulation.internal.local.ClientMemory.Kind;
-import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /** The weights of one party's network during a round, with the buffers of its optimizers. No array is ever changed. */
@@ -19,6 +13,7 @@ final class NetworkState {
     final NetworkType type;
     final boolean temporary;
     final BatchCursor cursor;
+    final OptimizerSlots optimizers;
     final NDManager manager;
     boolean changed, hasReceived; // in this round
     boolean closed; // see PrivacyGuard; only for a temporary one
@@ -27,10 +22,8 @@ final class NetworkState {
     private final RoundScope round;
     private final int owner;
     private final Optional<NetworkState> original;
-    private final Map<Slot, NDArray> buffers = new HashMap<>();
-    private NDArray weights, reference;
 
-    private record Slot(String name, boolean reset) {}
+    private NDArray weights, reference;
 
     NetworkState(RoundScope round, int owner, String name, NetworkType type, NDArray start) {
         this(round, owner, name, type, start, Optional.empty());
@@ -51,6 +44,7 @@ final class NetworkState {
         temporary = original.isPresent();
         cursor = original.map(of -> of.cursor).orElseGet(BatchCursor::new);
         manager = round.manager();
+        optimizers = new OptimizerSlots(round, owner, name, temporary);
         weights = temporary ? start : LazyCopy.view(start, start.getShape(), manager);
         reference = weights;
     }
@@ -103,47 +97,5 @@ final class NetworkState {
                 : part.unpack(packed, LazyCopy.view(model, model.getShape(), packed.getManager()));
         made.attach(manager);
         return made;
-    }
-
-    /** The buffers of an optimizer for a part, which the caller takes over. */
-    NDArray takeBuffers(ModelPart part, LocalOptimizer optimizer) {
-        Slot slot = slot(part, optimizer);
-        Shape shape = new Shape(1, optimizer.bufferSize(part.layout().size()));
-        return Optional.ofNullable(buffers.remove(slot))
-                .or(() -> round.memory()
-                        .get(key(slot))
-                        .filter(kept -> lasts(slot))
-                        .map(kept -> LazyCopy.copy(kept, shape, manager)))
-                .orElseGet(() -> manager.zeros(shape, weights.getDataType()));
-    }
-
-    void putBuffers(ModelPart part, LocalOptimizer optimizer, NDArray next) {
-        buffers.put(slot(part, optimizer), next);
-    }
-
-    boolean hasBuffers() {
-        return !buffers.isEmpty();
-    }
-
-    void keepBuffers() {
-        buffers.forEach((slot, array) -> {
-            if (lasts(slot)) round.memory().put(key(slot), array);
-        });
-    }
-
-    private boolean lasts(Slot slot) {
-        return !temporary && !slot.reset;
-    }
-
-    private Slot slot(ModelPart part, LocalOptimizer optimizer) {
-        return new Slot(
-                optimizer.getClass().getSimpleName()
-                        + (part.isWhole() ? "" : part.slices())
-                        + (name.isEmpty() ? "" : "." + name),
-                optimizer.reset());
-    }
-
-    private MemoryKey key(Slot slot) {
-        return new MemoryKey(Kind.OPTIMIZER, slot.name, owner);
     }
 }

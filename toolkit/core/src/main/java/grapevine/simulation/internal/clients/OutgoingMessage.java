@@ -16,6 +16,7 @@ import grapevine.simulation.internal.network.MessageSpec;
 import grapevine.simulation.internal.plan.LocalColumns;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +31,10 @@ final class OutgoingMessage implements SentMessage {
     final String name;
     final NDList parts = new NDList();
     final List<Optional<PhaseArrays.WeightsOf>> weights = new ArrayList<>(); // for each part that holds a network's
+    final List<ModelSources.Held> networks; // of the sender, if a part has to be judged
     private final PhaseArrays phase;
-    private final NDList references = new NDList();
+    private final Map<Integer, NDArray> references = new HashMap<>(); // by part
+    private boolean guessed;
     private List<MessageKind> kinds = List.of();
 
     OutgoingMessage(RoundParty sender, String call, int receiver, String name, NDArray... given) {
@@ -47,6 +50,7 @@ final class OutgoingMessage implements SentMessage {
             weights.add(phase.origin(part, PhaseArrays.WeightsOf.class));
         }
         if (given.length == 0) kinds = List.of(MessageKind.COUNTER);
+        networks = sender.sources.noted() && weights.contains(Optional.empty()) ? sender.held() : List.of();
         if (columns().any()
                 && !parts.stream().allMatch(part -> part.getShape()
                         .equals(new Shape(sender.plan.task().layout().size()))))
@@ -91,8 +95,10 @@ final class OutgoingMessage implements SentMessage {
             require(
                     PhaseArrays.given(call, reference).size() == part.size(),
                     call + " needs the shape " + part.getShape() + ", got " + reference.getShape());
-            references.add(LazyCopy.constant(reference, new Shape(1, part.size()), sender.round.manager())
-                    .toType(part.getDataType(), false));
+            references.put(
+                    references.size(),
+                    LazyCopy.constant(reference, new Shape(1, part.size()), sender.round.manager())
+                            .toType(part.getDataType(), false));
         }
         return this;
     }
@@ -108,9 +114,35 @@ final class OutgoingMessage implements SentMessage {
         return kinds;
     }
 
+    /** Whether neither its origin, its kind, its type nor the sender says what a part is relative to. */
+    boolean isUndeclared(int part) {
+        return part < parts.size()
+                && !hasReference(part)
+                && MessageSpec.UNDECLARED
+                        .of(kinds.toArray(MessageKind[]::new))
+                        .reference(part, parts.get(part))
+                        .isEmpty();
+    }
+
+    /** Treats an undeclared part like the result of {@code weights()}. */
+    void takeForWeights(int part, PhaseArrays.WeightsOf origin) {
+        weights.set(part, Optional.of(origin));
+        guessed = true;
+    }
+
+    /** Makes an undeclared part relative to an array of the shape (1, p). */
+    void takeForModel(int part, NDArray reference) {
+        references.put(part, LazyCopy.copy(reference, reference.getShape(), sender.round.manager()));
+    }
+
+    /** Whether a part is known as weights only by its numbers. */
+    boolean hasGuessedWeights() {
+        return guessed;
+    }
+
     /** Whether a part is its sender's whole model, with no reference of the algorithm's choice. */
     boolean isModel(int part) {
-        return part >= references.size()
+        return !references.containsKey(part)
                 && weights.get(part)
                         .filter(of -> of.model() && of.part().isWhole())
                         .isPresent();
@@ -121,13 +153,13 @@ final class OutgoingMessage implements SentMessage {
                 !kinds.isEmpty() && (kinds.get(part) == MessageKind.COUNTER || kinds.get(part) == MessageKind.POSITIVE);
         return !exempt
                 && parts.get(part).getDataType().isFloating()
-                && (part < references.size() || weights.get(part).isPresent());
+                && (references.containsKey(part) || weights.get(part).isPresent());
     }
 
     /** What a part is relative to, shape (1, p), without local layers. */
     Optional<NDArray> reference(int part) {
         if (!hasReference(part)) return Optional.empty();
-        return (part < references.size()
+        return (references.containsKey(part)
                         ? Optional.of(references.get(part))
                         : weights.get(part).map(of -> of.part().pack(of.reference())))
                 .map(columns()::shared);

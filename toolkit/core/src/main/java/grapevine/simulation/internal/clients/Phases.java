@@ -81,10 +81,12 @@ public final class Phases implements Federation {
         try {
             run.algorithm.round(this);
             router.requireRead();
+            router.reportReading(true);
         } catch (RoundServer.NoUploadsException nothingToAverage) {
             server.deliver();
             // If the uploads were lost, the phases that are left out might have read the other messages.
             if (!router.wasUploaded(nothingToAverage.inbox)) router.requireRead();
+            router.reportReading(false);
         }
         report();
         if (router.averagedByServer()) shareMean();
@@ -161,7 +163,9 @@ public final class Phases implements Federation {
             step.local.requests().computedInPhases(router.row(client.id()), client.work.gradients);
             network.usage().worked(client.work.usedSteps, client.work.gradients > 0);
             if (client.work.scheduled) scheduled = true;
+            client.work.assumptions.forEach(network.usage()::assumed);
         }
+        server.work.assumptions.forEach(network.usage()::assumed);
         network.usage().served(server.changedModel(), server.answered || run.predicts);
         if (scheduled || server.work.scheduled) network.usage().scheduled();
     }

@@ -10,6 +10,7 @@ import grapevine.core.MessageReference;
 import grapevine.core.Messages.Message;
 import grapevine.core.Quoted;
 import grapevine.core.internal.MixedArchitectures;
+import grapevine.internal.stored.EarlierRule;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.cost.Transfer;
@@ -20,6 +21,7 @@ import grapevine.simulation.internal.network.Exchange;
 import grapevine.simulation.internal.network.MessageRules;
 import grapevine.simulation.internal.network.MessageSpec;
 import grapevine.simulation.internal.network.Network;
+import grapevine.simulation.internal.network.UsageRecorder;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,6 +87,15 @@ final class PipelineCall {
                                 && one.parts.stream()
                                         .allMatch(part -> part.getDataType() == run.type && !part.isEmpty())
                                 && !one.clashesWith(first));
+    }
+
+    /** Finds the undeclared parts that are models, if anything asks for that now. A fork may ask later. */
+    void findModels(MessageSpec named, boolean now) {
+        if (all.stream().noneMatch(one -> IntStream.range(0, one.parts.size()).anyMatch(one::isUndeclared))) return;
+        if (!plan.follows(EarlierRule.MODELS_AS_UPDATES)) network.usage().mayHaveSentModels();
+        if (now)
+            new ComputedModels(run, (Exchange) network, named.of(kinds().toArray(MessageKind[]::new)), all)
+                    .mark(step.scope);
     }
 
     /** Sends the messages as the rows of one array for each part. */
@@ -153,7 +164,18 @@ final class PipelineCall {
     }
 
     private synchronized List<Message> inbox(Network.Mixed mixed, int client) {
-        if (inboxes.isEmpty()) inboxes = mixed.inboxes();
+        if (inboxes.isEmpty()) {
+            inboxes = mixed.inboxes();
+            OutgoingMessage first = all.get(0);
+            if (plan.channel().compress() != null
+                    && kinds().isEmpty()
+                    && first.hasGuessedWeights()
+                    && !first.weights.contains(Optional.empty()))
+                network.usage()
+                        .assumed(
+                                "does not say of which kind " + UsageRecorder.words(first.name)
+                                        + " is. By its numbers, it was taken for a model, so that its receivers get it with the compression's consensus step. If it is one, as(MessageKind.MODEL) declares that");
+        }
         Shape[] shapes = all.get(0).sharedParts().getShapes();
         return inboxes.get(row(client)).stream()
                 .map(one -> new Message(

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** A client or the server during one round: its networks, memory and inboxes. It can be used only in its own phases. */
 abstract class RoundParty {
@@ -46,6 +48,7 @@ abstract class RoundParty {
     final Work work = new Work();
     final Map<String, NetworkState> networks = new LinkedHashMap<>();
     final PrivacyGuard guard;
+    final ModelSources sources;
     boolean diverged; // whether a network that it keeps in memory is not finite
     Optional<RandomGenerator> inLoss = Optional.empty(); // the generator of the loss that is being computed
     private final RandomGenerator random;
@@ -57,6 +60,7 @@ abstract class RoundParty {
         final List<Batch> batches = new ArrayList<>();
         final List<double[]> points = new ArrayList<>(); // of its local steps, if the model has two parameters
         final Set<List<?>> optimized = new HashSet<>(); // the networks' parts whose gradient() has used the last batch
+        final Set<String> assumptions = new LinkedHashSet<>(); // of which the run tells the user
         Optional<Batch> lastBatch = Optional.empty(); // not that of a private gradient
         int gradients, transforms;
         boolean scheduled, usedSteps;
@@ -68,6 +72,10 @@ abstract class RoundParty {
         this.random = random;
         plan = round.plan();
         guard = new PrivacyGuard(round, id);
+        sources = new ModelSources(
+                round,
+                id != ClientMemory.NOBODY
+                        && round.router().filter(router -> router.findsModels).isPresent());
     }
 
     /** Its own copy of the experiment's model. */
@@ -275,15 +283,23 @@ abstract class RoundParty {
         });
     }
 
+    /** Its networks as they are now, beginning with its model. */
+    final List<ModelSources.Held> held() {
+        return Stream.concat(Stream.of(modelState()), networks.values().stream())
+                .distinct()
+                .map(state -> new ModelSources.Held(state, state.reference(), state.hasReceived))
+                .toList();
+    }
+
     /** Whether it has more to keep than its own model. */
     final boolean keepsMore() {
-        return networks.values().stream().anyMatch(state -> !state.name.equals(MODEL) || state.hasBuffers());
+        return networks.values().stream().anyMatch(state -> !state.name.equals(MODEL) || state.optimizers.hasBuffers());
     }
 
     /** Puts its networks and their optimizers into the memory. A client's model is a row of X instead. */
     final void endRound() {
         networks.forEach((name, state) -> {
-            state.keepBuffers();
+            state.optimizers.keep();
             if (!state.changed || (name.equals(MODEL) && id != ClientMemory.NOBODY)) return;
             diverged |= !DivergenceSearch.finite(state.weights());
             round.keep(new MemoryKey(Kind.WEIGHTS, name, id), state.weights());

@@ -80,8 +80,9 @@ final class RoundServer extends RoundParty implements Server {
         boolean whole = parts != null && parts.length == 0;
         if (!whole && round.run().localColumns.any())
             throw plan.localLayersRefusal("shares its whole model", "chooses parts itself", false);
-        ModelPart part =
-                whole ? round.run().sharedPart() : round.run().sharedPart().named(parts);
+        ModelPart part = whole
+                ? round.run().sharedPart()
+                : plan.ordered(round.run().sharedPart()).named(parts);
         downloads.add(new SharedWeights(part, LazyCopy.view(model, model.getShape(), round.manager())));
         shared = Optional.of(shared.map(part::union).orElse(part));
     }
@@ -106,9 +107,18 @@ final class RoundServer extends RoundParty implements Server {
         if (outbox.isEmpty() && downloads.isEmpty()) return;
         round.router("the server").deliverFromServer(downloads, outbox, participants());
         participants.forEach(client -> client.download(downloads));
+        for (RoundClient client : participants)
+            if (client.sources.noted()) outbox.values().forEach(byReceiver -> noteWeights(client, byReceiver));
         answered = true;
         outbox.clear();
         downloads.clear();
+    }
+
+    /** A client may compute its model from the weights among the server's arrays. */
+    private static void noteWeights(RoundClient client, Map<Integer, OutgoingMessage> byReceiver) {
+        OutgoingMessage one = byReceiver.getOrDefault(client.id, byReceiver.get(OutgoingMessage.TO_ALL));
+        for (int part = 0; one != null && part < one.parts.size(); part++)
+            if (one.weights.get(part).isPresent()) client.sources.received(one.parts.get(part));
     }
 
     /** When the round ends, gives all clients the latest weights of what it has shared. */

@@ -40,6 +40,7 @@ final class Trainer {
     private final RoundParty party;
     private final RoundScope round;
     private final String call;
+    private final int place; // in the algorithm's code; only for optimizers
 
     Trainer(LearnerView view, String call) {
         this.view = view;
@@ -48,6 +49,7 @@ final class Trainer {
         party = view.party();
         round = party.round;
         party.outsideLoss(call);
+        place = views.stream().anyMatch(one -> one.options().optimizer() != null) ? OptimizerIdentity.place() : 0;
     }
 
     /** Takes steps on the client's data; by default those of a round, on the task's loss. */
@@ -123,14 +125,18 @@ final class Trainer {
         if (!round.learning()) return view.weights().zerosLike();
         NDArray G = gradients(task, loss, privacy).head();
         LocalOptimizer optimizer = view.options().optimizer();
-        if (optimizer != null && privacy.isEmpty() && !party.work.optimized.add(List.of(lasting, view.columns()))) {
+        if (optimizer != null
+                && privacy.isEmpty()
+                && !party.work.optimized.add(
+                        List.of(lasting, view.columns(), lasting.optimizers.slot(view, optimizer, place)))) {
             String name = optimizer.getClass().getSimpleName();
             throw new IllegalArgumentException(name
                     + " needs one gradient() for each mini-batch, got a second one; take those that make no step without("
                     + name + ".class)");
         }
-        return withOptions(view, lasting, (directions, X) -> directions.of(G, X, ONE_ROW))
-                .reshape(-1);
+        NDArray direction = withOptions(view, lasting, (directions, X) -> directions.of(G, X, ONE_ROW));
+        party.sources.differentiated(view, direction);
+        return direction.reshape(-1);
     }
 
     private double scheduled(double learningRate, int steps) {
@@ -264,17 +270,21 @@ final class Trainer {
     private NDArray withOptions(
             LearnerView one, NetworkState ofBuffers, BiFunction<Directions, NDArray, NDArray> compute) {
         Optional<LocalOptimizer> optimizer = Optional.ofNullable(one.options().optimizer());
+        Optional<OptimizerSlots.Slot> slot = optimizer.map(own -> ofBuffers.optimizers.slot(one, own, place));
         Directions directions = new Directions(
                 party.plan.with(party.plan.task(), one.options()),
                 round.t(),
                 party.id,
                 party.work.transforms,
-                optimizer.map(own -> ofBuffers.takeBuffers(one.columns(), own)),
+                slot.map(own -> ofBuffers.optimizers.take(
+                        own,
+                        optimizer
+                                .orElseThrow()
+                                .bufferSize(one.columns().layout().size()))),
                 round.manager());
         party.work.transforms += one.options().options(GradientTransform.class).size();
         NDArray made = compute.apply(directions, one.columns().pack(one.model()));
-        optimizer.ifPresent(own ->
-                ofBuffers.putBuffers(one.columns(), own, directions.buffers().orElseThrow()));
+        slot.ifPresent(own -> own.put(directions.buffers().orElseThrow()));
         return made;
     }
 }

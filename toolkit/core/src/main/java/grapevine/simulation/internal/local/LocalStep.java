@@ -700,9 +700,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
 
     @Override
     public ParameterSubsets part(String... names) {
-        return ModelPart.all(layout(), plan.task().parameterNames())
-                .named(names)
-                .columns(clients.length);
+        return ModelPart.all(layout(), plan.parameterNames()).named(names).columns(clients.length);
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
@@ -274,7 +275,25 @@ public final class Exchange implements Network {
     }
 
     @Override
-    public void moved(NDArray from, NDArray direction) {
-        references.move = Optional.of(new LocalMove(from, direction));
+    public void moved(LocalMove move) {
+        references.move = Optional.of(move);
+    }
+
+    /** Whether an option acts differently on models than on other arrays in this exchange. */
+    public boolean tellsModelsApart() {
+        return references.areRead() || (!plan.served() && plan.channel().compress() != null);
+    }
+
+    /** What the rows A of an undeclared part of a named message are taken for, if their senders began at X. */
+    public RunRules.Assumption guessed(MessageSpec spec, int part, NDArray A, NDArray X, List<LocalMove> moves) {
+        return references.guessed(new MessageId(spec.name(), 0).as(spec), part, A, X, moves, OptionalInt.empty());
+    }
+
+    /** Notes an undeclared part of a named message that fits none of its senders' networks. */
+    public void guessedNoModel(MessageSpec spec, int part) {
+        usage().guessed(
+                        new MessageId(spec.name(), 0).as(spec),
+                        part,
+                        new RunRules.Guess(RunRules.Assumption.NO_MODEL, true));
     }
 }

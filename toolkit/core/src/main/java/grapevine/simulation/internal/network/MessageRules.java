@@ -7,6 +7,7 @@ import ai.djl.ndarray.types.DataType;
 import grapevine.channel.Channel;
 import grapevine.core.Consensus;
 import grapevine.core.MessageKind;
+import grapevine.core.MessageReference;
 import grapevine.core.Promise;
 import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Decides what late delivery, compression, faults and attackers do to one message, from the declared kinds of its
@@ -151,6 +153,18 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
     /** Whether a merge takes CHOCO's step. A server merges what arrives, and has no model of its own to correct. */
     boolean correctsCompression() {
         return channel().compress() != null && plan.rules().correctsMerges() && !plan.served();
+    }
+
+    /** Whether an array as wide as the models lacks CHOCO's step only because nothing is declared about it. */
+    public boolean leavesModelsUncorrected(NDList parts) {
+        return correctsCompression()
+                && kinds().isEmpty()
+                && IntStream.range(0, parts.size())
+                        .anyMatch(part -> parts.get(part).getShape().tail()
+                                        == plan.task().layout().size()
+                                && spec.reference(part, parts.get(part))
+                                        .filter(MessageReference.ZERO::equals)
+                                        .isEmpty());
     }
 
     /** Whether an algorithm that reads each message gets this part with CHOCO's step in it. */

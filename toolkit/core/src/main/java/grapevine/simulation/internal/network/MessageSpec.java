@@ -61,7 +61,7 @@ public record MessageSpec(
     }
 
     /** Whether these may be sums of models with their number, as in push-sum. */
-    boolean countsShares() {
+    public boolean countsShares() {
         return kinds.contains(MessageKind.SHARES) && kinds.contains(MessageKind.COUNTER);
     }
 

@@ -1,5 +1,8 @@
 package grapevine.simulation.internal.network;
 
+import static grapevine.simulation.internal.network.ObservedReferences.distance;
+import static grapevine.simulation.internal.network.ObservedReferences.nearestMultiple;
+
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
@@ -70,12 +73,27 @@ final class ModelReferences {
         Optional<MessageReference> declared = rules.spec().reference(part, A);
         if (declared.isPresent())
             return declared.get() == MessageReference.ZERO ? Assumption.NO_MODEL : Assumption.MODEL;
-        RunRules.Guess rough = exchange.run.rules().guess(id, part, Fusion.read(A), X.get());
-        RunRules.Guess guess = move.flatMap(last -> last.shows(Fusion.read(A), row))
+        return guessed(id, part, Fusion.read(A), X.get(), move.stream().toList(), row);
+    }
+
+    /** Judges an undeclared part in either form of an algorithm. The first move that shows what it is decides. */
+    Assumption guessed(MessageId id, int part, NDArray A, NDArray X, List<LocalMove> moves, OptionalInt row) {
+        RunRules.Guess rough = exchange.run.rules().guess(id, part, A, X);
+        RunRules.Guess guess = moves.stream()
+                .flatMap(one -> one.shows(A, row).stream())
+                .findFirst()
+                .or(() -> Optional.of(Assumption.NO_MODEL)
+                        .filter(none -> rough.assumption() == Assumption.MODEL
+                                && moves.stream().anyMatch(one -> one.explains(A, row))))
                 .map(shown -> new RunRules.Guess(shown, rough.matters()))
                 .orElse(rough);
         exchange.usage().guessed(id, part, guess);
         return guess.assumption();
+    }
+
+    /** Whether anything in this exchange asks what a message is relative to. */
+    boolean areRead() {
+        return measured || looks() || (plan.served() && plan.consensus() != null);
     }
 
     /** A warning tells whether an attack forges models or updates. A look in rounds 1, 2, 4, ... is enough for that. */
@@ -277,18 +295,8 @@ final class ModelReferences {
         };
     }
 
-    /** For each row of A, the nearest multiple of that of X. */
-    private static NDArray nearestMultiple(NDArray X, NDArray A) {
-        int[] rows = {1};
-        return X.mul(X.mul(A).sum(rows, true).div(X.square().sum(rows, true).maximum(Float.MIN_NORMAL)));
-    }
-
     private static boolean fits(NDArray one, NDArray other) {
         return one.getShape().equals(other.getShape()) && one.getDataType() == other.getDataType();
-    }
-
-    private static double distance(NDArray one, NDArray other) {
-        return Rows.doubles(one.sub(other).square().sum())[0];
     }
 
     private NDArray last(MessageId id, int part, NDArray A, NDArray otherwise) {

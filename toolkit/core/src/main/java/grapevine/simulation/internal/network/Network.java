@@ -71,6 +71,6 @@ public interface Network {
         return false;
     }
 
-    /** The step, which began at these models, has computed gradients or a local loop that point in this direction. */
-    default void moved(NDArray from, NDArray direction) {}
+    /** The step has computed gradients or a local loop. */
+    default void moved(LocalMove move) {}
 }

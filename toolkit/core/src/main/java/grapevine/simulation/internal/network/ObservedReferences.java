@@ -22,7 +22,11 @@ public record ObservedReferences(Layout layout) implements RunRules {
     private static final double PIECE =
             0.8; // the ratio of the two squared distances must be below this, since a few numbers are near by chance
     private static final double PARALLEL = 0.1; // of both squared distances, what a multiple of the model may leave
-    private static final int FEW = 8; // numbers, which are parallel by chance
+    static final int FEW = 8; // numbers, which are parallel by chance
+
+    /** A squared distance from weights, relative to that from 0, below which an array is not near them by chance. */
+    public static final double NEAR = 0.25;
+
     private static final double GROWTH = 2.5; // more than a round gives a model that started at 0
 
     /** Squared distances of a message from 0, from the models, and from the nearest multiple of each. */
@@ -58,14 +62,15 @@ public record ObservedReferences(Layout layout) implements RunRules {
     /** A narrower array may be some layers of the model, and a wider one may begin or end with it. */
     private Guess ofPiece(NDArray A, NDArray X) {
         long width = Math.min(A.size(1), X.size(1));
-        Distances to = offsets(Math.max(A.size(1), X.size(1)), width, A.size(1) < X.size(1))
+        Distances to = offsets(layout, Math.max(A.size(1), X.size(1)), width, A.size(1) < X.size(1))
                 .mapToObj(offset -> Distances.of(columns(A, offset, width), columns(X, offset, width)))
                 .min(Comparator.comparingDouble(one -> one.model / one.zero))
                 .orElseThrow();
         return guess(to, to.model == to.zero || to.model < PIECE * to.zero);
     }
 
-    private LongStream offsets(long all, long width, boolean layers) {
+    /** Where a run of columns may begin among all: at either end, and with {@code layers} wherever it is whole parameters. */
+    public static LongStream offsets(Layout layout, long all, long width, boolean layers) {
         Set<Long> starts = new HashSet<>();
         if (layers) layout.slices().forEach(slice -> starts.add((long) slice.offset()));
         LongStream within = starts.stream()
@@ -74,12 +79,23 @@ public record ObservedReferences(Layout layout) implements RunRules {
         return LongStream.concat(LongStream.of(0, all - width), within).distinct();
     }
 
-    private static NDArray columns(NDArray A, long offset, long width) {
+    public static NDArray columns(NDArray A, long offset, long width) {
         return A.size(1) == width ? A : A.get(new NDIndex().addAllDim().addSliceDim(offset, offset + width));
     }
 
     private static Guess guess(Distances to, boolean model) {
         return new Guess(model ? Assumption.MODEL : Assumption.NO_MODEL, to.size > NEGLIGIBLE * to.zero);
+    }
+
+    /** For each row of A, the nearest multiple of that of X. */
+    public static NDArray nearestMultiple(NDArray X, NDArray A) {
+        int[] rows = {1};
+        return X.mul(X.mul(A).sum(rows, true).div(X.square().sum(rows, true).maximum(Float.MIN_NORMAL)));
+    }
+
+    /** The squared distance between two arrays. */
+    public static double distance(NDArray one, NDArray other) {
+        return Rows.doubles(one.sub(other).square().sum())[0];
     }
 
     /** The inner product of each row of A with that of B. */

@@ -16,6 +16,7 @@ import grapevine.simulation.internal.plan.RunPlan;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 /** Notes what an algorithm uses in its real rounds, from which a run tells which options had no effect. */
 public final class UsageRecorder {
     private static final int MOST_GUESSES = 10; // names may be new in every round
+    private static final int MOST_NAMES = 100;
 
     private final RunPlan plan;
     private final boolean shipped, silent;
@@ -41,6 +43,9 @@ public final class UsageRecorder {
     private int declaredInStep; // whole models with that reference
     private boolean stepsAfter;
     private boolean usedSteps, trained, serverChanged, serverRead; // by an algorithm in phases
+    private boolean mayHaveSentModels; // that clients have computed by hand
+    private final Map<String, Boolean> read = new LinkedHashMap<>(); // by the words for a message
+    private final Set<String> assumptions = new LinkedHashSet<>();
     private int changes;
 
     /** All on which the description of a message depends. */
@@ -156,6 +161,27 @@ public final class UsageRecorder {
         declaredModels = true;
     }
 
+    /** Clients send arrays that may turn out to be models, once an option asks. */
+    public void mayHaveSentModels() {
+        mayHaveSentModels = true;
+    }
+
+    /** A message, given in words, was read by some receiver in this round, or by none. */
+    public void delivered(String message, boolean wasRead) {
+        if (!awaitsReader(message)) return;
+        if (!Boolean.valueOf(wasRead).equals(read.put(message, wasRead))) changes++;
+    }
+
+    /** Whether nobody is known to have read a message, which is given in words. */
+    public boolean awaitsReader(String message) {
+        return read.containsKey(message) ? !read.getOrDefault(message, false) : read.size() < MOST_NAMES;
+    }
+
+    /** The run has assumed something that the algorithm could declare. The sentence lacks its subject and its full stop. */
+    public void assumed(String sentence) {
+        if (assumptions.size() < MOST_GUESSES && assumptions.add(sentence)) changes++;
+    }
+
     /** Notes which parts of a message may hold models. */
     public void carries(NDList parts, MessageRules rules, boolean dense) {
         for (int part = 0; part < parts.size(); part++) {
@@ -191,7 +217,7 @@ public final class UsageRecorder {
     public boolean mayNeedEarlierMessages() {
         if (!ended) return true;
         boolean ends = plan.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE);
-        return (declaredModels || undeclared) && (otherModels || !ends || stepsAfter);
+        return (declaredModels || undeclared || mayHaveSentModels) && (otherModels || !ends || stepsAfter);
     }
 
     /** A number that grows when something new is noted. */
@@ -234,12 +260,18 @@ public final class UsageRecorder {
                 List.copyOf(doubts),
                 plan.phased() && !usedSteps,
                 plan.phased() && !trained,
-                serverChanged && !serverRead);
+                serverChanged && !serverRead,
+                read.keySet().stream().filter(this::awaitsReader).toList(),
+                List.copyOf(assumptions));
+    }
+
+    /** What notes call a message with a name. */
+    public static String words(String name) {
+        return "the message \"" + Quoted.of(name) + "\"";
     }
 
     private static String words(Part key) {
-        String message =
-                key.id.named() ? "the message \"" + Quoted.of(key.id.name()) + "\"" : "message " + (key.id.call() + 1);
+        String message = key.id.named() ? words(key.id.name()) : "message " + (key.id.call() + 1);
         return key.part == 0 ? message : "part " + (key.part + 1) + " of " + message;
     }
 }

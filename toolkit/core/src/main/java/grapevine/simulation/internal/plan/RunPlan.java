@@ -12,6 +12,7 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Task;
 import grapevine.core.internal.Contexts;
 import grapevine.core.internal.TimedPoisoning;
+import grapevine.core.internal.networks.ModelPart;
 import grapevine.internal.stored.EarlierRule;
 import java.util.List;
 
@@ -48,6 +49,16 @@ public record RunPlan(
     /** Whether the algorithm is one of the toolkit's, whose tests cover what a run would otherwise have to check. */
     public boolean shipped() {
         return algorithm.getClass().getProtectionDomain() == Algorithm.class.getProtectionDomain();
+    }
+
+    /** The names of the task's parameters, which know the order in which their layers run. */
+    public List<String> parameterNames() {
+        return follows(EarlierRule.LAYERS_AS_DECLARED) ? List.copyOf(task.parameterNames()) : task.parameterNames();
+    }
+
+    /** A part of any network, with the order of layers that holds in this run. */
+    public ModelPart ordered(ModelPart part) {
+        return follows(EarlierRule.LAYERS_AS_DECLARED) ? part.asDeclared() : part;
     }
 
     /** Whether the algorithm is written client by client. */

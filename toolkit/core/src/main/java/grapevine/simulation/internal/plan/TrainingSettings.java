@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Looks up a run's training options by their kind. The components are those of the public record {@code Training}. */
@@ -146,10 +147,10 @@ public record TrainingSettings(
     }
 
     /** The columns of the task's models that are not sent. */
-    public LocalColumns localColumns(Task task) {
+    public LocalColumns localColumns(Task task, Supplier<List<String>> parameterNames) {
         LocalParameters choice = localParameters();
         if (choice == null) return LocalColumns.NONE;
-        List<String> names = task.parameterNames(), chosen = choice.among(names);
+        List<String> names = parameterNames.get(), chosen = choice.among(names);
         if (chosen == null || chosen.isEmpty() || !Set.copyOf(names).containsAll(chosen))
             throw new IllegalArgumentException(
                     name(choice) + ".among needs to return some of the names that it is given, got "
@@ -186,7 +187,7 @@ public record TrainingSettings(
     /** Rejects options that do not fit the task. */
     public void check(Task task) {
         classWeights(task);
-        localColumns(task);
+        localColumns(task, task::parameterNames);
         if (loss() != null) withPasses(task, name(loss()));
         for (Augmentation augmentation : options(Augmentation.class))
             augmentation.check(task.imageShape()

@@ -148,7 +148,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         traffic = new TrafficTotals(plan.clients());
         absentTime = new AbsentClientsTime(plan);
         ledger = PrivacyLedger.of(plan);
-        localColumns = plan.training().localColumns(plan.task());
+        localColumns = plan.training().localColumns(plan.task(), plan::parameterNames);
         usage = new UsageRecorder(
                 plan, localColumns.sharedWidth(plan.task().layout().size()));
         today = new ObservedReferences(plan.task().layout());

@@ -70,13 +70,15 @@ record NamedCalls(StepMessages view) implements NamedMessage {
             throw new IllegalArgumentException(
                     links.call() + " needs clients with neighbours, got a server; call toServer(upload)"
                             + " and fromServer(answer), or choose a graph such as Experiment.complete(clients)");
-        return view.step.network.send(links, rules, view.step.scope);
+        return view.reading.ofChosen(view.spec, push, view.step.network.send(links, rules, view.step.scope));
     }
 
     @Override
     public List<Message> toServer(IntFunction<NDList> upload) {
         MessageRules rules = withServer("toServer", once().addressing(view.spec));
-        return view.step.network.toServer(row -> view.checked(row, upload.apply(row), rules), rules, view.step.scope);
+        return view.reading.ofInbox(
+                view.spec,
+                view.step.network.toServer(row -> view.checked(row, upload.apply(row), rules), rules, view.step.scope));
     }
 
     @Override

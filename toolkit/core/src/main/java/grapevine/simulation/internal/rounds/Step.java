@@ -8,6 +8,7 @@ import grapevine.core.Records;
 import grapevine.core.Round;
 import grapevine.core.internal.PhasedRound;
 import grapevine.core.internal.UploadEffects;
+import grapevine.internal.stored.EarlierRule;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
@@ -16,11 +17,13 @@ import grapevine.simulation.internal.clients.Phases;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.LocalRound;
 import grapevine.simulation.internal.local.LocalStep;
+import grapevine.simulation.internal.network.LocalMove;
 import grapevine.simulation.internal.network.MessageId;
 import grapevine.simulation.internal.network.Network;
 import grapevine.simulation.internal.plan.LocalColumns;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.DoubleSupplier;
 import java.util.function.UnaryOperator;
 
 /** One step of the clients that are active in it, all at once: the {@link Round} that an algorithm gets. */
@@ -31,6 +34,7 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
     private final StepMessages messages;
     Record state; // as the algorithm sees it
     int initiator = MessageId.ALL; // a client
+    private double rate = Double.NaN; // the last that the algorithm has asked for
 
     /** @param state the state before the step, which must not be changed; the others are those of {@link LocalStep} */
     public Step(
@@ -64,6 +68,7 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
         NDArray models = ((Algorithm.State) made).models();
 
         messages.endedWith(models);
+        messages.reading.end(made);
         if (!fusion.records()) return made;
         fusion.compute(Records.components(made).values().stream()
                 .filter(NDArray.class::isInstance)
@@ -111,7 +116,8 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
     @Override
     public double scheduled(double learningRate) {
         network.usage().scheduled();
-        return learningRate * plan.training().schedule().factor(t);
+        rate = learningRate * plan.training().schedule().factor(t);
+        return rate;
     }
 
     @Override
@@ -121,7 +127,7 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
 
     @Override
     public NDArray gradients(NDArray X, int k) {
-        return moving(super.gradients(X, k), G -> G.duplicate());
+        return moving(super.gradients(X, k), G -> G.duplicate(), () -> -rate);
     }
 
     @Override
@@ -135,17 +141,20 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
     }
 
     private NDArray movingFromStart(NDArray Y) {
-        return moving(Y, end -> end.sub(Fusion.read(((Algorithm.State) state).models())));
+        return moving(Y, end -> end.sub(Fusion.read(((Algorithm.State) state).models())), () -> 1);
     }
 
     /** Tells the network the direction that follows from a result of local work, in a new array. */
-    private NDArray moving(NDArray result, UnaryOperator<NDArray> direction) {
+    private NDArray moving(NDArray result, UnaryOperator<NDArray> direction, DoubleSupplier length) {
         if (!network.judgesMessages() || execution.earlierRelease()) return result;
         NDArray X = Fusion.read(((Algorithm.State) state).models());
         if (X.getShape().equals(result.getShape()) && X.getDataType() == result.getDataType()) {
             LocalColumns columns = execution.localColumns();
             NDArray D = direction.apply(Fusion.read(result));
-            network.moved(columns.shared(Rows.view(X, D.getManager())), columns.shared(D));
+            network.moved(new LocalMove(
+                    columns.shared(Rows.view(X, D.getManager())),
+                    columns.shared(D),
+                    plan.follows(EarlierRule.MODELS_AS_UPDATES) ? () -> Double.NaN : length));
         }
         return result;
     }

@@ -46,6 +46,7 @@ public final class StepMessages implements Messages {
     private final Network network;
     private final LocalColumns localColumns;
     private final Calls calls;
+    final MessageReading reading;
 
     /** What the views of a step have done. */
     private static final class Calls {
@@ -61,10 +62,15 @@ public final class StepMessages implements Messages {
     }
 
     StepMessages(Step step) {
-        this(step, MessageSpec.UNDECLARED, new Calls());
+        this(
+                step,
+                MessageSpec.UNDECLARED,
+                new Calls(),
+                new MessageReading(step.network.usage(), step.network.connected() && !step.plan.shipped()));
     }
 
-    private StepMessages(Step step, MessageSpec spec, Calls calls) {
+    private StepMessages(Step step, MessageSpec spec, Calls calls, MessageReading reading) {
+        this.reading = reading;
         this.step = step;
         this.spec = spec;
         this.calls = calls;
@@ -75,12 +81,12 @@ public final class StepMessages implements Messages {
 
     @Override
     public StepMessages relativeTo(MessageReference... references) {
-        return new StepMessages(step, spec.relativeTo(references), calls);
+        return new StepMessages(step, spec.relativeTo(references), calls, reading);
     }
 
     @Override
     public NamedMessage named(String name, MessageKind... kinds) {
-        return new NamedCalls(new StepMessages(step, spec.named(name).of(kinds), calls));
+        return new NamedCalls(new StepMessages(step, spec.named(name).of(kinds), calls, reading));
     }
 
     /** Rejects a second use of this view's name in one direction. */
@@ -104,6 +110,7 @@ public final class StepMessages implements Messages {
                                 .singletonOrThrow(),
                         localColumns.local(Fusion.read(A)))
                 : mixed(parts, rules).singletonOrThrow();
+        made = reading.ofMix(declared, parts, new NDList(made)).head();
         return result(
                 made == A ? Fusion.duplicate(A) : made, true); // if nothing has arrived, either may be changed in place
     }
@@ -117,6 +124,7 @@ public final class StepMessages implements Messages {
                     + "; mix(A) makes a new array");
         });
         if (plan.consensus() != null || localColumns.any()) return mix(A);
+        reading.next(spec); // its result may be A itself
         calls.last = Optional.empty();
         return result(network.mixInPlace(A, sending(new NDList(A), spec, Merge.AVERAGE, Optional.empty())), true);
     }
@@ -143,7 +151,8 @@ public final class StepMessages implements Messages {
         Consensus how = Objects.requireNonNullElse(plan.consensus(), usual);
         MessageRules rules = sending(parts, declared, Merge.OPERATOR, Optional.of(how));
         if (plan.pairwise()) how.check(step.clients.length);
-        NDList made = splits(parts) ? withLocalLayers(Rows.read(parts), rules, how) : mixed(parts, rules);
+        NDList made = reading.ofMix(
+                declared, parts, splits(parts) ? withLocalLayers(Rows.read(parts), rules, how) : mixed(parts, rules));
         if (!made.isEmpty()) result(made.head(), false);
         return made;
     }
@@ -192,6 +201,7 @@ public final class StepMessages implements Messages {
         Records.require(
                 isResult(last) && calls.average,
                 "balanced(mixed) needs the result of the last mix(A), got another array");
+        reading.used(last);
         return calls.last
                 .flatMap(Network.Mixed::balanced)
                 .map(B -> localColumns.any() ? joined(Fusion.read(B), localColumns.local(Fusion.read(last))) : B)
@@ -221,7 +231,16 @@ public final class StepMessages implements Messages {
 
     private List<List<Message>> received(NDList parts, MessageSpec declared) {
         requireOwnMerge();
-        return network.received(parts, sending(parts, withoutShares(declared), Merge.INBOX, Optional.empty()));
+        if (network.connected()
+                && !plan.shipped()
+                && MessageRules.ofInbox(plan, declared).leavesModelsUncorrected(parts))
+            network.usage()
+                    .assumed("does not say of which kind an array is that it reads with received(parts), so that"
+                            + " arrives without the compression's consensus step. If it is a model, declare MessageKind.MODEL, and otherwise"
+                            + " messages().relativeTo(MessageReference.ZERO)");
+        return reading.ofInbox(
+                declared,
+                network.received(parts, sending(parts, withoutShares(declared), Merge.INBOX, Optional.empty())));
     }
 
     @Override
@@ -232,7 +251,8 @@ public final class StepMessages implements Messages {
     @Override
     public List<List<Message>> relay(BiFunction<Integer, Integer, NDList> message, MessageKind... kinds) {
         MessageRules rules = addressing(withoutShares(spec.of(kinds)));
-        return network.relay((i, j) -> checked(i, message.apply(i, j), rules), rules, step.scope);
+        return reading.ofInbox(
+                spec, network.relay((i, j) -> checked(i, message.apply(i, j), rules), rules, step.scope));
     }
 
     private static MessageSpec withoutShares(MessageSpec declared) {

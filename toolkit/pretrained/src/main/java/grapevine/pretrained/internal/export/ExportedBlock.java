@@ -18,6 +18,7 @@ import grapevine.tasks.internal.FeatureBlock;
 import grapevine.tasks.internal.FixedInputBlock;
 import grapevine.tasks.internal.GivenMasks;
 import grapevine.tasks.internal.NamedBlock;
+import grapevine.tasks.internal.OrderedBlock;
 import grapevine.tasks.internal.layers.DirectBlock;
 import grapevine.tasks.internal.layers.Layer;
 import grapevine.tasks.internal.layers.LayerBuilder;
@@ -39,12 +40,13 @@ import java.util.stream.Stream;
  * store, and training updates the store's running statistics in place. Several threads may call it at the same time.
  */
 public final class ExportedBlock extends AbstractBlock
-        implements NamedBlock, DirectBlock, FeatureBlock, FixedInputBlock {
+        implements NamedBlock, DirectBlock, FeatureBlock, FixedInputBlock, OrderedBlock {
     private static final Pattern REASON =
             Pattern.compile("(?s).*" + ProgramWriter.MARK + "([^@\\n]+)" + ProgramWriter.MARK + "\\s*");
 
     private final ExportedModel model;
     private final String name;
+    private final Node featureLayer; // the last with parameters; null unless it is linear or a convolution
     private final Map<Mode, TorchScript> programs = new ConcurrentHashMap<>();
     private final Map<Long, Boolean> fitting = new ConcurrentHashMap<>(); // by batch size
     private final List<Node> dropouts = new ArrayList<>(); // of its direct layers
@@ -62,6 +64,10 @@ public final class ExportedBlock extends AbstractBlock
     public ExportedBlock(ExportedModel model, String name) {
         this.model = model;
         this.name = name;
+        featureLayer = model.flow()
+                .lastWithParameters()
+                .filter(node -> node.operator().name().matches("linear|conv.*"))
+                .orElse(null);
         for (StoredTensor tensor : model.tensors())
             addParameter(Parameter.builder()
                     .setName(tensor.name())
@@ -147,7 +153,7 @@ public final class ExportedBlock extends AbstractBlock
 
     @Override
     public NDList forwardWithFeatures(ParameterStore store, NDList inputs, boolean training, NDList found) {
-        Node layer = lastLayer();
+        Node layer = featureLayer;
         NDList both = pass(store, inputs, training, layer);
         if (layer == null) return both;
         Shape outputs = getOutputShapes(inputs.getShapes())[0];
@@ -157,16 +163,11 @@ public final class ExportedBlock extends AbstractBlock
         return new NDList(both.head().get(":" + outputs.size()).reshape(outputs));
     }
 
-    /** The last node that reads a stored tensor; null unless it is linear or a convolution. */
-    private Node lastLayer() {
-        List<Value> stored = model.tensors().stream().map(StoredTensor::value).toList();
-        for (int k = model.nodes().size() - 1; k >= 0; k--) {
-            Node node = model.nodes().get(k);
-            String operator = node.operator().name();
-            if (node.tensors().stream().anyMatch(stored::contains))
-                return operator.equals("linear") || operator.startsWith("conv") ? node : null;
-        }
-        return null;
+    @Override
+    public List<List<Parameter>> layersInOrder() {
+        return model.flow().layers().stream()
+                .map(names -> names.stream().map(parameters::get).toList())
+                .toList();
     }
 
     /** The outputs; with a layer, one vector of them and its input. */

@@ -17,17 +17,25 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A checked graph with its tensors. It is immutable and belongs to no engine. */
 public final class ExportedModel {
     private static final Pattern LAYOUT_MATTERS =
             Pattern.compile("(group|instance)_norm|(alpha_)?dropout_?|rrelu|bernoulli_");
 
+    private static final Pattern VIEWS = Pattern.compile("select|transpose|permute|contiguous|view|reshape");
+    private static final int MOST_NAMED = 20; // parameters in a message
+    private static final String THROUGH_MODULES =
+            "let forward read them from their modules, or from an nn.ParameterList or nn.ParameterDict, and not from a plain list, dict or attribute";
+
     private final Value input;
     private final List<StoredTensor> tensors;
     private final List<Node> nodes;
     private final Value output;
     private final long maxBatch;
+    private final DataFlow flow;
+    private final Set<Value> misdeclared = new HashSet<>();
     private final Map<Value, StoredTensor> stored;
     private final Map<Value, Parameter.Type> normalising = new HashMap<>();
     private boolean overwritesInput;
@@ -40,6 +48,8 @@ public final class ExportedModel {
         this.output = output;
         this.maxBatch = maxBatch;
         stored = tensors.stream().collect(Collectors.toMap(StoredTensor::value, tensor -> tensor));
+        flow = new DataFlow(input, tensors, this.nodes, output);
+        findMisdeclared();
         require(
                 List.of(ElementType.FLOAT32, ElementType.INT64, ElementType.INT32)
                         .contains(input.type()),
@@ -56,6 +66,32 @@ public final class ExportedModel {
         require(fits(2), "it needs more memory than this machine has, even for a batch of 2");
         findOverwritten();
         nodes.forEach(this::findNormalising);
+    }
+
+    /**
+     * PyTorch 2.9 and 2.11 declare an LSTM's final states with a dimension too many. Views of them are wrong too, until one
+     * begins with the batch size. Programs check that one, and no other call may read the others.
+     */
+    private void findMisdeclared() {
+        String refusal =
+                "it computes with the final state of an LSTM, whose shape the PyTorch that wrote it declares wrongly; export it with a newer version, such as 2.16, or use the LSTM's output for the last step";
+        for (Node node : nodes) {
+            String name = node.operator().name();
+            if (node.tensors().stream().anyMatch(misdeclared::contains)) {
+                boolean ends = node.results().stream().allMatch(ExportedModel::isBatch);
+                require(VIEWS.matcher(name).matches() || (ends && name.equals("squeeze")), refusal);
+                if (!ends) misdeclared.addAll(node.results());
+            } else if (name.equals("lstm"))
+                node.results().stream()
+                        .filter(result -> result.shape().size() == 4)
+                        .forEach(misdeclared::add);
+        }
+        require(!misdeclared.contains(output), refusal);
+    }
+
+    /** Whether the file is known to declare a wrong shape for a tensor. */
+    boolean isMisdeclared(Value value) {
+        return misdeclared.contains(value);
     }
 
     private static boolean isBatch(Value value) {
@@ -133,6 +169,42 @@ public final class ExportedModel {
         return Optional.of(
                 frozen + " of its " + all + " dropout and normalisation layers were exported in evaluation"
                         + " mode, so they train without dropout and with fixed statistics; export model.train() to change that");
+    }
+
+    /** Why the file would train fewer weights than PyTorch trains of the model; empty if it would not. */
+    public Optional<String> lostParameters() {
+        return listed(flow.replacedByCopies())
+                .map(names -> "it computes with constant copies of " + names
+                        + ", so these parameters would never learn; " + THROUGH_MODULES);
+    }
+
+    /** What a user should know about parameters that get no gradient, or only a part of it. */
+    public List<String> gradientNotices() {
+        return Stream.concat(
+                        listed(flow.idle())
+                                .map(
+                                        names -> "no gradient reaches " + names
+                                                + " from its output, so these parameters are sent but never learn; use them in forward, or export them with requires_grad_(False)")
+                                .stream(),
+                        listed(flow.besideCopies())
+                                .map(names -> "it also computes with constant copies of " + names
+                                        + ", which never learn; if these should be the parameters themselves, "
+                                        + THROUGH_MODULES)
+                                .stream())
+                .toList();
+    }
+
+    private static Optional<String> listed(List<StoredTensor> some) {
+        if (some.isEmpty()) return Optional.empty();
+        return Optional.of(some.stream()
+                        .limit(MOST_NAMED)
+                        .map(one -> Json.shown(one.name()))
+                        .collect(Collectors.joining(", "))
+                + (some.size() > MOST_NAMED ? " and " + (some.size() - MOST_NAMED) + " more" : ""));
+    }
+
+    DataFlow flow() {
+        return flow;
     }
 
     /** The last layer, if it is one that leaves no logits. */

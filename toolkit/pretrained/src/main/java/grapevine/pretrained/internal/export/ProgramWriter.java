@@ -110,11 +110,12 @@ final class ProgramWriter {
         }
         line(results + (operator.kind() == Operator.Kind.SPLIT ? ", = " : " = ") + call);
         for (Value result : node.results())
-            stopIf(
-                    "torch.size(" + result.variable() + ") != " + literal("int", result.shape()) + " or ops.prim.dtype("
-                            + result.variable() + ") != " + result.type().code,
-                    "for a batch of {}, " + operator.name() + " gives another shape or type than the file declares",
-                    "batch");
+            if (!model.isMisdeclared(result))
+                stopIf(
+                        "torch.size(" + result.variable() + ") != " + literal("int", result.shape())
+                                + " or ops.prim.dtype(" + result.variable() + ") != " + result.type().code,
+                        "for a batch of {}, " + operator.name() + " gives another shape or type than the file declares",
+                        "batch");
     }
 
     private String withMask(Node node) {

@@ -16,6 +16,7 @@ import ai.djl.training.initializer.UniformInitializer;
 import ai.djl.util.PairList;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.tasks.internal.LanguageModel;
+import grapevine.tasks.internal.OrderedBlock;
 import java.nio.FloatBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,9 +28,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /** A frozen {@link Llama} whose only parameters are low-rank adapters, named and initialised as in the library PEFT. */
-public final class LoraBlock extends AbstractBlock implements LanguageModel {
+public final class LoraBlock extends AbstractBlock implements LanguageModel, OrderedBlock {
     private static final int MOST_KEPT = 256; // batches
 
     private final String checksum;
@@ -102,6 +104,15 @@ public final class LoraBlock extends AbstractBlock implements LanguageModel {
     /** A and B of each adapter of a layer. */
     List<Parameter> parameters(int layer) {
         return ofLayer.get(layer);
+    }
+
+    /** A and B of one adapter are one layer. The adapters are declared in the order in which they run. */
+    @Override
+    public List<List<Parameter>> layersInOrder() {
+        List<Parameter> all = ofLayer.stream().flatMap(List::stream).toList();
+        return IntStream.range(0, all.size() / 2)
+                .mapToObj(k -> all.subList(2 * k, 2 * k + 2))
+                .toList();
     }
 
     @Override
