@@ -92,13 +92,15 @@ def d2(eta=0.1, lazy=True):
         yield x
 
 
-def quasi_global_momentum(eta=0.1, beta=0.9, mu=0.9):
+def quasi_global_momentum(eta=0.1, beta=0.9, mu=0.9, steps=3):
     x = [np.zeros(D) for _ in range(N)]
     m = [np.zeros(D) for _ in range(N)]
     for _ in range(ROUNDS):
-        half = [x[i] - eta * (beta * m[i] + grad(i, x[i])) for i in range(N)]
+        half = x
+        for _ in range(steps):
+            half = [half[i] - eta * (beta * m[i] + grad(i, half[i])) for i in range(N)]
         new = [average(i, half) for i in range(N)]
-        m = [mu * m[i] + (1 - mu) * (x[i] - new[i]) / eta for i in range(N)]
+        m = [mu * m[i] + (1 - mu) * (x[i] - new[i]) / (steps * eta) for i in range(N)]
         x = new
         yield x
 

@@ -156,7 +156,7 @@ class MeasuredNetworksTest {
         assertEquals(5, last(linked(SERVER, "1 5 2").run(1)).time());
         assertEquals(3, last(linked(SERVER, "1,9,9 9,3,9 9,9,2").run(1)).time());
         assertEquals(
-                1 + 8,
+                1 + 8 + 8,
                 last(linked(SERVER, "1 5 2")
                                 .channel(c -> c.bandwidth(matrix("1 8 4")))
                                 .run(1))

@@ -13,6 +13,7 @@ import grapevine.core.Round;
 import grapevine.core.TrainingOption;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.RepeatedSteps;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
 import grapevine.core.internal.messages.StatesMessages;
@@ -41,7 +42,8 @@ import java.util.Set;
  * <pre>{@code ring.algorithm(new AdomPlus(1, 0.1, ring.mixing().spectralGap()))}</pre>
  *
  * <p>Per round: 1 gradient, 1 message of 2 d numbers per link. With {@code staleness(k)}, it takes {@linkplain
- * grapevine.core.Messages#balanced differences of equal age}, for which chi is 4 k times as large.
+ * grapevine.core.Messages#balanced differences of equal age}, for which chi is 4 k times as large. The paper has
+ * no local steps; each of H adds only 1 / H of its term to m in (3), since one exchange then passes on their sum.
  *
  * <p>Kovalev, Gasanov, Gasnikov, Richtárik, <a href="https://arxiv.org/abs/2106.04469">Lower Bounds and Optimal
  * Algorithms for Smooth and Strongly Convex Decentralized Optimization Over Time-Varying Networks</a>, NeurIPS 2021.
@@ -143,7 +145,7 @@ public record AdomPlus(double smoothness, double convexity, double spectralGap)
         NDArray a = x.add(xg.mul(eta * nu)).sub(q.mul(eta)).div(1 + eta * nu);
         NDArray nextY = y.add(q.mul(beta).sub(s.div(nu)).sub(a).mul(theta)).div(1 + theta * (beta + b));
         NDArray nextX = a.add(nextY.mul(b)); // (2)
-        NDArray u = s.mul(gamma / nu).add(state.residual()),
+        NDArray u = s.mul(gamma / nu / RepeatedSteps.of(round)).add(state.residual()),
                 mixed =
                         round.messages()
                                 .balanced(round.messages().relativeTo(ZERO).mix(u.concat(s, 1)));

@@ -8,6 +8,7 @@ import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Records;
 import grapevine.core.Round;
+import grapevine.core.internal.NeedsLocalSteps;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -42,6 +43,7 @@ import java.util.stream.IntStream;
  * @param scoring the difficulty in (1)
  * @param pacing g in (2)
  */
+@NeedsLocalSteps(otherwise = "clients see only the start of their curriculum")
 public record CurriculumFedAvg(double learningRate, Order order, Scoring scoring, Pacing pacing)
         implements Served<CurriculumFedAvg.State> {
 

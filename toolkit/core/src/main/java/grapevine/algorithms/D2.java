@@ -8,6 +8,7 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.RepeatedSteps;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.MixingMatrix;
 import grapevine.internal.stored.Added;
@@ -27,6 +28,9 @@ import java.util.Set;
  * <p>With exact gradients and a constant eta it converges to the optimum, however different the clients' data. {@link
  * GradientTracking} does so too, with twice the messages, and also if the graph changes or clients are sometimes
  * absent.
+ *
+ * <p>Each of H local steps adds the correction X - Y of (2), so an exchange adds only 1 / H of its change to it. This
+ * is Alghunaim's local exact diffusion, which reaches the optimum too.
  *
  * <p>Per round: 1 gradient, 1 message of d floats per link. Stale messages are treated as in {@link Extra}.
  *
@@ -116,8 +120,11 @@ public record D2(double learningRate, @Added("true") boolean lazy) implements Al
         NDArray X = state.models(), Y = X.sub(round.gradients(X).mul(round.scheduled(learningRate))); // (1)
         NDArray Z = Y.add(X).sub(state.stepped()); // (2)
         NDArray mixed = round.messages().relativeTo(LAST_EXCHANGE).mix(Z);
+        NDArray next = lazy ? Z.add(mixed).div(2) : mixed; // (3)
+        int H = RepeatedSteps.of(round);
+        if (H > 1) Y = Y.add(next.sub(Z).mul(1 - 1.0 / H));
         if (round.messages().staleness() > 0)
-            Y = Y.add(mixed.sub(round.messages().balanced(mixed)).div(lazy ? 2 : 1));
-        return new State(lazy ? Z.add(mixed).div(2) : mixed, Y); // (3)
+            Y = Y.add(mixed.sub(round.messages().balanced(mixed)).div(lazy ? 2 * H : H));
+        return new State(next, Y);
     }
 }

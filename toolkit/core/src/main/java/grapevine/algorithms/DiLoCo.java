@@ -7,6 +7,7 @@ import grapevine.core.LocalOptimizer;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.TrainingOption;
+import grapevine.core.internal.NeedsLocalSteps;
 import java.util.Set;
 
 /**
@@ -34,6 +35,7 @@ import java.util.Set;
  * @param weightDecay lambda in (2), >= 0
  * @param outer the server's optimizer in (3)
  */
+@NeedsLocalSteps(otherwise = "the server's momentum acts on top of Adam's")
 public record DiLoCo(double learningRate, double weightDecay, OuterOptimizer outer) implements Served<DiLoCo.State> {
 
     /**

@@ -8,6 +8,7 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.RepeatedSteps;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.MixingMatrix;
 import java.util.EnumSet;
@@ -25,6 +26,9 @@ import java.util.Set;
  * <p>With exact gradients and a constant eta it converges to the optimum, however different the clients' data. {@link
  * GradientTracking} does so too, with twice the messages. {@link D2} is the same but for its gradients, which are averaged
  * with the models.
+ *
+ * <p>The paper has no local steps. Each of H > 1 steps adds the correction X - C of (1), so an exchange adds only 1 / H
+ * of its change to it, and (I + W) / 2 stands for W. Clients then agree on every graph, and still reach the optimum.
  *
  * <p>Per round: 1 gradient, 1 message of d floats per link.
  *
@@ -98,13 +102,15 @@ public record Extra(double learningRate) implements Algorithm<Extra.State>, Fixe
 
     @Override
     public State step(State state, Round round) {
+        int H = RepeatedSteps.of(round);
         NDArray X = state.models(),
-                mixed = round.messages().relativeTo(LAST_EXCHANGE).mix(X),
-                both = X.add(mixed);
-        NDArray step = round.gradients(X).mul(round.scheduled(learningRate)),
-                C = both.div(2).sub(step); // (2)
+                mixed = round.messages().relativeTo(LAST_EXCHANGE).mix(X);
+        NDArray step = round.gradients(X).mul(round.scheduled(learningRate));
+        NDArray both = X.add(H == 1 ? mixed : X.add(mixed).div(2));
+        NDArray C = both.div(2).sub(step); // (2)
+        if (H > 1) C = C.add(mixed.sub(X).mul((1 - 1.0 / H) / 4));
         if (round.messages().staleness() > 0)
-            C = C.add(mixed.sub(round.messages().balanced(mixed)).div(2));
+            C = C.add(mixed.sub(round.messages().balanced(mixed)).div(H == 1 ? 2 : 4 * H));
         return new State(both.sub(step).sub(state.correction()), C); // (1)
     }
 }

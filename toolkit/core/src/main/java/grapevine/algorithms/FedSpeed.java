@@ -9,6 +9,7 @@ import grapevine.core.Messages;
 import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
+import grapevine.core.internal.NeedsLocalSteps;
 
 /**
  * FedSpeed: clients are pulled towards the common model, and correct the bias of this pull so that they can take many
@@ -39,6 +40,7 @@ import grapevine.core.internal.Guarantee;
 @Guarantee(
         to = "correct the drift of local steps",
         unless = {Condition.ROUNDING, Condition.CRASHES, Condition.DEFENCE})
+@NeedsLocalSteps(otherwise = "its correction acts as a very large momentum")
 public record FedSpeed(double learningRate, double lambda, double rho) implements Served<FedSpeed.State> {
     private static final double TINY = 1e-12; // avoids division by zero
 

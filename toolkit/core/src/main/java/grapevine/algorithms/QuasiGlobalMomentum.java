@@ -4,6 +4,7 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.core.Algorithm;
+import grapevine.core.Local;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.Promise;
 import grapevine.core.Round;
@@ -15,9 +16,9 @@ import java.util.Set;
  * Quasi-global momentum: gossip SGD whose momentum follows the averaged model instead of the client's own gradients.
  *
  * <pre>
- *   X_{t+1/2} = X_t - eta (beta M_t + G_t),    M_0 = 0                           (1)
- *   X_{t+1}   = W X_{t+1/2}                                                      (2)
- *   M_{t+1}   = mu M_t + (1 - mu) (X_t - X_{t+1}) / eta                          (3)
+ *   Y &lt;- Y - eta (beta M_t + G(Y))       H times, from Y = X_t;  M_0 = 0        (1)
+ *   X_{t+1} = W Y                                                               (2)
+ *   M_{t+1} = mu M_t + (1 - mu) (X_t - X_{t+1}) / (H eta)                       (3)
  * </pre>
  *
  * <p>Momentum from its own gradients would carry a client towards its own data for many rounds. M follows the whole
@@ -26,14 +27,15 @@ import java.util.Set;
  * eta / (1 - beta), so a learning rate that suits gossipSgd may be too large here. In pairwise exchanges, M carries the
  * change of one exchange into the next; without gradients the clients still agree, but not on the initial mean.
  *
- * <p>Per round: 1 gradient, 1 message of d floats per link.
+ * <p>Per round: H gradients, 1 message of d floats per link.
  *
  * <p>Faults: compression does not change the mean. Absent clients and dropped messages do, since the momenta then no
  * longer cancel, but clients still agree. See {@link grapevine.channel.Channel}.
  *
  * <p>Lin, Karimireddy, Stich, Jaggi, <a href="https://arxiv.org/abs/2102.04761">Quasi-Global Momentum: Accelerating
  * Decentralized Deep Learning on Heterogeneous Data</a>, ICML 2021, Algorithm 1 (QG-DSGDm, without its Nesterov
- * variant). Differs: if a schedule sets eta to 0, (3) omits its second term.
+ * variant). With H > 1, M changes once in H steps, by their mean, as in the authors' code, which however mixes in
+ * every step. Differs: if a schedule sets eta to 0, (3) omits its second term.
  *
  * @param learningRate eta in (1) and (3), > 0
  * @param beta beta in (1), the weight of the momentum, in [0, 1)
@@ -75,6 +77,11 @@ public record QuasiGlobalMomentum(double learningRate, double beta, double mu)
         return true;
     }
 
+    @Override
+    public boolean stepsItself() {
+        return true;
+    }
+
     /** It has momentum of its own. */
     @Override
     public boolean accepts(TrainingOption option) {
@@ -88,10 +95,22 @@ public record QuasiGlobalMomentum(double learningRate, double beta, double mu)
 
     @Override
     public State step(State state, Round round) {
-        double eta = round.scheduled(learningRate), share = eta == 0 ? 0 : (1 - mu) / eta;
+        Local local = round.local();
+        double eta = round.scheduled(learningRate);
         NDArray X = state.models(), M = state.momentum();
-        NDArray half = X.sub(M.mul(beta).add(round.gradients(X)).mul(eta)); // (1)
-        NDArray next = round.messages().relativeTo(LAST_EXCHANGE).mix(half); // (2)
-        return new State(next, M.mul(mu).add(X.sub(next).mul(share))); // (3)
+        NDArray Y = local.iterate(
+                X,
+                local.steps(),
+                (y, k) -> y.sub(M.mul(beta).add(local.gradients(y, k)).mul(eta))); // (1)
+        NDArray next = round.messages().relativeTo(LAST_EXCHANGE).mix(Y); // (2)
+        return new State(next, M.mul(mu).add(share(X.sub(next), local, eta))); // (3)
+    }
+
+    /** The second term of (3), with each client's own H. */
+    private NDArray share(NDArray moved, Local local, double eta) {
+        if (eta == 0) return moved.mul(0);
+        return Rows.equalSteps(local)
+                ? moved.mul((1 - mu) / (local.steps() * eta))
+                : moved.mul(1 - mu).div(Rows.stepLengths(local, eta, moved));
     }
 }

@@ -4,6 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.DataType;
 import grapevine.core.Local;
 import grapevine.core.internal.RowBuffers;
+import java.util.Arrays;
 import java.util.stream.DoubleStream;
 
 /** Converts arrays to Java numbers, for algorithms that treat each client or message separately. */
@@ -26,6 +27,16 @@ final class Rows {
     /** These numbers as a column, with the manager and data type of {@code like}. */
     static NDArray column(DoubleStream numbers, NDArray like) {
         return array(numbers.mapToObj(number -> new double[] {number}).toArray(double[][]::new), like);
+    }
+
+    /** H_i eta for each row, as a column: how far its local steps follow a direction of length 1. */
+    static NDArray stepLengths(Local local, double eta, NDArray like) {
+        return column(Arrays.stream(local.clientSteps()).mapToDouble(H -> H * eta), like);
+    }
+
+    /** Whether all rows take equally many local steps. */
+    static boolean equalSteps(Local local) {
+        return Arrays.stream(local.clientSteps()).allMatch(H -> H == local.steps());
     }
 
     /** An array of these rows, with the manager and data type of {@code like}. */

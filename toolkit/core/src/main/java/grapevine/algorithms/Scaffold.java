@@ -12,7 +12,6 @@ import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.UploadEffects;
-import java.util.Arrays;
 
 /**
  * SCAFFOLD: clients correct their local steps by the difference between the mean gradient of all clients and their own.
@@ -95,9 +94,6 @@ public record Scaffold(double learningRate) implements Served<Scaffold.State> {
 
     /** (X_t - Y) / (H eta), with each client's own H. */
     private static NDArray meanGradient(NDArray moved, Local local, double eta) {
-        int[] steps = local.clientSteps();
-        if (Arrays.stream(steps).allMatch(H -> H == local.steps())) return moved.div(local.steps() * eta);
-        return moved.div(Rows.array(
-                Arrays.stream(steps).mapToObj(H -> new double[] {H * eta}).toArray(double[][]::new), moved));
+        return Rows.equalSteps(local) ? moved.div(local.steps() * eta) : moved.div(Rows.stepLengths(local, eta, moved));
     }
 }

@@ -231,8 +231,8 @@ public record Channel(
     }
 
     /**
-     * Clients receive this many bytes per unit of virtual time, and {@code bandwidth} limits only what they send. A
-     * server's client then downloads, computes and uploads one after the other. 0 takes this back.
+     * Clients receive this many bytes per unit of virtual time, and {@code bandwidth} limits only what they send. 0 takes
+     * this back.
      */
     public Channel download(double bytes) {
         return Records.with(Records.with(this, "downloads", null), "download", bytes);

@@ -36,6 +36,14 @@ public interface Attack {
         return new OnUpdates(this);
     }
 
+    /**
+     * Declares that this attack is meant for the models that clients send, and takes {@link #onUpdates} back. Without
+     * either, an attack forges what is sent, and a run with a server says so if that is a model.
+     */
+    default Attack onModels() {
+        return ScheduledAttack.with(ScheduledAttack.of(this), "models", true);
+    }
+
     /** The same attack by these clients, instead of those that the seed draws. */
     default Attack by(int... clients) {
         Records.require(clients != null && clients.length > 0, "by(clients) needs a client, got none");

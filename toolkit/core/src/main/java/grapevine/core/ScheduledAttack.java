@@ -2,6 +2,7 @@ package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.graph.RoundContext;
+import grapevine.internal.stored.Added;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -12,8 +13,15 @@ import java.util.random.RandomGenerator;
  * @param clients the attackers; empty: the seed draws them
  * @param from the first round of the attack, counted from 0
  * @param until the first round after it; {@code Integer.MAX_VALUE}: it never ends
+ * @param models whether {@link Attack#onModels} has declared that it is meant for models
  */
-public record ScheduledAttack(Attack attack, List<Integer> clients, int from, int until) implements Attack {
+public record ScheduledAttack(Attack attack, List<Integer> clients, int from, int until, @Added("false") boolean models)
+        implements Attack {
+    /** An attack that does not say whether it is meant for models. */
+    public ScheduledAttack(Attack attack, List<Integer> clients, int from, int until) {
+        this(attack, clients, from, until, false);
+    }
+
     public ScheduledAttack {
         Records.require(attack != null && clients != null, "ScheduledAttack needs an attack and clients, got null");
         Records.require("ScheduledAttack", attack, "Attack");
@@ -38,8 +46,13 @@ public record ScheduledAttack(Attack attack, List<Integer> clients, int from, in
 
     static Attack with(Attack attack, String component, Object value) {
         ScheduledAttack changed = Records.with(of(attack), component, value);
-        Attack simplest = changed.clients.isEmpty() && !changed.timed() ? changed.attack : changed;
+        Attack simplest = changed.clients.isEmpty() && !changed.timed() && !changed.models ? changed.attack : changed;
         return attack instanceof OnUpdates ? simplest.onUpdates() : simplest;
+    }
+
+    @Override
+    public Attack onUpdates() {
+        return new OnUpdates(with(this, "models", false));
     }
 
     /** Whether there are rounds without the attack. */

@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
  * }</pre>
  *
  * <p>It draws among the clients that a trace and crashes leave online, and takes them all if they are fewer than k.
- * No client is drawn twice in a round: (1) is systematic sampling in a random order. The server weights participants
- * by their data unless {@link ServerWeights} says otherwise, so drawing by data calls for equal weights.
+ * No client is drawn twice in a round: (1) is systematic sampling in a random order. With {@code bySamples},
+ * also choose the {@link ServerWeights}; FedAvg calls for equal ones.
  *
  * @param bySamples whether p_i is the number of training samples of client i
  * @param proportions p_i >= 0, one for each client; empty: none are given

@@ -13,6 +13,7 @@ import grapevine.consensus.CentredClipping;
 import grapevine.core.Metric;
 import grapevine.core.OnUpdates;
 import grapevine.core.Records;
+import grapevine.core.internal.NeedsLocalSteps;
 import grapevine.fixtures.StandardError;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.OnePeerExponential;
@@ -112,6 +113,8 @@ final class OptionChecks {
         Case plain = c.without(
                 option -> !(c.algorithm().computesApart() && option.name().equals("asynchronous")));
 
+        if (c.algorithm().getClass().isAnnotationPresent(NeedsLocalSteps.class))
+            plain = plain.with(new Option("localSteps", 3));
         if (!ordinaryGraph(plain) || Trial.of(plain).refused()) return "is not ordinary";
         assertEquals(List.of(), Trial.of(plain).warnings(), "an ordinary run warns");
         return "silent";

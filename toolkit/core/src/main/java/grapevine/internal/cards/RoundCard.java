@@ -20,6 +20,7 @@ import grapevine.simulation.internal.network.RoundLog;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.rounds.Execution;
 import grapevine.tasks.internal.ModelTask;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,9 @@ public final class RoundCard {
     private CardPart sections() {
         Map<String, double[]> state = state();
         double[] after = Objects.requireNonNull(state.remove("models"));
-        Optional<double[]> before = log.details().start(client), gradient = before.flatMap(this::gradient);
+        Optional<double[]> before = log.details().start(client),
+                at = log.details().firstGradientAt(client),
+                gradient = at.flatMap(this::gradient);
         int[] shown =
                 VectorColumns.largest(after.length, NUMBERS, k -> gradient.isPresent() ? gradient.get()[k] : after[k]);
         VectorColumns columns =
@@ -85,6 +88,8 @@ public final class RoundCard {
         CardTable table = columns.table("");
         BiConsumer<String, double[]> add = (name, vector) -> table.row(columns.row(vector, CardCell.words(name)));
         before.ifPresent(model -> add.accept("model before the round", model));
+        if (gradient.isPresent() && !Arrays.equals(at.get(), before.orElse(null)))
+            add.accept("model at its first gradient", at.get());
         gradient.ifPresent(slopes -> add.accept("gradient of its loss there", slopes));
         List<RoundLog.Sent> sent = log.details().sentBy(client);
         String verb = attackers(loop).test(client) ? "before the attack: " : "sent: ";

@@ -192,6 +192,7 @@ public final class Text {
         String by = attack.clients().stream().map(String::valueOf).collect(Collectors.joining(", "));
         return (by.isEmpty() ? "" : ".by(" + by + ")")
                 + (attack.from() == 0 ? "" : ".fromRound(" + attack.from() + ")")
-                + (attack.until() == Integer.MAX_VALUE ? "" : ".untilRound(" + attack.until() + ")");
+                + (attack.until() == Integer.MAX_VALUE ? "" : ".untilRound(" + attack.until() + ")")
+                + (attack.models() ? ".onModels()" : "");
     }
 }

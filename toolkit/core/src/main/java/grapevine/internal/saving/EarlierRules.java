@@ -3,12 +3,18 @@ package grapevine.internal.saving;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import grapevine.algorithms.AdomPlus;
+import grapevine.algorithms.D2;
+import grapevine.algorithms.Extra;
+import grapevine.algorithms.QuasiGlobalMomentum;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.LocalParameters;
+import grapevine.graph.SamplingProtocol;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.EarlierRule;
+import grapevine.simulation.internal.cost.LinkSpeeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,8 +40,24 @@ public final class EarlierRules {
                         && (setup.channel().compress() != null || setup.attack() != null || setup.consensus() != null);
             case SHARED_BUFFERS -> setup.algorithm() instanceof ClientAlgorithm;
             case LAYERS_AS_DECLARED -> setup.algorithm() instanceof ClientAlgorithm || namesLayersOfOwnModel(setup);
-            case HALF_BYTES_AT_SERVER -> false;
+            case HALF_BYTES_AT_SERVER -> hasOneBandwidthAtServer(setup);
+            case MOMENTUM_IN_EVERY_STEP -> setup.algorithm() instanceof QuasiGlobalMomentum && setup.hasLocalSteps();
+            case CORRECTION_IN_EVERY_STEP ->
+                (setup.algorithm() instanceof D2
+                                || setup.algorithm() instanceof Extra
+                                || setup.algorithm() instanceof AdomPlus)
+                        && setup.hasLocalSteps();
+            case ATTACKS_SEE_DROPPED_UPLOADS ->
+                setup.served() && setup.attack() != null && setup.channel().drop() > 0;
         };
+    }
+
+    private static boolean hasOneBandwidthAtServer(Setup setup) {
+        LinkSpeeds speeds = new LinkSpeeds(setup.channel());
+        return setup.served()
+                && speeds.limited()
+                && !speeds.separate()
+                && !(setup.graphs() instanceof SamplingProtocol);
     }
 
     private static boolean isOwn(Algorithm<?> algorithm) {

@@ -9,6 +9,7 @@ import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Consensus;
+import grapevine.core.LocalWork;
 import grapevine.core.LossFunction;
 import grapevine.core.Metric;
 import grapevine.core.Promise;
@@ -332,6 +333,11 @@ public record Setup(
                 !served() && traceHasChurn() ? onlineTimes().changes().limit(LOOK_AHEAD) : IntStream.empty());
     }
 
+    /** Whether a client may take several steps in a round. */
+    public boolean hasLocalSteps() {
+        return training.localSteps() > 1 || training.trainWith().stream().anyMatch(LocalWork.class::isInstance);
+    }
+
     public boolean served() {
         return topology.participants() > 0;
     }
@@ -588,7 +594,7 @@ public record Setup(
         try {
             if (observation.evaluateOn() != null) ((ModelTask) task).drawTestSample(observation.evaluateOn());
             return new Plan(
-                    algorithm,
+                    EarlierQuasiGlobalMomentum.orChosen(this),
                     exchanges(),
                     task,
                     owned,

@@ -14,7 +14,10 @@ public enum EarlierRule {
     HALF_BYTES_AT_SERVER("halfBytesAtServer", "uploads and downloads take half the time of their bytes"),
     MODELS_AS_UPDATES("modelsAsUpdates", "an undeclared model may be taken for an update"),
     SHARED_BUFFERS("sharedBuffers", "optimizers of one class share their buffers"),
-    LAYERS_AS_DECLARED("layersAsDeclared", "the last layer is the one that was declared last");
+    LAYERS_AS_DECLARED("layersAsDeclared", "the last layer is the one that was declared last"),
+    MOMENTUM_IN_EVERY_STEP("momentumInEveryStep", "each local step changes the momentum"),
+    CORRECTION_IN_EVERY_STEP("correctionInEveryStep", "each local step repeats the whole correction of an exchange"),
+    ATTACKS_SEE_DROPPED_UPLOADS("attacksSeeDroppedUploads", "an attack also sees the uploads that are dropped");
 
     private final String storedName;
     private final String effect;

@@ -7,6 +7,7 @@ import ai.djl.ndarray.types.Shape;
 import grapevine.core.Attack;
 import grapevine.core.Engines;
 import grapevine.core.OnUpdates;
+import grapevine.core.ScheduledAttack;
 import grapevine.core.internal.Contexts;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Setup;
@@ -57,6 +58,25 @@ public record AttackTarget(String attack, String algorithm, boolean models) {
         } catch (RuntimeException unfit) {
             return false; // it needs other rows than these, so it does forge them
         }
+    }
+
+    /** Says that models are forged at a server, where most papers forge updates, unless the attack declares that. */
+    Optional<String> note(Setup setup) {
+        if (!models || !setup.served() || declared(setup)) return Optional.empty();
+        return Optional.of(
+                attack + " has forged the models of " + algorithm + ", while most papers with a server forge updates; "
+                        + "call onUpdates() on the attack for that, or onModels() to keep it.");
+    }
+
+    /** Warns if an attack that is meant for models has got none. */
+    Optional<String> unmet(Setup setup) {
+        if (models || !declared(setup)) return Optional.empty();
+        return Optional.of(
+                "onModels() has had no effect, since " + algorithm + " sends updates, which were forged instead.");
+    }
+
+    private static boolean declared(Setup setup) {
+        return ScheduledAttack.of(setup.attack().attack()).models();
     }
 
     /** One warning, which names the first attack that forges models here and updates there. */

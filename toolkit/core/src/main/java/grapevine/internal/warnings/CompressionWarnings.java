@@ -4,10 +4,12 @@ import grapevine.channel.Choco;
 import grapevine.channel.TopK;
 import grapevine.core.Compression;
 import grapevine.core.MessageKind;
+import grapevine.core.internal.Condition;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,9 +22,29 @@ record CompressionWarnings(Setup setup, ObservedRun run) {
         if (run.usage().none(Sent::compressed))
             return List.of(
                     call() + " has had no effect, since " + algorithm() + " has sent only integers or counters.");
-        return Stream.of(unusedStep(compression), innerStep(compression), growingError(compression))
+        return Stream.of(
+                        unusedStep(compression),
+                        innerStep(compression),
+                        growingError(compression),
+                        uncountedCopies(compression))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** All neighbours share one copy of a client's row, also those that have missed the messages which built it. */
+    private Optional<String> uncountedCopies(Compression compression) {
+        if (!compression.remembers()
+                || setup.served()
+                || !run.usage().any(message -> message.mixed() && message.compressed())) return Optional.empty();
+        ConditionCalls calls = new ConditionCalls(setup, run);
+        return Stream.of(Condition.CHANGING_GRAPH, Condition.PAIRS)
+                .map(calls::call)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(
+                        links -> "With " + links + ", " + call()
+                                + " counts too few bytes: each message builds on the earlier ones,"
+                                + " so real clients would send it to all possible neighbours. Quantized and RandomK need no earlier ones.");
     }
 
     private String call() {

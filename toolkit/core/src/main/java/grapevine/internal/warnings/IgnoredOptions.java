@@ -3,6 +3,7 @@ package grapevine.internal.warnings;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
+import grapevine.core.ClientAlgorithm;
 import grapevine.core.LocalParameters;
 import grapevine.core.LocalWork;
 import grapevine.core.Promise;
@@ -27,6 +28,7 @@ import grapevine.simulation.Training;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
 import grapevine.simulation.internal.plan.OnlineTimes;
+import grapevine.simulation.internal.plan.TrainingSettings;
 import grapevine.tasks.Agreement;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -189,7 +191,7 @@ final class IgnoredOptions {
                                     + " has not called round.scheduled(learningRate)."));
         if (idle && training.localSteps() > 1 && setup.timing().compute() == null)
             ignored("localSteps(" + training.localSteps() + ")", "the clients only average");
-        if (usage().complete()) checkPhases(training);
+        if (usage().complete()) checkUsage(training);
         if (task == null) return;
         String name = Text.name(task.getClass());
         if (training.batch() != new Training().batch()
@@ -199,18 +201,24 @@ final class IgnoredOptions {
             ignored("differentStarts()", name + " does not start at random");
     }
 
-    private void checkPhases(Training training) {
+    private void checkUsage(Training training) {
         if (usage().ignoresServer())
             warnings.add("The server's model has had no effect, since the server of " + algorithm
                     + " has sent nothing; begin the round with server.shareModel().");
+        boolean phased = setup.algorithm() instanceof ClientAlgorithm;
         String noSteps = " has had no effect, since " + algorithm
-                + " has called neither me.steps() nor train without a number of steps.";
+                + (phased
+                        ? " has called neither me.steps() nor train without a number of steps."
+                        : " has called none of local().descend, iterate and clientSteps().");
+        List<TrainingOption> unused =
+                phased ? training.trainWith() : TrainingSettings.needingGradients(training.trainWith(), true);
+        if (unused.isEmpty()) unused = TrainingSettings.needingGradients(training.trainWith(), false);
         if (usage().ignoresSteps() && training.localSteps() > 1)
             warnings.add("localSteps(" + training.localSteps() + ")" + noSteps);
         for (TrainingOption option : training.trainWith())
             if (option instanceof LocalWork && usage().ignoresSteps())
                 warnings.add(Text.name(option.getClass()) + noSteps);
-            else if (usage().ignoresOptions() && !(option instanceof LocalParameters))
+            else if (usage().ignoresOptions() && unused.contains(option) && !(option instanceof LocalParameters))
                 warnings.add(Text.name(option.getClass()) + " has had no effect, since the clients of " + algorithm
                         + " have computed no gradients.");
     }

@@ -4,7 +4,9 @@ import grapevine.channel.Availability;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.internal.Intervals;
 import grapevine.core.Records;
+import grapevine.core.internal.NeedsLocalSteps;
 import grapevine.core.internal.messages.SendsNothing;
+import grapevine.graph.Participants;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.ClientNames;
 import grapevine.internal.settings.Lineage;
@@ -36,6 +38,7 @@ public final class OptionWarnings {
             all.addAll(new DefenceWarnings(setup, run).warnings());
             all.addAll(new ReferenceNotes(setup, run.usage()).warnings());
         }
+        singleStep(setup).ifPresent(all::add);
         lateStart(setup).ifPresent(all::add);
         all.addAll(new ClientNames(setup).warnings());
         if (!setup.centralized()) all.addAll(new VirtualTimeRules(setup).warnings());
@@ -49,10 +52,36 @@ public final class OptionWarnings {
     /** Notes and the attack's target wait for the end of a call, since the first rounds may mislead. */
     public static Findings find(Setup setup, ObservedRun run) {
         if (!run.usage().complete()) return new Findings(of(setup, run), List.of(), Optional.empty());
-        List<String> notes = new ArrayList<>(new ReferenceNotes(setup, run.usage()).notes());
+        List<String> warnings = new ArrayList<>(of(setup, run)),
+                notes = new ArrayList<>(new ReferenceNotes(setup, run.usage()).notes());
+        Optional<AttackTarget> target = AttackTarget.of(setup, run);
+        target.flatMap(forged -> forged.unmet(setup)).ifPresent(warnings::add);
+        target.flatMap(forged -> forged.note(setup)).ifPresent(notes::add);
+        sizeCountsTwice(setup).ifPresent(notes::add);
         ArrayCallNotes.of(setup).forEach(notes::add);
         honestStatistics(setup, run).ifPresent(notes::add);
-        return new Findings(of(setup, run), notes, AttackTarget.of(setup, run));
+        return new Findings(warnings, notes, target);
+    }
+
+    /** That is a fault in FedAvg, but it is what control variates need. */
+    private static Optional<String> sizeCountsTwice(Setup setup) {
+        boolean twice = setup.graphs() instanceof Participants drawn
+                && drawn.bySamples()
+                && setup.mixing() == null
+                && !setup.centralized()
+                && setup.topology().participants() < setup.topology().clients();
+        if (!twice) return Optional.empty();
+        return Optional.of(
+                "The server has drawn clients by their size and has also weighted them by it, so the size counts twice in a plain mean;"
+                        + " call mixing(new ServerWeights(false)) for equal weights, or mixing(new ServerWeights()) to keep these.");
+    }
+
+    private static Optional<String> singleStep(Setup setup) {
+        NeedsLocalSteps needs = setup.algorithm().getClass().getAnnotation(NeedsLocalSteps.class);
+        if (needs == null || setup.hasLocalSteps()) return Optional.empty();
+        return Optional.of(
+                Text.name(setup.algorithm().getClass()) + " is made for many local steps. With a single one, "
+                        + needs.otherwise() + "; call localSteps(20), for example.");
     }
 
     private static Optional<String> honestStatistics(Setup setup, ObservedRun run) {

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
  * @param sendsModels false if attackers have got only updates to forge
  * @param guesses what undeclared messages were taken for
  * @param doubts where the last exchange, which it has declared as a reference, may not be what the run takes for it
- * @param ignoresSteps whether it is written client by client, and no client has used the experiment's local steps
- * @param ignoresOptions whether it is written client by client, and no client has computed a gradient
+ * @param ignoresSteps whether no client has used the experiment's local steps
+ * @param ignoresOptions whether no client has computed the gradients on which the training options act
  * @param ignoresServer whether it is written client by client, and its server has changed a model that nothing reads
  * @param unread the messages that no receiver has read in any round, in words
  * @param assumptions what the run has assumed of it, as sentences without their subject and their full stop

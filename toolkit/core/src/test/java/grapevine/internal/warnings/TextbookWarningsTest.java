@@ -87,7 +87,7 @@ class TextbookWarningsTest {
                 FED_AVG.algorithm(new Scaffold(0.05)).channel(c -> c.drop(0.2)),
                 FED_AVG.algorithm(new Scaffold(0.05)).channel(c -> c.compress(new Quantized(8))),
                 FED_AVG.algorithm(new Scaffold(0.05)).attack(2, new LabelFlip()),
-                FED_AVG.attack(1, new GaussianNoise()).consensus(new CoordinateMedian()),
+                FED_AVG.attack(1, new GaussianNoise().onModels()).consensus(new CoordinateMedian()),
                 FED_AVG.data(new Digits(200, 20, 0)).attack(2, new Backdoor(0)),
                 PARALLEL.attack(2, new ALittleIsEnough()).consensus(new Krum(2)),
                 PARALLEL.channel(c -> c.compress(new Quantized(4))),
@@ -122,7 +122,7 @@ class TextbookWarningsTest {
                 Arguments.of(
                         "not guaranteed with consensus(",
                         FED_AVG.algorithm(new Scaffold(0.05))
-                                .attack(1, new SignFlip())
+                                .attack(1, new SignFlip().onModels())
                                 .consensus(new CoordinateMedian())),
                 Arguments.of(
                         "withstands 1 attacker among 8",

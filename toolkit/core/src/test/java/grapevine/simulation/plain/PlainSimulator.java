@@ -107,6 +107,7 @@ final class PlainSimulator {
         }
         List<Transfer> sent = network.calls.stream().flatMap(List::stream).toList();
         double duration = 0;
+        double[] busy = Arrays.stream(loads).mapToDouble(load -> load[BUSY]).toArray();
         for (int i : s.served() ? clients : now.present()) X[i] = Y[i];
         for (int i : now.present()) {
             if (!now.dropped().contains(List.of(i, SERVER)) || sent.stream().noneMatch(one -> one.from() == i))
@@ -116,6 +117,11 @@ final class PlainSimulator {
             duration = Math.max(duration, computing);
         }
         for (List<Transfer> call : network.calls) duration += count(call);
+        if (s.served() && s.bandwidth() > 0) // no client waits for another
+        duration = clients.stream()
+                .mapToDouble(i -> loads[i][BUSY] - busy[i])
+                .max()
+                .orElseThrow();
         if (!s.asynchronous() && !s.timed()) duration = 1;
         events.add(new Event(begin + duration, clients, sent, copy(X), copy(M), copy(loads)));
         return begin + duration;
@@ -129,7 +135,7 @@ final class PlainSimulator {
             double time = s.served()
                     ? Scenario.duration(s.link(), client, client) / 2
                     : Scenario.duration(s.link(), m.from(), m.to());
-            if (s.bandwidth() > 0) time += m.bytes() / s.bandwidth() / (s.served() ? 2 : 1);
+            if (s.bandwidth() > 0) time += m.bytes() / s.bandwidth();
             for (int column : List.of(SENT, RECEIVED)) {
                 int i = column == SENT ? m.from() : m.to();
                 if (i == SERVER) continue;

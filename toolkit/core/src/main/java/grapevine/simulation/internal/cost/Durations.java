@@ -3,6 +3,7 @@ package grapevine.simulation.internal.cost;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.RandomStreams;
+import grapevine.internal.stored.EarlierRule;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.EnumMap;
 import java.util.List;
@@ -11,8 +12,8 @@ import java.util.TreeMap;
 
 /**
  * The virtual times of what some clients did in a round. Calls follow each other, and each lasts as long as its slowest
- * message: that link's time in that direction, and its bytes over that link's bandwidth. An upload and an answer are
- * half an exchange each, but their bytes count in full if each direction has its own bandwidth.
+ * message: that link's time in that direction, and its bytes over that link's bandwidth. The time of a link to a server
+ * is that of the round trip, so an upload and an answer take half of it each.
  */
 public final class Durations {
     private static final int HIGH_BITS = 48; // a call's number stands above those of all exchanges
@@ -38,6 +39,11 @@ public final class Durations {
 
     public static boolean chosen(Timing timing, Channel channel) {
         return timing.compute() != null || timing.link() != null || new LinkSpeeds(channel).limited();
+    }
+
+    /** Whether a run keeps the earlier rule under which one bandwidth served both directions to a server at once. */
+    public static boolean halvesBytes(RunPlan plan) {
+        return plan.follows(EarlierRule.HALF_BYTES_AT_SERVER) && !new LinkSpeeds(plan.channel()).separate();
     }
 
     /** Tells apart the calls of an exchange when their durations are drawn. */
@@ -100,7 +106,7 @@ public final class Durations {
         public void visit(int sender, int receiver, long bytes) {
             int from = clients[sender], to = clients[receiver];
             double latency = share * latency(plan.timing(), plan.streams(), from, to, twoWay, number);
-            double counted = (speeds.separate() ? 1 : share) * bytes;
+            double counted = (halvesBytes(plan) ? share : 1) * bytes;
             double speed = speeds.of(leg, from, to), whole = latency + counted / speed;
             ofRow[sender] = Math.max(ofRow[sender], whole);
             ofRow[receiver] = Math.max(ofRow[receiver], whole);

@@ -349,7 +349,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     }
 
     private NDArray taskGradients(NDArray Y, Batch drawn) {
-        visited(drawn.clients(), Y);
+        run.differentiated(drawn.clients(), visited(drawn.clients(), Y));
         return local.privacy() == null
                 ? exactGradients(Y, drawn)
                 : local.privacy().of(Y, drawn, plan.training().loss() != null, this::exactGradients);
@@ -419,6 +419,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
                         && local.privacy() == null
                         && plan.training().loss() == null);
         int[] some = Arrays.stream(rows).map(row -> clients[row]).toArray();
+        run.differentiated(some, Y);
         NDArray last = owned(
                 descent.from(
                         visited(some, Y),

@@ -1,13 +1,14 @@
 package grapevine.simulation.internal.local;
 
-import grapevine.core.GradientPrivacy;
-import grapevine.core.GradientTransform;
+import grapevine.core.ClassWeighting;
 import grapevine.core.LocalOptimizer;
-import grapevine.core.LocalWork;
+import grapevine.core.LossFunction;
 import grapevine.core.TrainingOption;
 import grapevine.simulation.internal.plan.RunPlan;
+import grapevine.simulation.internal.plan.TrainingSettings;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** What an algorithm asks for in the local steps of a round, and whether the training options fit that. */
@@ -118,27 +119,38 @@ public final class Requests {
         shortcut = true;
     }
 
+    /** Whether clients have their own numbers of steps, for which the algorithm has not asked in this round. */
+    public boolean ignoresStepCounts() {
+        return plan.training().work() != null
+                && ownLoop
+                && (shortcut || plan.algorithm().stepsItself());
+    }
+
     /** Rejects a loop over local steps that would not stop at each client's own last step. */
     public void requireCountedSteps() {
-        LocalWork work = plan.training().work();
-        if (work != null && ownLoop && (shortcut || plan.algorithm().stepsItself()))
+        if (ignoresStepCounts())
             throw refusal(
-                    work,
+                    plan.training().work(),
                     "takes its local steps with local().descend, iterate or clientSteps()",
                     "takes equally many for all clients");
     }
 
+    /** Whether some training options have had no effect in this round. */
+    public boolean leavesOptionsUnused() {
+        return gradients == 0 && !unused().isEmpty();
+    }
+
+    private List<TrainingOption> unused() {
+        return TrainingSettings.needingGradients(plan.training().trainWith(), losses);
+    }
+
     /** Rejects options that would have no effect. */
     public void requireGradients() {
-        if (gradients > 0) return;
-        for (TrainingOption option : plan.training().trainWith())
-            if (option instanceof GradientPrivacy
-                    || option instanceof GradientTransform
-                    || option instanceof LocalOptimizer) throw refusal(option, "computes gradients", "computes none");
-        if (plan.training().loss() != null && !losses)
-            throw refusal(plan.training().loss(), "computes gradients or losses", "computes neither");
-        if (plan.training().weighting() != null && !losses)
-            throw refusal(plan.training().weighting(), "computes gradients or losses", "computes neither");
+        if (!leavesOptionsUnused()) return;
+        TrainingOption option = unused().get(0);
+        throw option instanceof LossFunction || option instanceof ClassWeighting
+                ? refusal(option, "computes gradients or losses", "computes neither")
+                : refusal(option, "computes gradients", "computes none");
     }
 
     private IllegalArgumentException refusal(TrainingOption option, String needed, String does) {

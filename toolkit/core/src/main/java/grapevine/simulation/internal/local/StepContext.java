@@ -1,5 +1,6 @@
 package grapevine.simulation.internal.local;
 
+import ai.djl.ndarray.NDArray;
 import grapevine.core.Batch;
 import grapevine.core.internal.Activity;
 import grapevine.simulation.internal.plan.RunPlan;
@@ -38,6 +39,9 @@ public interface StepContext {
 
     /** Local steps have brought these clients to these models, which are read only if somebody watches. */
     void visited(int[] clients, Supplier<double[]> models);
+
+    /** Notes for the view inside a round that these clients take gradients at these models. */
+    void differentiated(int[] clients, NDArray models);
 
     /** Whether a release up to 0.6.0 has begun the run, so that its batches, losses and noise stay as they were. */
     boolean earlierRelease();

@@ -7,6 +7,7 @@ import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
 import grapevine.core.Attack;
 import grapevine.graph.RoundContext;
+import grapevine.internal.stored.EarlierRule;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.Rows;
@@ -58,15 +59,22 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
         return row -> attackers.get(exchange.clients[row]);
     }
 
-    /** The parts of a message to all neighbours. The attack does not see the rows of absent clients. */
+    /** Whether an attack sees a row. A client whose upload is dropped counts as absent, so its row may hold anything. */
+    private IntPredicate seen() {
+        if (!plan().served() || plan().follows(EarlierRule.ATTACKS_SEE_DROPPED_UPLOADS)) {
+            IntPredicate sends = exchange.senders(post.round());
+            return row -> sends.test(exchange.clients[row]);
+        }
+        boolean[] present = exchange.present();
+        return row -> present[exchange.clients[row]];
+    }
+
+    /** The parts of a message to all neighbours. */
     NDList ofRows(MessageId id, KeptMessage message) {
         if (!active()) return message.parts();
-        IntPredicate sends = exchange.senders(post.round()), attacks = attacks();
+        IntPredicate attacks = attacks();
         int[] all = IntStream.range(0, exchange.clients.length).toArray(),
-                present =
-                        Arrays.stream(all)
-                                .filter(row -> sends.test(exchange.clients[row]))
-                                .toArray(),
+                present = Arrays.stream(all).filter(seen()).toArray(),
                 attacking = Arrays.stream(present).filter(attacks).toArray(),
                 honest = Arrays.stream(present).filter(attacks.negate()).toArray();
         if (attacking.length == 0) return message.parts();
@@ -94,32 +102,37 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
         IntPredicate attacks = attacks();
         List<Envelope> forged =
                 sent.stream().map(one -> one.with(new NDList(one.rows()))).toList();
-        groups(forged, attacks).forEach((group, messages) -> {
-            int part = group.part();
-            NDList rows = new NDList(), references = new NDList();
-            for (Envelope one : messages) {
-                rows.add(one.rows().get(part));
-                if (plan().forgesUpdates())
-                    references.add(
-                            reference.apply(one, part).orElseGet(one.rows().get(part)::zerosLike));
-            }
-            int[] senders = messages.stream().mapToInt(Envelope::sender).toArray(),
-                    attacking =
-                            IntStream.range(0, senders.length)
-                                    .filter(k -> attacks.test(senders[k]))
-                                    .toArray(),
-                    honest =
-                            IntStream.range(0, senders.length)
-                                    .filter(k -> !attacks.test(senders[k]))
-                                    .toArray();
-            if (attacking.length == 0) return;
-            Optional<NDArray> from = references.isEmpty() ? Optional.empty() : Optional.of(NDArrays.concat(references));
-            NDArray made = forged(
-                    new Block(group.id(), part, NDArrays.concat(rows), from, senders, exchange.startForAttack()),
-                    attacking,
-                    honest);
-            for (int k : attacking) messages.get(k).rows().set(part, made.get(Rows.at(k)));
-        });
+        IntPredicate seen = plan().served() ? seen() : row -> true;
+        groups(forged.stream().filter(one -> seen.test(one.sender())).toList(), attacks)
+                .forEach((group, messages) -> {
+                    int part = group.part();
+                    NDList rows = new NDList(), references = new NDList();
+                    for (Envelope one : messages) {
+                        rows.add(one.rows().get(part));
+                        if (plan().forgesUpdates())
+                            references.add(reference
+                                    .apply(one, part)
+                                    .orElseGet(one.rows().get(part)::zerosLike));
+                    }
+                    int[] senders = messages.stream().mapToInt(Envelope::sender).toArray(),
+                            attacking =
+                                    IntStream.range(0, senders.length)
+                                            .filter(k -> attacks.test(senders[k]))
+                                            .toArray(),
+                            honest =
+                                    IntStream.range(0, senders.length)
+                                            .filter(k -> !attacks.test(senders[k]))
+                                            .toArray();
+                    if (attacking.length == 0) return;
+                    Optional<NDArray> from =
+                            references.isEmpty() ? Optional.empty() : Optional.of(NDArrays.concat(references));
+                    NDArray made = forged(
+                            new Block(
+                                    group.id(), part, NDArrays.concat(rows), from, senders, exchange.startForAttack()),
+                            attacking,
+                            honest);
+                    for (int k : attacking) messages.get(k).rows().set(part, made.get(Rows.at(k)));
+                });
         return forged;
     }
 

@@ -39,6 +39,7 @@ public final class RoundLog {
     private final List<IntFunction<Stream<Missing>>> missing = new ArrayList<>();
     private final List<IntFunction<Optional<DefenceInput>>> defended = Collections.synchronizedList(new ArrayList<>());
     private IntFunction<Optional<List<double[]>>> start = client -> Optional.empty();
+    private final Map<Integer, IntFunction<Optional<List<double[]>>>> firstGradients = new HashMap<>();
     private IntUnaryOperator staleness = client -> 0;
 
     /** A message after compression, and before an attacker forges it. */
@@ -76,6 +77,18 @@ public final class RoundLog {
                         .toList());
             }
         };
+    }
+
+    /** These clients take gradients at these models, of which each client's first is kept. */
+    public void differentiated(int[] clients, NDArray models) {
+        if (IntStream.of(clients).allMatch(firstGradients::containsKey)) return;
+        IntFunction<Optional<List<double[]>>> rows = rows(clients.clone(), new NDList(models));
+        for (int client : clients) firstGradients.putIfAbsent(client, rows);
+    }
+
+    /** The model at which a client took its first gradient of the task; its start if that is not known. */
+    public Optional<double[]> firstGradientAt(int client) {
+        return firstGradients.getOrDefault(client, start).apply(client).map(rows -> rows.get(0));
     }
 
     /** Local steps have brought these clients to these models. */

@@ -97,7 +97,7 @@ public final class UsageRecorder {
         scheduled = true;
     }
 
-    /** A client of an algorithm in phases has taken or asked for its local steps, or has computed a gradient. */
+    /** A client has taken or asked for its local steps, or has computed what the training options act on. */
     public void worked(boolean steps, boolean gradients) {
         if ((steps && !usedSteps) || (gradients && !trained)) changes++;
         usedSteps |= steps;
@@ -258,8 +258,8 @@ public final class UsageRecorder {
                 sendsModels,
                 guessed,
                 List.copyOf(doubts),
-                plan.phased() && !usedSteps,
-                plan.phased() && !trained,
+                !usedSteps,
+                !trained,
                 serverChanged && !serverRead,
                 read.keySet().stream().filter(this::awaitsReader).toList(),
                 List.copyOf(assumptions));

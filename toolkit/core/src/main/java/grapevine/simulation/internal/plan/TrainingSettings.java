@@ -195,6 +195,16 @@ public record TrainingSettings(
                             + " needs images of shape (channels, height, width), got other examples; leave it out")));
     }
 
+    /** The options that do nothing for an algorithm that takes no gradients, and may read its losses. */
+    public static List<TrainingOption> needingGradients(List<TrainingOption> options, boolean readsLosses) {
+        return options.stream()
+                .filter(option -> option instanceof GradientPrivacy
+                        || option instanceof GradientTransform
+                        || option instanceof LocalOptimizer
+                        || (!readsLosses && (option instanceof LossFunction || option instanceof ClassWeighting)))
+                .toList();
+    }
+
     /** Refuses a task without forward passes. */
     public static PassTask withPasses(Task task, String user) {
         if (task instanceof PassTask passes) return passes;

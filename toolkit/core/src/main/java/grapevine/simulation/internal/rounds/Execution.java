@@ -112,6 +112,7 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     public Consumer<AlgorithmUsage> usageCheck = used -> {}; // may refuse a round before it takes effect
     Optional<MessageLog.Page> page = Optional.empty(); // of the round that is being computed
     boolean optionsChecked; // against what the algorithm does in a round
+    private boolean awaitsSteps; // whether the rounds of that check have taken no local steps
     private final UsageRecorder usage;
     private int checkedChanges; // of the usage
     private final RunRules today, ofEarlierRelease;
@@ -286,6 +287,11 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     }
 
     @Override
+    public final void differentiated(int[] clients, NDArray models) {
+        if (page.isPresent()) page.get().details.differentiated(clients, models);
+    }
+
+    @Override
     public final boolean earlierRelease() {
         return earlierRelease;
     }
@@ -368,9 +374,16 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     final void checkRound(LocalRound local, boolean whole) {
         if (usage.changes() != checkedChanges) usageCheck.accept(usage.usage().soFar());
         checkedChanges = usage.changes();
-        if (optionsChecked || !whole || plan.phased()) return;
-        local.requests().requireGradients();
-        local.requests().requireCountedSteps();
+        if (plan.phased()) return;
+        Requests requests = local.requests();
+        usage.worked(!requests.ignoresStepCounts(), !requests.leavesOptionsUnused());
+        if (!whole) return;
+        if (!optionsChecked || awaitsSteps) {
+            if (plan.shipped()) requests.requireGradients(); // another may take its first in any round
+            awaitsSteps = !plan.shipped() && requests.gradientCalls() == 0;
+            if (!awaitsSteps) requests.requireCountedSteps();
+        }
+        if (optionsChecked) return;
         if (localColumns.any() && plan.clients() > 1) {
             if (!plan.shipped() && !usage.hasSent()) return; // what it does with messages is not known yet
             requireLocalLayersApart();

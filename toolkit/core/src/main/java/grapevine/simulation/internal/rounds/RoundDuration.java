@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 /**
  * The virtual time of a synchronous round. All clients wait for the slowest one and then, message after message, for
- * the slowest link that carries one. With bandwidths for each direction, a server's clients do not wait for each other.
+ * the slowest link that carries one. If bytes take time, a server's clients do not wait for each other.
  */
 record RoundDuration(RunPlan plan, int round, Durations durations, TraceLimits trace) {
 
@@ -37,7 +37,10 @@ record RoundDuration(RunPlan plan, int round, Durations durations, TraceLimits t
                     durations.links(sent.exchanges.get(exchange), SynchronousRounds.exchange(round, exchange)))
                 duration += call;
         duration += durations.carrying();
-        if (plan.served() && scheduled.isEmpty() && new LinkSpeeds(plan.channel()).separate())
+        if (plan.served()
+                && scheduled.isEmpty()
+                && new LinkSpeeds(plan.channel()).limited()
+                && !Durations.halvesBytes(plan))
             duration = Arrays.stream(durations.busy).max().orElse(0);
         if (duration > 0 || scheduled.isPresent()) return duration;
         if (!Durations.chosen(plan) || idleForGood()) return 1;

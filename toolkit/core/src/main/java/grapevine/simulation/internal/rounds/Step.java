@@ -7,6 +7,7 @@ import grapevine.core.Local;
 import grapevine.core.Records;
 import grapevine.core.Round;
 import grapevine.core.internal.PhasedRound;
+import grapevine.core.internal.RepeatedSteps;
 import grapevine.core.internal.UploadEffects;
 import grapevine.internal.stored.EarlierRule;
 import grapevine.machine.internal.fusion.Fusion;
@@ -28,10 +29,11 @@ import java.util.function.UnaryOperator;
 
 /** One step of the clients that are active in it, all at once: the {@link Round} that an algorithm gets. */
 @SuppressWarnings("deprecation") // Round has deprecated copies of methods of Local
-public final class Step extends LocalStep implements Round, UploadEffects, PhasedRound {
+public final class Step extends LocalStep implements Round, UploadEffects, PhasedRound, RepeatedSteps {
     final Execution<?> execution;
     final Network network;
     private final StepMessages messages;
+    private final int stepsPerExchange;
     Record state; // as the algorithm sees it
     int initiator = MessageId.ALL; // a client
     private double rate = Double.NaN; // the last that the algorithm has asked for
@@ -51,6 +53,9 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
         this.state = (Record) state;
         this.network = network;
         execution = run;
+        stepsPerExchange = plan.follows(EarlierRule.CORRECTION_IN_EVERY_STEP)
+                ? 1
+                : local.counts().most();
         messages = new StepMessages(this);
         network.usage().beginStep();
     }
@@ -162,6 +167,11 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
     @Override
     public NDArray mix(NDArray A) {
         return messages.mix(A);
+    }
+
+    @Override
+    public int stepsPerExchange() {
+        return stepsPerExchange;
     }
 
     @Override
