@@ -9,6 +9,7 @@ import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.labels.LabelRows;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.labels.LabelSpace.Kind;
+import grapevine.data.internal.sampling.HoldOut;
 import grapevine.data.internal.tables.Labels;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 /** Makes a data set of the examples that a reader found: labels become classes or targets, and a fifth is split off. */
 final class DatasetBuilder {
     private static final float LARGE = 128; // above ASCII codes; the usual learning rates fail on such features
+    private static final int LEAST_ROWS = 5;
 
     private final String name;
     private final Target target;
@@ -53,7 +55,7 @@ final class DatasetBuilder {
         classNames = names;
     }
 
-    /** Splits each class of each client by itself. */
+    /** For image files: splits each class of each client by itself, and takes equal examples for copies. */
     void stratify() {
         stratified = true;
     }
@@ -236,7 +238,13 @@ final class DatasetBuilder {
         Samples all = samples.get(0);
         IntUnaryOperator client = i -> all.subjects().length == 0 ? 0 : all.subjects()[i];
         IntUnaryOperator group = stratified ? i -> client.applyAsInt(i) * Labels.MAX_CLASSES + all.labels()[i] : client;
-        return parts.get(0).split(name, group, seed).stream().map(all::at).toList();
+        String why = "; a fifth of them is for testing";
+        require(all.size() >= LEAST_ROWS, name + " needs at least " + LEAST_ROWS + " rows, got " + all.size() + why);
+        List<int[]> drawn = HoldOut.fifth(all, group, stratified, seed);
+        if (drawn.get(0).length > 0) return List.of(all.at(drawn.get(1)), all.at(drawn.get(0)));
+        boolean one = IntStream.range(0, all.size()).map(group).distinct().count() == 1;
+        throw new IllegalArgumentException(name + " needs different rows, got "
+                + (one ? all.size() + " copies of one" : "one per class or client") + why);
     }
 
     /**

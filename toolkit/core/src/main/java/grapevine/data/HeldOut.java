@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /**
  * Holds out a share of another source's training examples and tests on them, for choices that must not depend on its
- * test examples. Copies of an example stay together. If a table tests on its latest rows or on whole groups, so does this.
+ * test examples. A record that was entered twice stays on one side. If a table tests on its latest rows or on whole groups, so does this.
  *
  * @param source the examples
  * @param share the share of the training examples that is held out, in (0, 1)
@@ -50,7 +50,7 @@ public record HeldOut(Source source, double share, long seed) implements Derived
             System.err.println(
                     data.name()
                             + ": warning: the validation examples are drawn at random, unlike the test rows, so their scores flatter");
-        List<int[]> parts = HoldOut.positions(from.features(), from.width(), size, held, seed);
+        List<int[]> parts = HoldOut.positions(from, held, seed);
         Records.require(
                 parts.get(0).length != 0,
                 "HeldOut(source, share, seed) needs different examples, got " + size + " copies of one");

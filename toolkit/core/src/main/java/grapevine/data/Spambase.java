@@ -42,8 +42,7 @@ public record Spambase(long seed) implements Source, PublicData {
 
     Dataset read(boolean grouped) {
         Path file = DataFolder.unpack(REMOTE, Map.of(), "spambase/spambase.data", "tabular/spambase.data");
-        return Delimited.commas(57, List.of("0", "1")::indexOf, "0 or 1")
-                .read(file)
-                .split(REMOTE.name(), CLASSES, seed, grouped);
+        Table rows = Delimited.commas(57, List.of("0", "1")::indexOf, "0 or 1").read(file);
+        return grouped ? rows.split(REMOTE.name(), CLASSES, seed) : rows.split(REMOTE.name(), CLASSES, seed, false);
     }
 }

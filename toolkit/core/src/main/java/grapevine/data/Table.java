@@ -2,6 +2,8 @@ package grapevine.data;
 
 import grapevine.core.Records;
 import grapevine.data.internal.sampling.Copies;
+import grapevine.data.internal.sampling.EarlierDraw;
+import grapevine.data.internal.sampling.HoldOut;
 import grapevine.data.internal.sampling.Pools;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
@@ -72,7 +74,18 @@ final class Table {
         return labels;
     }
 
-    /** A data set with a random fifth of the rows for testing, and if grouped all copies of a row on one side. */
+    /** A data set with a random fifth of the rows for testing, and a record that was entered twice on one side. */
+    Dataset split(String name, List<String> classes, long seed) {
+        if (EarlierDraw.applies()) return split(name, classes, seed, true);
+        requireRows(name);
+        FloatBuffer features = FloatBuffer.allocate(size() * rows.get(0).length);
+        rows.forEach(features::put);
+        Samples all = new Samples(features.array(), Copies.ints(labels));
+        List<Table> parts = parts(name, HoldOut.positions(all, size() / TEST_SHARE, seed));
+        return parts.get(0).with(parts.get(1), name, classes);
+    }
+
+    /** The same as earlier releases drew it, and if grouped with all equal rows on one side. */
     Dataset split(String name, List<String> classes, long seed, boolean grouped) {
         List<Table> parts = parts(name, seed, grouped);
         return parts.get(0).with(parts.get(1), name, classes);
@@ -80,15 +93,23 @@ final class Table {
 
     /** The rows for training, and a random fifth for testing. */
     List<Table> parts(String name, long seed, boolean grouped) {
-        Records.require(
-                size() >= TEST_SHARE,
-                name + " needs at least " + TEST_SHARE + " rows, got " + size() + "; a fifth of them is for testing");
-        Table train = new Table(scaled), test = new Table(scaled);
+        requireRows(name);
         int[] order = Pools.order(size(), new SplittableRandom(seed));
         int tested = size() / TEST_SHARE;
         List<int[]> parts = grouped
                 ? Copies.together(order, tested, i -> FloatBuffer.wrap(rows.get(i)))
                 : List.of(Arrays.copyOf(order, tested), Arrays.copyOfRange(order, tested, size()));
+        return parts(name, parts);
+    }
+
+    private void requireRows(String name) {
+        Records.require(
+                size() >= TEST_SHARE,
+                name + " needs at least " + TEST_SHARE + " rows, got " + size() + "; a fifth of them is for testing");
+    }
+
+    private List<Table> parts(String name, List<int[]> parts) {
+        Table train = new Table(scaled), test = new Table(scaled);
         for (int i : parts.get(0)) test.add(rows.get(i), labels.get(i));
         for (int i : parts.get(1)) train.add(rows.get(i), labels.get(i));
         Records.require(

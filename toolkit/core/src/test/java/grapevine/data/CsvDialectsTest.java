@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.Gson;
+import grapevine.data.internal.sampling.EarlierDraw;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.TableEncoding;
 import java.io.IOException;
@@ -67,7 +68,7 @@ class CsvDialectsTest {
                     new Csv(plain, "label", seed).fillMissing(true).legacy(true).read();
             Csv csv = untidy(columns, seed);
             String which = "seed " + seed;
-            Dataset read = assertDoesNotThrow(csv::read, which);
+            Dataset read = assertDoesNotThrow(() -> EarlierDraw.of(csv::read), which); // split like the legacy reader
             assertEquals(expected.checksum(), read.checksum(), () -> which + "\n" + read);
             TableEncoding stored =
                     new Gson().fromJson(new Gson().toJson(read.metadata().encoding()), TableEncoding.class);

@@ -8,10 +8,17 @@ import grapevine.core.Records;
 import grapevine.data.ByClient;
 import grapevine.data.Csv;
 import grapevine.data.CsvTexts;
+import grapevine.data.EarlierSplit;
 import grapevine.data.EarlierTable;
 import grapevine.data.HeldOut;
+import grapevine.data.ImageFolder;
+import grapevine.data.IndexPartition;
+import grapevine.data.Leaf;
 import grapevine.data.LibSvm;
+import grapevine.data.Npz;
 import grapevine.data.Source;
+import grapevine.data.Spambase;
+import grapevine.data.TableSource;
 import grapevine.data.Target;
 import grapevine.data.UngroupedSplit;
 import grapevine.data.internal.formats.LeafReader;
@@ -22,7 +29,9 @@ import grapevine.internal.settings.Setup;
 import grapevine.internal.sources.ImageSizes;
 import grapevine.internal.sources.NestedSources;
 import grapevine.tasks.internal.SourceEncoder;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Reads the data of a stored experiment as the version that stored it did, where today's reader would give others. */
@@ -32,6 +41,18 @@ public final class EarlierReaders {
 
     private static final String LEGACY = "legacy";
 
+    /** The sources that draw test rows. */
+    private static final Set<Class<?>> SPLITTING = Set.of(
+            Csv.class,
+            CsvTexts.class,
+            TableSource.class,
+            Npz.class,
+            LibSvm.class,
+            Leaf.class,
+            ImageFolder.class,
+            Spambase.class,
+            HeldOut.class);
+
     private EarlierReaders() {}
 
     /** For a saved run. If it has no checksum, its format tells which reader it used. */
@@ -40,7 +61,8 @@ public final class EarlierReaders {
             Setup found = matching(setup, saved.get(CHECKSUM).getAsString());
             return lostClients(setup, found, saved) ? found.with("partition", new ByClient()) : found;
         }
-        Setup earlier = with(setup, Format3.isMigrated(saved) ? EarlierReaders::format3 : EarlierReaders::format4);
+        Setup earlier = withEarlierSplit(
+                with(setup, Format3.isMigrated(saved) ? EarlierReaders::format3 : EarlierReaders::format4));
         return earlier.equals(setup)
                 ? setup
                 : matching(setup, earlier.learning().checksum());
@@ -75,14 +97,17 @@ public final class EarlierReaders {
                 with(setup, source -> guessed(quoted(unpaired(source)))),
                 with(setup, EarlierReaders::format4),
                 with(setup, EarlierReaders::format3));
-        if (readers.stream().allMatch(setup::equals)) return setup;
+        if (readers.stream().map(EarlierReaders::withEarlierSplit).allMatch(setup::equals) || gives(setup, checksum))
+            return setup;
         Setup found = readers.stream()
                 .distinct()
-                .filter(reader -> gives(reader, checksum))
+                .filter(reader -> gives(withEarlierSplit(reader), checksum))
                 .findFirst()
+                .map(reader -> gives(reader, checksum) ? reader : withEarlierSplit(reader))
                 .orElse(setup);
         if (found.equals(setup)) return setup;
-        if (found.equals(legacyModel(setup)))
+        if (withEarlierSplit(found).equals(withEarlierSplit(legacyModel(setup)))
+                && !legacyModel(setup).equals(setup))
             System.err.println(
                     "The experiment goes on as it was saved, with legacy(true). Its scores are wrong, since its model gives no logits.");
         else
@@ -97,6 +122,21 @@ public final class EarlierReaders {
         } catch (IllegalArgumentException refused) {
             return false; // if no reader fits, loading the data reports this
         }
+    }
+
+    /** Up to 0.7.0, all equal rows stayed on one side of a split. A partition that repeats the draw cannot follow. */
+    private static Setup withEarlierSplit(Setup setup) {
+        if (!(setup.learning() instanceof FromData from)
+                || from.data() instanceof EarlierSplit
+                || from.partition() instanceof IndexPartition.Remainder) return setup;
+        List<Source> sources = new ArrayList<>();
+        NestedSources.map(from.data(), source -> {
+            sources.add(source);
+            return source;
+        });
+        return from.validation() > 0 || sources.stream().map(Source::getClass).anyMatch(SPLITTING::contains)
+                ? setup.with("learning", Records.with(from, "data", new EarlierSplit(from.data())))
+                : setup;
     }
 
     /** Up to 0.6.0, a share such as 0.07 of 100 examples was rounded up to 8. */
@@ -175,6 +215,7 @@ public final class EarlierReaders {
         if (!(source.deepCopy() instanceof JsonObject json) || !json.has("record")) return source;
         String type = json.get("record").getAsString();
         if (type.equals("UngroupedSplit")) return json.get("source");
+        if (type.equals("EarlierSplit")) return withoutReader(json.get("source"));
         if (type.equals("EarlierTable")) return withoutReader(json.get("table"));
         if (List.of("Csv", "CsvTexts", "Exported").contains(type)) json.remove(LEGACY);
         if (type.equals("Csv")) List.of("pairs", "quotes", "totalsByName").forEach(json::remove);

@@ -15,6 +15,7 @@ import grapevine.core.internal.SpareClasses;
 import grapevine.data.Corruption;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
+import grapevine.data.EarlierSplit;
 import grapevine.data.Iid;
 import grapevine.data.Imbalance;
 import grapevine.data.Partition;
@@ -22,7 +23,9 @@ import grapevine.data.Poisoning;
 import grapevine.data.Samples;
 import grapevine.data.Shift;
 import grapevine.data.Source;
+import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.labels.LabelSpace;
+import grapevine.data.internal.sampling.EarlierDraw;
 import grapevine.data.internal.sampling.HoldOut;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
@@ -121,7 +124,11 @@ public record FromData(
 
     /** The data as the model reads them. */
     public Source source() {
-        return encoder().map(encoder -> encoder.encode(data)).orElse(data);
+        return encoder()
+                .map(encoder -> data instanceof EarlierSplit earlier
+                        ? new EarlierSplit(EarlierDraw.of(() -> encoder.encode(earlier.source())))
+                        : encoder.encode(data))
+                .orElse(data);
     }
 
     /** Whether the model reads features that a pretrained one has computed, whose last digits differ by processor. */
@@ -249,7 +256,11 @@ public record FromData(
 
     @Override
     public String checksum() {
-        return source().load().checksum() + partition.checksum();
+        Dataset dataset = source().load();
+        // Up to release 0.7.0, such data had other validation rows.
+        boolean redrawn =
+                validation > 0 && !(data instanceof EarlierSplit) && HoldOut.hasEqualExamples(dataset.train());
+        return dataset.checksum() + partition.checksum() + (redrawn ? "1" : "");
     }
 
     @Override
@@ -411,8 +422,11 @@ public record FromData(
         int size = train.size(), most = Shares.ceil(validation, size);
         long seed = streams.of("validation").nextLong();
         BitSet held = new BitSet(size), dealt = new BitSet(size);
-        Arrays.stream(HoldOut.positions(train.features(), train.width(), size, most, seed)
-                        .get(0))
+        Supplier<int[]> draw = () -> Memory.recall(
+                train.features(),
+                List.of(HoldOut.class, train.labels(), most, seed),
+                () -> HoldOut.positions(train, most, seed).get(0));
+        Arrays.stream(data instanceof EarlierSplit ? EarlierDraw.of(draw) : draw.get())
                 .forEach(held::set);
         Arrays.stream(partition.pooled(size)).forEach(dealt::set);
         held.and(dealt);

@@ -4,12 +4,17 @@ import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 
-/** Splits rows into two parts, for training and for testing. All copies of a row are in the same part. */
+/**
+ * The split of releases up to 0.7.0, in which all equal rows are in the same part. It serves their saved runs and {@code Magic},
+ * which has hardly any equal rows and on whose split published results rest; other data are split by {@link RandomSplit}.
+ */
 public final class Copies {
 
     private Copies() {}
@@ -21,18 +26,32 @@ public final class Copies {
      * @return an empty first part if all rows are copies of one
      */
     public static List<int[]> together(int[] order, int wanted, IntFunction<FloatBuffer> row) {
-        Map<FloatBuffer, List<Integer>> copies = new TreeMap<>();
+        Map<FloatBuffer, Integer> seen = new TreeMap<>();
+        return together(order, i -> seen.computeIfAbsent(row.apply(i), first -> i), i -> 0, new int[] {wanted});
+    }
+
+    /**
+     * The same for several sites. A group of equal rows has to fit into the room at the site of its earliest row.
+     *
+     * @param kind the same number for equal rows
+     */
+    public static List<int[]> together(int[] order, IntUnaryOperator kind, IntUnaryOperator site, int[] wanted) {
+        Map<Integer, List<Integer>> groups = new LinkedHashMap<>();
         for (int i : order)
-            copies.computeIfAbsent(row.apply(i), first -> new ArrayList<>()).add(i);
-        List<List<Integer>> rows = new ArrayList<>();
-        for (int i : order) {
-            List<Integer> same = copies.get(row.apply(i));
-            if (same.get(0) == i) rows.add(same);
-        }
+            groups.computeIfAbsent(kind.applyAsInt(i), first -> new ArrayList<>())
+                    .add(i);
+        int[] room = wanted.clone();
         List<Integer> first = new ArrayList<>(), others = new ArrayList<>();
-        for (List<Integer> same : rows) (first.size() + same.size() <= wanted ? first : others).addAll(same);
-        if (first.isEmpty() && rows.size() > 1) {
-            first = rows.stream().min(Comparator.comparingInt(List::size)).orElseThrow();
+        for (List<Integer> same : groups.values()) {
+            int at = site.applyAsInt(same.get(0));
+            boolean fits = same.size() <= room[at];
+            if (fits) room[at] -= same.size();
+            (fits ? first : others).addAll(same);
+        }
+        if (first.isEmpty() && groups.size() > 1) {
+            first = groups.values().stream()
+                    .min(Comparator.comparingInt(List::size))
+                    .orElseThrow();
             others.removeAll(new HashSet<>(first));
         }
         return List.of(ints(first), ints(others));

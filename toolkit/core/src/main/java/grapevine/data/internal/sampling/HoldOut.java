@@ -1,28 +1,100 @@
 package grapevine.data.internal.sampling;
 
+import grapevine.data.Samples;
 import java.nio.FloatBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Draws the examples that are held out of training. Copies of an example stay together. */
+/** Draws the examples that are held out of training. A record that was entered several times stays on one side. */
 public final class HoldOut {
     private static final int ONE_IN = 5, COPIES_TOGETHER = 3;
 
     private HoldOut() {}
 
+    /** The positions of about {@code held} examples, and those of the others; the first are empty if all are equal. */
+    public static List<int[]> positions(Samples all, int held, long seed) {
+        int[] order = Pools.order(all.size(), new SplittableRandom(seed));
+        if (EarlierDraw.applies()) return Copies.together(order, held, i -> features(all, i));
+        int[] equal = equal(all);
+        if (Duplicates.count(equal) == 1) return List.of(new int[0], order);
+        return RandomSplit.of(order, records(all, equal), new int[all.size()], new int[] {held});
+    }
+
     /**
-     * The positions of at most {@code held} examples, and those of the others.
+     * The positions for testing and for training: a fifth of each group, and at least one of two. The first are empty if
+     * no group has different examples.
      *
-     * @param features example by example, {@code width} numbers each
+     * @param group of each position, such as its class or client
+     * @param images whether equal examples are copies for certain
      */
-    public static List<int[]> positions(float[] features, int width, int size, int held, long seed) {
-        return Copies.together(
-                Pools.order(size, new SplittableRandom(seed)), held, i -> FloatBuffer.wrap(features, i * width, width)
-                        .slice());
+    public static List<int[]> fifth(Samples all, IntUnaryOperator group, boolean images, long seed) {
+        Map<Integer, List<Integer>> groups = new TreeMap<>();
+        int[] order = Pools.order(all.size(), new SplittableRandom(seed));
+        for (int i : order)
+            groups.computeIfAbsent(group.applyAsInt(i), first -> new ArrayList<>())
+                    .add(i);
+        List<int[]> members = groups.values().stream().map(Copies::ints).toList();
+        if (EarlierDraw.applies()) {
+            List<List<int[]>> parts = members.stream()
+                    .map(some -> Copies.together(some, some.length / ONE_IN, i -> features(all, i)))
+                    .toList();
+            return List.of(
+                    joined(parts.stream().map(both -> both.get(0))),
+                    joined(parts.stream().map(both -> both.get(1))));
+        }
+        int[] equal = equal(all), strata = new int[all.size()], wanted = new int[members.size()];
+        for (int k = 0; k < wanted.length; k++) {
+            int[] some = members.get(k);
+            for (int i : some) strata[i] = k;
+            boolean differ = Arrays.stream(some).anyMatch(i -> equal[i] != equal[some[0]]);
+            wanted[k] = Math.max(differ ? 1 : 0, some.length / ONE_IN);
+        }
+        if (Duplicates.count(equal) == 1 || Arrays.stream(wanted).sum() == 0) return List.of(new int[0], order);
+        return RandomSplit.of(joined(members.stream()), images ? equal : records(all, equal), strata, wanted);
+    }
+
+    /** Whether some examples have the same features. If not, all releases draw the same ones. */
+    public static boolean hasEqualExamples(Samples all) {
+        return Duplicates.count(equal(all)) < all.size();
+    }
+
+    private static int[] joined(Stream<int[]> parts) {
+        return parts.flatMapToInt(Arrays::stream).toArray();
+    }
+
+    private static FloatBuffer features(Samples all, int example) {
+        return FloatBuffer.wrap(all.features(), example * all.width(), all.width())
+                .slice();
+    }
+
+    private static Duplicates.Values values(Samples all) {
+        float[] features = all.features();
+        int width = all.width();
+        return (row, c) -> features[row * width + c];
+    }
+
+    private static int[] equal(Samples all) {
+        return Duplicates.equalRows(all.size(), all.width(), values(all));
+    }
+
+    private static int[] records(Samples all, int[] equal) {
+        int[] sites = new int[all.size()];
+        Map<Integer, Integer> numbers = new HashMap<>();
+        for (int i = 0; i < all.subjects().length; i++)
+            sites[i] = numbers.computeIfAbsent(all.subjects()[i], first -> numbers.size());
+        IntToDoubleFunction label = i -> all.targetWidth() == 0
+                ? all.labels()[i]
+                : (double) (hash(all.targets(), all.targetWidth(), i, 0) >> 11);
+        return Duplicates.records(equal, all.width(), values(all), label, sites, List.of());
     }
 
     /**

@@ -6,6 +6,7 @@ import grapevine.PeerSetups;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Source;
+import grapevine.data.internal.sampling.EarlierDraw;
 import grapevine.internal.files.HeldFiles;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.metrics.ClientScores;
@@ -121,14 +122,19 @@ public record LocalSite(PlanFile plan, KeyPair keys, int client, Path key, Choic
         boolean splitByPosition = saved.filter(PeerCheckpoint::splitByPosition).isPresent();
         Supplier<PeerSetup> usual =
                 () -> setup.atSite(client, sizes, choices.table, choices.test, choices.source, splitByPosition);
-        if (saved.isEmpty() || splitByPosition || choices.table == null) return usual.get();
-        return matching(
-                saved.get().header().data(),
-                usual,
-                () -> setup.atSite(client, sizes, choices.table, choices.test, null, false, true));
+        if (saved.isEmpty()) return usual.get();
+        if (splitByPosition) return EarlierDraw.of(usual);
+        Supplier<PeerSetup> earliest = choices.table == null
+                ? usual
+                : () -> setup.atSite(client, sizes, choices.table, choices.test, null, false, true);
+        String checksum = saved.get().header().data();
+        return matching(checksum, usual, () -> EarlierDraw.of(() -> matching(checksum, usual, earliest)));
     }
 
-    /** If today's reader does not give the data of a checkpoint, release 0.5.0 may have skipped a last row by its name. */
+    /**
+     * If today's reader does not give the data of a checkpoint, release 0.7.0 may have drawn other test rows, and 0.5.0
+     * may have skipped a last row by its name.
+     */
     private static PeerSetup matching(String checksum, Supplier<PeerSetup> today, Supplier<PeerSetup> earlier) {
         PeerSetup read;
         try {

@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Records;
+import grapevine.data.internal.sampling.EarlierDraw;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.RowChoices;
@@ -35,6 +36,7 @@ final class ExampleRows {
     private final Report report;
     private final List<double[]> times;
     private final List<int[]> ids;
+    private final List<double[]> leftOutIds;
     private final int rows;
     private final SplitColumn marked; // null unless a column gives the split
     private Series series;
@@ -57,6 +59,7 @@ final class ExampleRows {
         ids = choices.ids().stream()
                 .map(column -> RowKeys.ids(tables, column, report))
                 .toList();
+        leftOutIds = !testsGiven && choices.equals(RowChoices.NONE) ? RowKeys.leftOutIds(tables) : List.of();
         marked = choices.split() == null ? null : new SplitColumn(name, tables, choices.split(), report);
         boolean ordered = choices.hasWindows() || choices.latest() != null;
         if (ordered && times.isEmpty()) SplitWarnings.ofFileOrder(tables, options, report.findings());
@@ -64,8 +67,8 @@ final class ExampleRows {
             SplitWarnings.ofRandomSplit(tables, options, report.findings());
     }
 
-    /** Splits the rows of these columns; {@code clients} is null if there are none. */
-    void split(List<TypedColumn> features, TypedColumn label, TypedColumn clients) {
+    /** Splits the rows of these columns; {@code clients} is null if there are none, and {@code texts} come as numbers. */
+    void split(List<TypedColumn> features, TypedColumn label, TypedColumn clients, boolean texts) {
         int[] sites = clients == null
                 ? new int[rows]
                 : Arrays.stream(clients.values).mapToInt(site -> (int) site).toArray();
@@ -77,9 +80,12 @@ final class ExampleRows {
             train = marked.train;
             test = marked.test;
         } else if (choices.equals(RowChoices.NONE)) {
-            RowSplit split = new RowSplit(name, features, clients, options.seed(), report);
-            train = split.train;
-            test = split.test;
+            RowSplit split = new RowSplit(name, features, sites, options.seed());
+            List<int[]> parts = options.earlier() || EarlierDraw.applies()
+                    ? split.drawEarlier(report)
+                    : texts ? split.drawTexts(report) : split.draw(label, leftOutIds, report);
+            test = parts.get(0);
+            train = parts.get(1);
         } else {
             blocks = choices.groups() != null
                     ? BlockSplit.groups(name, choices.groups(), ids.get(0), sites, options.seed())

@@ -8,6 +8,7 @@ import grapevine.data.internal.tables.TextTable;
 import grapevine.data.internal.tables.WordColumn;
 import it.unimi.dsi.fastutil.ints.IntArrays;
 import it.unimi.dsi.fastutil.ints.IntComparator;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,28 @@ final class RowKeys {
         for (int i = 1; i < rows; i++)
             ranks[order[i]] = ranks[order[i - 1]] + (earlier.compare(order[i - 1], order[i]) == 0 ? 0 : 1);
         return ranks;
+    }
+
+    /** The columns that are left out and named like ids, each as a hash of its cells. Empty cells differ from all others. */
+    static List<double[]> leftOutIds(List<TextTable> tables) {
+        return tables.get(0).names().stream()
+                .filter(TextTable::mayNameGroups)
+                .filter(name -> tables.stream().allMatch(table -> table.find(name) >= 0 && !table.stores(name)))
+                .map(name -> hashes(tables, name))
+                .toList();
+    }
+
+    private static double[] hashes(List<TextTable> tables, String name) {
+        double[] hashes = new double[tables.stream().mapToInt(TextTable::rows).sum()];
+        Arrays.setAll(hashes, row -> row + 0.5);
+        int start = 0;
+        for (TextTable table : tables) {
+            int row = start;
+            for (TextColumn.Cursor cell = table.sample(name).cursor(); cell.advance(); row++)
+                if (cell.from < cell.to) hashes[row] = cell.text().hashCode();
+            start += table.rows();
+        }
+        return hashes;
     }
 
     /** A number from 0 for each row, the same for all spellings of an id. */

@@ -158,7 +158,7 @@ public final class TableReader {
         correct(tables);
         ExampleRows examples = new ExampleRows(name, tables, options, tests.areGiven(), report);
         TextSchema schema = new TextSchema(name, tables, column, options, report);
-        examples.split(List.of(schema.numbered()), schema.label, schema.clients);
+        examples.split(List.of(schema.numbered()), schema.label, schema.clients, true);
         TypedColumn clients = examples.clients(schema.clients);
         Function<int[], List<TextRows.Row>> rows = some -> TextSchema.rows(
                 Arrays.stream(some).mapToObj(schema.texts::get).toList(),
@@ -185,7 +185,7 @@ public final class TableReader {
                 rows * copies,
                 schema.features.stream().map(column -> column.encoding).toList());
         SplitColumn.warn(schema.features, options, tests.areGiven(), report);
-        examples.split(schema.features, schema.label, schema.clients);
+        examples.split(schema.features, schema.label, schema.clients, false);
         TypedColumn clients = examples.clients(schema.clients);
         TableEncoding encoding = TableEncoding.of(
                 schema.label.encoding.name(),

@@ -1,0 +1,103 @@
+package grapevine.data.internal.sampling;
+
+import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Draws a number of rows from each stratum, such as a site. The rows of a record stay together, and a record with many rows
+ * is about as likely to be drawn as one with a single row.
+ */
+public final class RandomSplit {
+    private final int[] strata, room, left;
+
+    /** For each row, the next one of its record; 0 after the last. */
+    private final int[] next;
+
+    private final boolean[] drawn, served;
+
+    private RandomSplit(int[] records, int[] strata, int[] wanted) {
+        this.strata = strata;
+        room = wanted.clone();
+        left = sizes(strata);
+        served = new boolean[wanted.length];
+        drawn = new boolean[records.length];
+        next = new int[records.length];
+        for (int row = records.length - 1; row >= 0; row--)
+            if (records[row] != row) {
+                next[row] = next[records[row]];
+                next[records[row]] = row;
+            }
+    }
+
+    /** The number of rows in each stratum. */
+    public static int[] sizes(int[] strata) {
+        int[] sizes = new int[Arrays.stream(strata).max().orElseThrow() + 1];
+        for (int stratum : strata) sizes[stratum]++;
+        return sizes;
+    }
+
+    /**
+     * The rows that are drawn, and the others. If no record has several rows, these are the first of each stratum in the
+     * order. None are drawn if there is only one record.
+     *
+     * @param order a random order of the rows
+     * @param records for each row, the first one of its record
+     * @param strata of each row, from 0
+     * @param wanted how many rows each stratum should give
+     */
+    public static List<int[]> of(int[] order, int[] records, int[] strata, int[] wanted) {
+        RandomSplit split = new RandomSplit(records, strata, wanted);
+        // A record has the place of one fixed row. At the earliest of its places, larger ones would be drawn more
+        // often.
+        int[] firsts = Arrays.stream(order).filter(row -> records[row] == row).toArray();
+        for (int first : firsts) if (split.fits(first) && split.leavesRows(first)) split.draw(first);
+        for (int first : firsts)
+            if (split.rows(first).anyMatch(split::isWaiting) && split.leavesRows(first)) split.draw(first);
+        if (firsts.length > 1 && Arrays.stream(firsts).noneMatch(first -> split.drawn[first])) split.draw(firsts[0]);
+        IntStream.Builder drawn = IntStream.builder(), others = IntStream.builder();
+        for (int first : firsts) split.rows(first).forEach(split.drawn[first] ? drawn : others);
+        return List.of(drawn.build().toArray(), others.build().toArray());
+    }
+
+    private IntStream rows(int first) {
+        return IntStream.iterate(first, row -> row >= 0, row -> next[row] == 0 ? -1 : next[row]);
+    }
+
+    private Int2IntOpenHashMap byStratum(int first) {
+        Int2IntOpenHashMap counts = new Int2IntOpenHashMap(2);
+        rows(first).forEach(row -> counts.addTo(strata[row], 1));
+        return counts;
+    }
+
+    /** Whether the record brings its strata closer to their numbers. */
+    private boolean fits(int first) {
+        if (next[first] == 0) return room[strata[first]] > 0;
+        return byStratum(first).int2IntEntrySet().stream()
+                        .mapToInt(part -> Math.abs(room[part.getIntKey()])
+                                - Math.abs(room[part.getIntKey()] - part.getIntValue()))
+                        .sum()
+                > 0;
+    }
+
+    private boolean leavesRows(int first) {
+        if (next[first] == 0) return left[strata[first]] > 1;
+        return byStratum(first).int2IntEntrySet().stream()
+                .allMatch(part -> part.getIntValue() < left[part.getIntKey()]);
+    }
+
+    /** Whether the row's stratum should give rows, and has given none since no record fitted. */
+    private boolean isWaiting(int row) {
+        return room[strata[row]] > 0 && !served[strata[row]];
+    }
+
+    private void draw(int first) {
+        drawn[first] = true;
+        rows(first).forEach(row -> {
+            room[strata[row]]--;
+            left[strata[row]]--;
+            served[strata[row]] = true;
+        });
+    }
+}
