@@ -21,6 +21,7 @@ import grapevine.internal.stored.Persistent;
 import grapevine.privacy.DpSgd;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** The baseline of {@link SiteGains}: a run's experiment again, with clients that send nothing. */
@@ -44,10 +45,17 @@ final class TrainingAlone {
     static Run after(Run run) {
         int rounds = run.rounds();
         require(rounds > 0, NEEDS + "a run that has trained, got 0 rounds; call run(rounds) first");
-        Run alone = Run.of(Experiment.of(setup(run)), true);
+        Setup setup = setup(run);
+        Run alone = withoutLinks(run, () -> {
+            setup.check();
+            return Run.of(Experiment.of(setup), true);
+        });
         Live live = Live.start("alone", rounds);
         try {
-            alone.run(rounds, round -> live.update(round, "", () -> null));
+            withoutLinks(run, () -> {
+                alone.run(rounds, round -> live.update(round, "", () -> null));
+                return alone;
+            });
             if (alone.rounds() < rounds) throw new CancellationException("training alone was interrupted");
             require( // as with an algorithm of the user's that takes one row for the server's model
                     SiteScores.read(alone, now -> now.sharedDisagreement() != 0),
@@ -86,14 +94,19 @@ final class TrainingAlone {
                 .with("evaluateEvery", run.rounds());
         if (SiteScores.read(run, now -> now.task().statistics().sent() > 0))
             alone = alone.with("localStatistics", true);
+        return alone;
+    }
+
+    /** The run itself was not refused, so a refusal here is due to the missing links, and names a graph that the user never chose. */
+    private static <T> T withoutLinks(Run run, Supplier<T> step) {
         try {
-            alone.check();
+            return step.get();
         } catch (IllegalArgumentException refused) {
             throw new IllegalArgumentException(
-                    NEEDS + "an algorithm that also runs without links, got " + Text.of(together.algorithm()) + REMEDY,
+                    NEEDS + "an algorithm that also runs without links, got "
+                            + Text.of(run.experiment().setup().algorithm()) + REMEDY,
                     refused);
         }
-        return alone;
     }
 
     /** A client that sends nothing needs no noise. It still clips, since the learning rate was chosen for that. */

@@ -4,6 +4,7 @@ import static grapevine.fixtures.Refusals.refusal;
 import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.nn.Activation;
@@ -14,22 +15,32 @@ import grapevine.algorithms.DiLoCo;
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.LocalOnly;
 import grapevine.attacks.SignFlip;
+import grapevine.core.ClientAlgorithm;
 import grapevine.core.ConfidenceInterval;
+import grapevine.core.Federation;
 import grapevine.data.BySubject;
+import grapevine.data.Csv;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Iid;
 import grapevine.data.Samples;
 import grapevine.fixtures.ChartImage;
+import grapevine.fixtures.StoredFiles;
 import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
 import grapevine.metrics.OwnTestScores;
 import grapevine.training.Momentum;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tech.tablesaw.api.Table;
 
 /** Scores on each site's own test rows, against the predictions of the trained models. */
@@ -217,9 +228,84 @@ class SiteScoresTest {
             assertTrue(Double.isNaN(gains.gain("north").mean())
                     && Double.isNaN(gains.gain("east").low()));
             assertArrayEquals(new double[] {0, 2}, new ChartImage(gains.chart()).markers("x")); // none for north
+            double[] own = column(run.measure(new OwnTestScores()), "ownAccuracy");
+            assertArrayEquals(column(gains.table(), "together"), own, 1e-6);
+        }
+    }
+
+    /** From the file to the scores. The site of three rows gives no fifth, and the others' mean is taken by hand. */
+    @Test
+    @Tag("slow")
+    void aTinySiteIsNamedOnceAndLeftOutOfRunsSweepsAndCharts(@TempDir Path folder) throws IOException {
+        Random random = new Random(0);
+        List<String> rows = new ArrayList<>(List.of("site,dose,outcome"));
+        for (String site : List.of("east", "north", "tiny", "west"))
+            for (int k = 0; k < (site.equals("tiny") ? 3 : 60); k++) {
+                double dose = random.nextGaussian();
+                rows.add(site + "," + dose + "," + (dose + random.nextGaussian() > 0 ? "ill" : "well"));
+            }
+        Csv table = new Csv(Files.write(folder.resolve("sites.csv"), rows), "outcome").clients("site");
+        String named = "there are no test rows of tiny, so scores by site leave it out";
+        String notes = StoredFiles.notes(() -> {
+            Experiment four =
+                    Experiment.federated(4, 4).data(table).model("softmax").metric(new OwnTestScores());
+            try (Run run = four.run(5)) {
+                double[] all = column(SiteScores.table(run), "mean model"), others = {all[0], all[1], all[3]};
+                double mean = Arrays.stream(others).average().orElseThrow();
+                assertEquals(mean, run.value("ownAccuracy"), 1e-6);
+                Results swept = Sweep.of(four)
+                        .seeds(0)
+                        .saveTo(folder.resolve("sweep.json"))
+                        .run(5);
+                assertEquals(
+                        mean,
+                        swept.tidy("ownAccuracy").doubleColumn("ownAccuracy").get(0),
+                        1e-6);
+                assertEquals(
+                        Arrays.stream(others).min().orElseThrow(),
+                        swept.tidy("ownAccuracy_min")
+                                .doubleColumn("ownAccuracy_min")
+                                .get(0),
+                        1e-6);
+                run.save(folder.resolve("four.run"));
+                try (Run again = Run.resume(folder.resolve("four.run"))) {
+                    assertEquals(mean, again.history().last().mean("ownAccuracy"), 1e-6);
+                }
+                assertFalse(run.chart("ownAccuracy").json().contains("null"));
+            }
+        });
+        assertEquals(1, notes.lines().filter(line -> line.contains(named)).count(), notes);
+    }
+
+    @Test
+    void theRunNamesASiteWithoutTestRowsIfNoReaderHas() {
+        Experiment measured = RING.data(data(DATA.train(), samples(1, 1, 0, 5))).metric(new OwnTestScores());
+        String notes = StoredFiles.notes(() -> measured.run(1).run(1).close());
+        assertEquals(
+                1,
+                notes.lines()
+                        .filter(line -> line.contains("no test rows of north"))
+                        .count(),
+                notes);
+    }
+
+    private record ThroughServer() implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            all.clients(me -> me.sendToServer("model", me.model().weights()));
+            all.server(server -> server.model().set(server.inbox("model").weightedMean()));
+        }
+    }
+
+    @Test
+    void gainsOfAnAlgorithmThatCallsItsServerAskForABaseline() {
+        try (Run run = RING.topology(Topology.federated(3, 3))
+                .algorithm(new ThroughServer())
+                .run(1)) {
             refused(
-                    "OwnTestScores() needs test rows for every client, got none for north; SiteScores.table(run) scores the other sites",
-                    () -> run.measure(new OwnTestScores()));
+                    "SiteGains.of(run) needs an algorithm that also runs without links, got new SiteScoresTest.ThroughServer(); run your own"
+                            + " baseline, such as algorithm(new LocalOnly(0.1)), and call SiteGains.of(run, alone)",
+                    () -> SiteGains.of(run));
         }
     }
 

@@ -28,7 +28,7 @@ record Series(String name, Look look, List<Point> points) {
 
         static Point of(double x, Measurement row, String metric) {
             double[] all = row.values().get(metric);
-            if (row.crashed() == null) return new Point(x, all);
+            if (row.crashed() == null) return new Point(x, row.counted(metric), all);
             BitSet leftOut = row.crashed().leftOut(metric);
             double[] lines = new double[all.length];
             Arrays.setAll(lines, k -> leftOut.get(k) ? Double.NaN : all[k]);

@@ -2,6 +2,7 @@ package grapevine.core;
 
 import grapevine.core.internal.CrashedClients;
 import grapevine.core.internal.NumberText;
+import grapevine.core.internal.SiteTests;
 import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -46,11 +47,15 @@ public record Measurement(
         this(round, messages, bytes, seconds, round, values);
     }
 
-    /** The numbers behind a metric's mean, minimum and maximum: its values without those of crashed clients. */
+    /**
+     * The numbers behind a metric's mean, minimum and maximum: its values without those of crashed clients, and without the
+     * own scores of clients that have no test rows.
+     */
     public double[] counted(String metric) {
         double[] all = values.getOrDefault(metric, new double[0]);
-        if (crashed == null) return all;
-        BitSet leftOut = crashed.leftOut(metric);
+        BitSet leftOut = SiteTests.untested(values, metric);
+        if (crashed != null) leftOut.or(crashed.leftOut(metric));
+        if (leftOut.isEmpty()) return all;
         return IntStream.range(0, all.length)
                 .filter(k -> !leftOut.get(k))
                 .mapToDouble(k -> all[k])

@@ -9,7 +9,6 @@ import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.labels.LabelRows;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.labels.LabelSpace.Kind;
-import grapevine.data.internal.sampling.HoldOut;
 import grapevine.data.internal.tables.Labels;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -240,7 +239,7 @@ final class DatasetBuilder {
         IntUnaryOperator group = stratified ? i -> client.applyAsInt(i) * Labels.MAX_CLASSES + all.labels()[i] : client;
         String why = "; a fifth of them is for testing";
         require(all.size() >= LEAST_ROWS, name + " needs at least " + LEAST_ROWS + " rows, got " + all.size() + why);
-        List<int[]> drawn = HoldOut.fifth(all, group, stratified, seed);
+        List<int[]> drawn = all.holdOut().fifth(group, stratified, seed);
         if (drawn.get(0).length > 0) return List.of(all.at(drawn.get(1)), all.at(drawn.get(0)));
         boolean one = IntStream.range(0, all.size()).map(group).distinct().count() == 1;
         throw new IllegalArgumentException(name + " needs different rows, got "

@@ -3,7 +3,6 @@ package grapevine.data;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
-import grapevine.data.internal.sampling.HoldOut;
 import grapevine.internal.numbers.Shares;
 import java.util.Collections;
 import java.util.Comparator;
@@ -50,7 +49,7 @@ public record HeldOut(Source source, double share, long seed) implements Derived
             System.err.println(
                     data.name()
                             + ": warning: the validation examples are drawn at random, unlike the test rows, so their scores flatter");
-        List<int[]> parts = HoldOut.positions(from, held, seed);
+        List<int[]> parts = from.holdOut().positions(held, seed);
         Records.require(
                 parts.get(0).length != 0,
                 "HeldOut(source, share, seed) needs different examples, got " + size + " copies of one");

@@ -2,7 +2,6 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
-import grapevine.core.Quoted;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
@@ -13,18 +12,16 @@ import grapevine.data.internal.formats.MaskPairs;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.tables.UntestedSites;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.stored.Added;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -225,16 +222,10 @@ public record ImageFolder(
 
     private static Dataset withSites(Dataset data, List<String> sites) {
         int[] tested = data.test().subjects();
-        String untested = IntStream.range(0, sites.size())
-                .filter(site -> Arrays.stream(tested).noneMatch(other -> other == site))
-                .mapToObj(sites::get)
-                .collect(Collectors.joining(", "));
         List<String> notes = new ArrayList<>(data.notes());
         if (tested.length == 0)
             notes.add("the test images belong to no site; for OwnTestScores, give the test folder a folder per site");
-        else if (!untested.isEmpty())
-            notes.add("warning: no test image is from " + Quoted.of(untested)
-                    + "; OwnTestScores needs some of each site");
+        UntestedSites.note(sites, tested).ifPresent(notes::add);
         return data.clients(sites).notes(notes);
     }
 

@@ -2,6 +2,7 @@ package grapevine.data;
 
 import grapevine.core.Records;
 import grapevine.core.internal.NumberText;
+import grapevine.data.internal.sampling.HoldOut;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -69,6 +70,10 @@ public record Samples(float[] features, int[] labels, byte[] masks, float[] targ
             throw new IllegalArgumentException("samples need the same number of features for every example, got "
                     + features.length + " features for " + examples + " examples");
         return new Samples(features, new int[examples], new byte[0], targets);
+    }
+
+    HoldOut holdOut() {
+        return new HoldOut(features, labels, targets, subjects);
     }
 
     /** The same examples, with the number of the person that each is from, for {@link BySubject}. */

@@ -3,7 +3,6 @@ package grapevine.data;
 import grapevine.core.Records;
 import grapevine.data.internal.sampling.Copies;
 import grapevine.data.internal.sampling.EarlierDraw;
-import grapevine.data.internal.sampling.HoldOut;
 import grapevine.data.internal.sampling.Pools;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
@@ -81,7 +80,7 @@ final class Table {
         FloatBuffer features = FloatBuffer.allocate(size() * rows.get(0).length);
         rows.forEach(features::put);
         Samples all = new Samples(features.array(), Copies.ints(labels));
-        List<Table> parts = parts(name, HoldOut.positions(all, size() / TEST_SHARE, seed));
+        List<Table> parts = parts(name, all.holdOut().positions(size() / TEST_SHARE, seed));
         return parts.get(0).with(parts.get(1), name, classes);
     }
 

@@ -3,12 +3,14 @@ package grapevine.metrics;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.index.NDIndex;
 import grapevine.core.Metric;
+import grapevine.core.Records;
 import grapevine.core.Snapshot;
 import grapevine.core.internal.SiteTests;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * The scores of each client's model on the test rows of its own site, for data that name their sites.
@@ -19,7 +21,8 @@ import java.util.stream.Collectors;
  *
  * <p>Measures each score of the task, such as {@code ownAccuracy} or {@code ownRmse}, and {@code ownLoss}, one number per
  * client. {@code ownTestRows} says on how many rows. In the mean over clients, a small site counts as much as a large
- * one. A client that has several sites is tested on the rows of all of them.
+ * one. A client that has several sites is tested on the rows of all of them. One without test rows has NaN, and is left out of
+ * means, minima and maxima.
  */
 public record OwnTestScores() implements Metric {
     private static final String CALL = "OwnTestScores()";
@@ -27,13 +30,11 @@ public record OwnTestScores() implements Metric {
     @Override
     public void check(Snapshot start) {
         SiteTests sites = SiteTests.of(CALL, start.task()).requireWholeSites();
-        for (int row = 0; row < start.models().size(0); row++)
-            if (ownRows(sites, start.client(row)).length == 0)
-                throw new IllegalArgumentException(CALL + " needs test rows for every client, got none for "
-                        + sites.sitesOf(start.client(row))
-                                .mapToObj(sites.names()::get)
-                                .collect(Collectors.joining(", "))
-                        + "; SiteScores.table(run) scores the other sites");
+        Records.require(
+                IntStream.range(0, (int) start.models().size(0))
+                        .anyMatch(row -> ownRows(sites, start.client(row)).length > 0),
+                CALL
+                        + " needs a client with test rows, got none; SiteScores.table(run) scores the models at all sites");
     }
 
     @Override
@@ -46,13 +47,18 @@ public record OwnTestScores() implements Metric {
             try (NDArray model = models.get(new NDIndex().addSliceDim(row, row + 1L))) {
                 int[] own = ownRows(sites, snapshot.client(row));
                 tested[row] = own.length;
+                if (own.length == 0) continue;
                 for (var score :
                         sites.scorer().scores(snapshot.usedBy(row, model), own).entrySet())
-                    values.computeIfAbsent(name(score.getKey()), name -> new double[tested.length])[row] =
+                    values.computeIfAbsent(name(score.getKey()), name -> missing(tested.length))[row] =
                             score.getValue()[0];
             }
-        values.put("ownTestRows", tested);
+        values.put(SiteTests.ROWS, tested);
         return values;
+    }
+
+    private static double[] missing(int clients) {
+        return DoubleStream.generate(() -> Double.NaN).limit(clients).toArray();
     }
 
     private static int[] ownRows(SiteTests sites, int client) {

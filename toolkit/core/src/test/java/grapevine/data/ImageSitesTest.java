@@ -135,7 +135,7 @@ class ImageSitesTest {
                 List.of(
                         "folders that are left out: east/val, south, west/train/b",
                         "files that are left out: README, east/sites.csv, west/train/a/1.dcm",
-                        "warning: no test image is from west; OwnTestScores needs some of each site"),
+                        "there are no test rows of west, so scores by site leave it out"),
                 sites("").load().notes());
         for (int k = 10; k < 20; k++) Files.writeString(folder.resolve("west/train/a/" + k + ".xml"), "x");
         assertTrue(sites("").load().notes().get(1).endsWith("14.xml and 5 more: 5 .xml"));

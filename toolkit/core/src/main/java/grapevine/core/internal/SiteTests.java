@@ -2,12 +2,16 @@ package grapevine.core.internal;
 
 import ai.djl.ndarray.NDArray;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
 /** The test rows of the sites that data come from, and which client trains on each site. */
 public final class SiteTests {
+    /** The metric with each client's number of own test rows. */
+    public static final String ROWS = "ownTestRows";
+
     private static final int NOBODY = -1, SEVERAL = -2;
 
     private final String call;
@@ -73,6 +77,16 @@ public final class SiteTests {
         return new IllegalArgumentException(call + " needs data that name their sites, got " + got
                 + "; use new Csv(file, label).clients(column) or new ImageFolder(folder).clients(true),"
                 + " or new PersonalAccuracy() for classes that a partition splits");
+    }
+
+    /** The positions of the clients that have no number in a score by site, since they have no test rows. */
+    public static BitSet untested(Map<String, double[]> values, String metric) {
+        BitSet untested = new BitSet();
+        double[] rows = values.get(ROWS), scores = values.get(metric);
+        if (rows == null || scores == null || scores.length != rows.length || !metric.startsWith("own"))
+            return untested;
+        for (int k = 0; k < rows.length; k++) untested.set(k, rows[k] == 0 && Double.isNaN(scores[k]));
+        return untested;
     }
 
     public List<String> names() {

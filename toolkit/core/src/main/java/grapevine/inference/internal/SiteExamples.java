@@ -96,7 +96,8 @@ public record SiteExamples(Dataset data, String summary, List<String> notCovered
     private record Parts(Samples train, Samples test, boolean same) {
 
         static Parts byPosition(Samples all, long seed) {
-            List<int[]> parts = HoldOut.positions(all, all.size() / 5, seed);
+            List<int[]> parts = new HoldOut(all.features(), all.labels(), all.targets(), all.subjects())
+                    .positions(all.size() / 5, seed);
             return new Parts(all.at(parts.get(1)), all.at(parts.get(0)), false);
         }
 

@@ -258,8 +258,9 @@ public record FromData(
     public String checksum() {
         Dataset dataset = source().load();
         // Up to release 0.7.0, such data had other validation rows.
-        boolean redrawn =
-                validation > 0 && !(data instanceof EarlierSplit) && HoldOut.hasEqualExamples(dataset.train());
+        boolean redrawn = validation > 0
+                && !(data instanceof EarlierSplit)
+                && holdOut(dataset.train()).hasEqualExamples();
         return dataset.checksum() + partition.checksum() + (redrawn ? "1" : "");
     }
 
@@ -422,16 +423,20 @@ public record FromData(
         int size = train.size(), most = Shares.ceil(validation, size);
         long seed = streams.of("validation").nextLong();
         BitSet held = new BitSet(size), dealt = new BitSet(size);
-        Supplier<int[]> draw = () -> Memory.recall(
-                train.features(),
-                List.of(HoldOut.class, train.labels(), most, seed),
-                () -> HoldOut.positions(train, most, seed).get(0));
+        Supplier<int[]> draw = () ->
+                Memory.recall(train.features(), List.of(HoldOut.class, train.labels(), most, seed), () -> holdOut(train)
+                        .positions(most, seed)
+                        .get(0));
         Arrays.stream(data instanceof EarlierSplit ? EarlierDraw.of(draw) : draw.get())
                 .forEach(held::set);
         Arrays.stream(partition.pooled(size)).forEach(dealt::set);
         held.and(dealt);
         require(!held.isEmpty(), "validation(share) needs examples that it can hold out, got none of " + size);
         return held;
+    }
+
+    private static HoldOut holdOut(Samples train) {
+        return new HoldOut(train.features(), train.labels(), train.targets(), train.subjects());
     }
 
     private List<int[]> withoutValidation(List<int[]> shares, RandomStreams streams) {

@@ -6,12 +6,16 @@ import grapevine.channel.internal.Intervals;
 import grapevine.core.Records;
 import grapevine.core.internal.NeedsLocalSteps;
 import grapevine.core.internal.messages.SendsNothing;
+import grapevine.data.Dataset;
+import grapevine.data.internal.tables.UntestedSites;
 import grapevine.graph.Participants;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.ClientNames;
+import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.VirtualTimeRules;
+import grapevine.metrics.OwnTestScores;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.plan.Timeline;
@@ -60,6 +64,7 @@ public final class OptionWarnings {
         sizeCountsTwice(setup).ifPresent(notes::add);
         ArrayCallNotes.of(setup).forEach(notes::add);
         honestStatistics(setup, run).ifPresent(notes::add);
+        untestedSites(setup).ifPresent(notes::add);
         return new Findings(warnings, notes, target);
     }
 
@@ -91,6 +96,16 @@ public final class OptionWarnings {
         return Optional.of(
                 "The attack does not forge the statistics of batch normalisation, which are estimated from all"
                         + " clients' examples; with localStatistics(), none are shared.");
+    }
+
+    /** The sites that own scores leave out, unless the reader of the data has named them. */
+    private static Optional<String> untestedSites(Setup setup) {
+        if (!(setup.learning() instanceof FromData from)
+                || !setup.observation().metric().contains(new OwnTestScores())) return Optional.empty();
+        Dataset data = from.source().forSeed(setup.seed()).load();
+        return UntestedSites.note(data.clients(), data.test().subjects())
+                .filter(note -> !data.notes().contains(note))
+                .map(note -> data.name() + ": " + note);
     }
 
     /** Recorded times often count from 1970. */

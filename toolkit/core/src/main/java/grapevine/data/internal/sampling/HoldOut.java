@@ -1,6 +1,5 @@
 package grapevine.data.internal.sampling;
 
-import grapevine.data.Samples;
 import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,16 +16,27 @@ import java.util.stream.Stream;
 /** Draws the examples that are held out of training. A record that was entered several times stays on one side. */
 public final class HoldOut {
     private static final int ONE_IN = 5, COPIES_TOGETHER = 3;
+    private final float[] features, targets;
+    private final int[] labels, subjects;
+    private final int size, width;
 
-    private HoldOut() {}
+    /** Draws from the examples that have these arrays of {@code Samples}. */
+    public HoldOut(float[] features, int[] labels, float[] targets, int[] subjects) {
+        this.features = features;
+        this.labels = labels;
+        this.targets = targets;
+        this.subjects = subjects;
+        size = labels.length;
+        width = features.length / size;
+    }
 
     /** The positions of about {@code held} examples, and those of the others; the first are empty if all are equal. */
-    public static List<int[]> positions(Samples all, int held, long seed) {
-        int[] order = Pools.order(all.size(), new SplittableRandom(seed));
-        if (EarlierDraw.applies()) return Copies.together(order, held, i -> features(all, i));
-        int[] equal = equal(all);
+    public List<int[]> positions(int held, long seed) {
+        int[] order = Pools.order(size, new SplittableRandom(seed));
+        if (EarlierDraw.applies()) return Copies.together(order, held, i -> features(i));
+        int[] equal = equal();
         if (Duplicates.count(equal) == 1) return List.of(new int[0], order);
-        return RandomSplit.of(order, records(all, equal), new int[all.size()], new int[] {held});
+        return RandomSplit.of(order, records(equal), new int[size], new int[] {held});
     }
 
     /**
@@ -36,22 +46,22 @@ public final class HoldOut {
      * @param group of each position, such as its class or client
      * @param images whether equal examples are copies for certain
      */
-    public static List<int[]> fifth(Samples all, IntUnaryOperator group, boolean images, long seed) {
+    public List<int[]> fifth(IntUnaryOperator group, boolean images, long seed) {
         Map<Integer, List<Integer>> groups = new TreeMap<>();
-        int[] order = Pools.order(all.size(), new SplittableRandom(seed));
+        int[] order = Pools.order(size, new SplittableRandom(seed));
         for (int i : order)
             groups.computeIfAbsent(group.applyAsInt(i), first -> new ArrayList<>())
                     .add(i);
         List<int[]> members = groups.values().stream().map(Copies::ints).toList();
         if (EarlierDraw.applies()) {
             List<List<int[]>> parts = members.stream()
-                    .map(some -> Copies.together(some, some.length / ONE_IN, i -> features(all, i)))
+                    .map(some -> Copies.together(some, some.length / ONE_IN, i -> features(i)))
                     .toList();
             return List.of(
                     joined(parts.stream().map(both -> both.get(0))),
                     joined(parts.stream().map(both -> both.get(1))));
         }
-        int[] equal = equal(all), strata = new int[all.size()], wanted = new int[members.size()];
+        int[] equal = equal(), strata = new int[size], wanted = new int[members.size()];
         for (int k = 0; k < wanted.length; k++) {
             int[] some = members.get(k);
             for (int i : some) strata[i] = k;
@@ -59,42 +69,38 @@ public final class HoldOut {
             wanted[k] = Math.max(differ ? 1 : 0, some.length / ONE_IN);
         }
         if (Duplicates.count(equal) == 1 || Arrays.stream(wanted).sum() == 0) return List.of(new int[0], order);
-        return RandomSplit.of(joined(members.stream()), images ? equal : records(all, equal), strata, wanted);
+        return RandomSplit.of(joined(members.stream()), images ? equal : records(equal), strata, wanted);
     }
 
     /** Whether some examples have the same features. If not, all releases draw the same ones. */
-    public static boolean hasEqualExamples(Samples all) {
-        return Duplicates.count(equal(all)) < all.size();
+    public boolean hasEqualExamples() {
+        return Duplicates.count(equal()) < size;
     }
 
     private static int[] joined(Stream<int[]> parts) {
         return parts.flatMapToInt(Arrays::stream).toArray();
     }
 
-    private static FloatBuffer features(Samples all, int example) {
-        return FloatBuffer.wrap(all.features(), example * all.width(), all.width())
-                .slice();
+    private FloatBuffer features(int example) {
+        return FloatBuffer.wrap(features, example * width, width).slice();
     }
 
-    private static Duplicates.Values values(Samples all) {
-        float[] features = all.features();
-        int width = all.width();
-        return (row, c) -> features[row * width + c];
+    private double value(int example, int feature) {
+        return features[example * width + feature];
     }
 
-    private static int[] equal(Samples all) {
-        return Duplicates.equalRows(all.size(), all.width(), values(all));
+    private int[] equal() {
+        return Duplicates.equalRows(size, width, this::value);
     }
 
-    private static int[] records(Samples all, int[] equal) {
-        int[] sites = new int[all.size()];
+    private int[] records(int[] equal) {
+        int[] sites = new int[size];
         Map<Integer, Integer> numbers = new HashMap<>();
-        for (int i = 0; i < all.subjects().length; i++)
-            sites[i] = numbers.computeIfAbsent(all.subjects()[i], first -> numbers.size());
-        IntToDoubleFunction label = i -> all.targetWidth() == 0
-                ? all.labels()[i]
-                : (double) (hash(all.targets(), all.targetWidth(), i, 0) >> 11);
-        return Duplicates.records(equal, all.width(), values(all), label, sites, List.of());
+        for (int i = 0; i < subjects.length; i++)
+            sites[i] = numbers.computeIfAbsent(subjects[i], first -> numbers.size());
+        IntToDoubleFunction label =
+                i -> targets.length == 0 ? labels[i] : (double) (hash(targets, targets.length / size, i, 0) >> 11);
+        return Duplicates.records(equal, width, this::value, label, sites, List.of());
     }
 
     /**

@@ -12,7 +12,6 @@ import grapevine.data.internal.tables.MemoryBudget;
 import grapevine.data.internal.tables.MemoryTable;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Report;
-import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.RowDependence;
 import grapevine.data.internal.tables.Schema;
 import grapevine.data.internal.tables.Selection;
@@ -21,6 +20,7 @@ import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.TextTable;
 import grapevine.data.internal.tables.TypedColumn;
 import grapevine.data.internal.tables.UnlabelledRows;
+import grapevine.data.internal.tables.UntestedSites;
 import grapevine.data.internal.tables.formats.TableFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +28,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads a table from start to end: cells, corrections, column types, the split, and the encoding fitted on the training rows. */
@@ -208,7 +207,8 @@ public final class TableReader {
                                         more -> budget.requireFeatures(
                                                 name, (rows + more) * copies, encoding.columns()))
                                 : encode.apply(examples.test);
-        if (clients != null) noteUntested(clients.encoding.words(), test.clients, tests.areGiven());
+        if (clients != null)
+            UntestedSites.note(clients.encoding.words(), test.clients).ifPresent(report.findings()::note);
         Metadata metadata = Metadata.NONE
                 .with("encoding", encoding)
                 .with("columns", schema.summary)
@@ -217,17 +217,6 @@ public final class TableReader {
                 .with("cuts", examples.cuts)
                 .with("clients", clients == null ? List.of() : clients.encoding.words());
         return new EncodedTable(name, schema.label.encoding.words(), train, test, metadata);
-    }
-
-    private void noteUntested(List<String> clients, int[] tested, boolean given) {
-        if (tested.length == 0 || (!given && options.rows().equals(RowChoices.NONE))) return;
-        boolean[] has = new boolean[clients.size()];
-        for (int client : tested) has[client] = true;
-        List<String> none = IntStream.range(0, has.length)
-                .filter(client -> !has[client])
-                .mapToObj(clients::get)
-                .toList();
-        if (!none.isEmpty()) report.findings().note("there are no test rows of " + Cells.listed(none));
     }
 
     private List<ColumnEncoding> fit(String name, List<TypedColumn> columns, int[] training) {
