@@ -15,6 +15,7 @@ import grapevine.data.Iid;
 import grapevine.data.Poisoning;
 import grapevine.data.Source;
 import grapevine.data.TableSource;
+import grapevine.data.internal.tables.SiteScaling;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.InputEncoding;
@@ -47,6 +48,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -133,7 +135,28 @@ public final class PeerSetups {
         require(
                 !setup.training().trainWith().contains(new ClassWeights()),
                 "sites with their own data need class weights that each knows, got new ClassWeights(), which counts the classes; give the weights as numbers");
+        require(
+                within(from.data()).noneMatch(PeerSetups::scalesBySite),
+                "sites with their own data need the plan's scaling, got scaleBySite(true), which holds for the sample's sites; leave it out, and standardise each site's file beforehand");
         requireNoHoldOut(from);
+    }
+
+    private static void warnOfSampleOnly(FromData from) {
+        Stream.of(
+                        from.partition().equals(from.data().partition()) ? null : from.partition(),
+                        from.imbalance(),
+                        from.corruption())
+                .filter(Objects::nonNull)
+                .forEach(
+                        option -> System.err.println(
+                                Text.of(option)
+                                        + " concerns only the plan's sample, since each site trains on its own rows as they are; leave it out."));
+    }
+
+    private static boolean scalesBySite(Object part) {
+        return (part instanceof Csv csv && csv.scaleBySite())
+                || (part instanceof TableSource table && table.scaleBySite())
+                || part instanceof SiteScaling;
     }
 
     /** Refuses what would choose the test or validation rows of the sample, and not those of a site. */
@@ -277,7 +300,10 @@ public final class PeerSetups {
                         from.model() instanceof FromData.Own ? from.model() : new FromData.Named(from.modelName());
                 boolean anywhere = isPublic(from);
                 if (anywhere) sizes = sizes(from.shares(setup.topology().clients(), false, setup.streams()));
-                else requireFitForSites(setup, from);
+                else {
+                    requireFitForSites(setup, from);
+                    warnOfSampleOnly(from);
+                }
                 FromData learning = anywhere
                         ? Records.with(Records.with(from, "model", model), "startFrom", null)
                         : new FromData(

@@ -27,6 +27,7 @@ import grapevine.consensus.GeometricMedian;
 import grapevine.core.Measurement;
 import grapevine.core.Verdict;
 import grapevine.data.Csv;
+import grapevine.data.EarlierSplit;
 import grapevine.data.LibSvm;
 import grapevine.data.Points2d;
 import grapevine.data.Showers;
@@ -88,7 +89,7 @@ class StoredSweepsTest {
                 tuned(RING).saveTo(saved).run(2).mean("skewed", "sgd", "loss"));
         assertEquals(
                 1,
-                once(RING.data(new LibSvm(file("data", "copies.svm"))))
+                once(RING.data(new EarlierSplit(new LibSvm(file("data", "copies.svm")))))
                         .saveTo(saved)
                         .run(2)
                         .done());

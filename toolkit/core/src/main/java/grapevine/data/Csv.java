@@ -68,6 +68,8 @@ import java.util.stream.Stream;
  * @param window how several rows make an example; null if each is one
  * @param totalsByName whether last rows with a name such as Total are skipped whatever their numbers
  * @param splitBy the column that marks training and test rows, or null
+ * @param select the only columns that may be features; empty: all
+ * @param scaleBySite whether each site's numbers are standardised by its own training rows
  */
 public record Csv(
         Path file,
@@ -102,7 +104,9 @@ public record Csv(
         @Added String holdOutGroups,
         @Added Window window,
         @Added("false") boolean totalsByName,
-        @Added String splitBy)
+        @Added String splitBy,
+        @Added("[]") List<String> select,
+        @Added("false") boolean scaleBySite)
         implements Source {
 
     public Csv {
@@ -112,9 +116,10 @@ public record Csv(
         words = TableSources.names("words", words);
         leaveOut = TableSources.names("leaveOut", leaveOut);
         keep = TableSources.names("keep", keep);
+        select = TableSources.names("select", select);
         missing = new CellFormat(decimal, dayFirst, missing).missing();
         TableSources.given("target(target)", target);
-        TableOptions.check(label, leaveOut, keep, clients);
+        TableOptions.check(label, leaveOut, keep, select, clients);
         CellEdits edits = new CellEdits(replace, missingIn, rescale);
         replace = edits.replacements();
         missingIn = edits.gaps();
@@ -133,6 +138,8 @@ public record Csv(
                 && pairs
                 && !totalsByName
                 && keep.isEmpty()
+                && select.isEmpty()
+                && !scaleBySite
                 && missing.isEmpty()
                 && target == Target.AUTO
                 && Stream.of(clients, test, decimal, dayFirst).allMatch(Objects::isNull);
@@ -141,7 +148,80 @@ public record Csv(
                 "legacy(true) needs no options but words, leaveOut and fillMissing, got others; call legacy(false)");
     }
 
-    /** With all choices but {@code splitBy}. */
+    /** With all choices but {@code select} and {@code scaleBySite}. */
+    public Csv(
+            Path file,
+            String label,
+            long seed,
+            List<String> words,
+            List<String> leaveOut,
+            boolean fillMissing,
+            List<String> keep,
+            List<String> missing,
+            Target target,
+            String clients,
+            Path test,
+            String decimal,
+            Boolean dayFirst,
+            String separator,
+            String charset,
+            Boolean header,
+            List<String> columns,
+            Integer skipLines,
+            boolean legacy,
+            Boolean quotes,
+            String sheet,
+            List<String> files,
+            boolean pairs,
+            List<Replacement> replace,
+            List<GapMark> missingIn,
+            List<Rescaling> rescale,
+            boolean dropUnlabelled,
+            List<String> holdOutLatest,
+            boolean holdOutLastRows,
+            String holdOutGroups,
+            Window window,
+            boolean totalsByName,
+            String splitBy) {
+        this(
+                file,
+                label,
+                seed,
+                words,
+                leaveOut,
+                fillMissing,
+                keep,
+                missing,
+                target,
+                clients,
+                test,
+                decimal,
+                dayFirst,
+                separator,
+                charset,
+                header,
+                columns,
+                skipLines,
+                legacy,
+                quotes,
+                sheet,
+                files,
+                pairs,
+                replace,
+                missingIn,
+                rescale,
+                dropUnlabelled,
+                holdOutLatest,
+                holdOutLastRows,
+                holdOutGroups,
+                window,
+                totalsByName,
+                splitBy,
+                List.of(),
+                false);
+    }
+
+    /** With the choices up to {@code totalsByName}. */
     public Csv(
             Path file,
             String label,
@@ -211,7 +291,7 @@ public record Csv(
                 null);
     }
 
-    /** With all choices but {@code totalsByName} and {@code splitBy}. */
+    /** With the choices up to {@code window}. */
     public Csv(
             Path file,
             String label,
@@ -386,6 +466,26 @@ public record Csv(
     /** Ignores these columns, such as names. */
     public Csv leaveOut(String... columns) {
         return Records.with(this, "leaveOut", TableSources.and(leaveOut, columns));
+    }
+
+    /**
+     * Takes the features from these columns only, in the order of the table, and ignores the others. The label and the
+     * columns of sites, times, groups and the split need not be named.
+     *
+     * @throws IllegalArgumentException if none is named, or one is left out
+     */
+    public Csv select(String... columns) {
+        return Records.with(this, "select", TableSources.selected(select, columns));
+    }
+
+    /**
+     * Standardises the numbers and dates of each site with the mean and deviation of its own training rows, instead of
+     * those of all sites. A missing number becomes the site's mean. Words and a target stay as they are.
+     *
+     * <p>Test rows and the new rows of a trained model must name one of these sites.
+     */
+    public Csv scaleBySite(boolean own) {
+        return Records.with(this, "scaleBySite", own);
     }
 
     /** Uses these columns as features, even if they look like row numbers or ids, or name the clients. */
@@ -657,7 +757,9 @@ public record Csv(
                 dropUnlabelled,
                 TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy),
                 earlier,
-                earlier || totalsByName);
+                earlier || totalsByName,
+                select,
+                scaleBySite);
     }
 
     Dialect dialect() {

@@ -147,6 +147,7 @@ final class CsvFile {
                                 Dialect.AUTO.asHint(List.of()),
                                 null,
                                 null,
+                                null,
                                 null)));
     }
 

@@ -43,6 +43,7 @@ public record CsvTexts(Csv table, String column, @Added("false") boolean legacy)
                         + Quoted.of(column));
         require(table.target() != Target.NUMBER, "texts(column) needs labels that are classes, got Target.NUMBER");
         require(table.window() == null, "texts(column) needs single rows, got a Window");
+        require(!table.scaleBySite(), "texts(column) needs no scaling, got scaleBySite(true); leave it out");
         require(!table.legacy(), "texts(column) needs today's reader, got legacy(true)");
     }
 

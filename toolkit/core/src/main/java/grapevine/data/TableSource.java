@@ -49,6 +49,8 @@ import tech.tablesaw.api.Table;
  * @param holdOutGroups the column whose values are held out whole, or null
  * @param window how several rows make an example; null if each is one
  * @param splitBy the column that marks training and test rows, or null
+ * @param select the only columns that may be features; empty: all
+ * @param scaleBySite whether each site's numbers are standardised by its own training rows
  */
 public record TableSource(
         MemoryTable table,
@@ -72,7 +74,9 @@ public record TableSource(
         @Added("false") boolean holdOutLastRows,
         @Added String holdOutGroups,
         @Added Window window,
-        @Added String splitBy)
+        @Added String splitBy,
+        @Added("[]") List<String> select,
+        @Added("false") boolean scaleBySite)
         implements Source {
 
     public TableSource {
@@ -82,9 +86,10 @@ public record TableSource(
         words = TableSources.names("words", words);
         leaveOut = TableSources.names("leaveOut", leaveOut);
         keep = TableSources.names("keep", keep);
+        select = TableSources.names("select", select);
         missing = new CellFormat(decimal, dayFirst, missing).missing();
         TableSources.given("target(target)", target);
-        TableOptions.check(label, leaveOut, keep, clients);
+        TableOptions.check(label, leaveOut, keep, select, clients);
         CellEdits edits = new CellEdits(replace, missingIn, rescale);
         replace = edits.replacements();
         missingIn = edits.gaps();
@@ -94,7 +99,58 @@ public record TableSource(
         rows.check(label, test != null);
     }
 
-    /** With all choices but {@code splitBy}. */
+    /** With all choices but {@code select} and {@code scaleBySite}. */
+    public TableSource(
+            MemoryTable table,
+            String label,
+            long seed,
+            List<String> words,
+            List<String> leaveOut,
+            boolean fillMissing,
+            List<String> keep,
+            List<String> missing,
+            Target target,
+            String clients,
+            MemoryTable test,
+            String decimal,
+            Boolean dayFirst,
+            List<Replacement> replace,
+            List<GapMark> missingIn,
+            List<Rescaling> rescale,
+            boolean dropUnlabelled,
+            List<String> holdOutLatest,
+            boolean holdOutLastRows,
+            String holdOutGroups,
+            Window window,
+            String splitBy) {
+        this(
+                table,
+                label,
+                seed,
+                words,
+                leaveOut,
+                fillMissing,
+                keep,
+                missing,
+                target,
+                clients,
+                test,
+                decimal,
+                dayFirst,
+                replace,
+                missingIn,
+                rescale,
+                dropUnlabelled,
+                holdOutLatest,
+                holdOutLastRows,
+                holdOutGroups,
+                window,
+                splitBy,
+                List.of(),
+                false);
+    }
+
+    /** With the choices up to {@code window}. */
     public TableSource(
             MemoryTable table,
             String label,
@@ -217,6 +273,26 @@ public record TableSource(
     /** Ignores these columns, such as names. */
     public TableSource leaveOut(String... columns) {
         return Records.with(this, "leaveOut", TableSources.and(leaveOut, columns));
+    }
+
+    /**
+     * Takes the features from these columns only, in the order of the table, and ignores the others. The label and the
+     * columns of sites, times, groups and the split need not be named.
+     *
+     * @throws IllegalArgumentException if none is named, or one is left out
+     */
+    public TableSource select(String... columns) {
+        return Records.with(this, "select", TableSources.selected(select, columns));
+    }
+
+    /**
+     * Standardises the numbers and dates of each site with the mean and deviation of its own training rows, instead of
+     * those of all sites. A missing number becomes the site's mean. Words and a target stay as they are.
+     *
+     * <p>Test rows and the new rows of a trained model must name one of these sites.
+     */
+    public TableSource scaleBySite(boolean own) {
+        return Records.with(this, "scaleBySite", own);
     }
 
     /** Uses these columns as features, even if they look like row numbers or ids, or name the clients. */
@@ -371,7 +447,9 @@ public record TableSource(
                 dropUnlabelled,
                 TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy),
                 false,
-                false);
+                false,
+                select,
+                scaleBySite);
         return Memory.recall(
                 table,
                 Arrays.asList(options, test),

@@ -31,6 +31,11 @@ final class TableSources {
                 : Stream.concat(before.stream(), Arrays.stream(more)).toList();
     }
 
+    static List<String> selected(List<String> before, String... more) {
+        Records.require(more != null && more.length > 0, "select(columns) needs names of columns, got none");
+        return and(before, more);
+    }
+
     static <T> List<T> plus(List<T> before, T more) {
         return Stream.concat(before.stream(), Stream.of(more)).toList();
     }

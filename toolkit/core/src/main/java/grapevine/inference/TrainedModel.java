@@ -29,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tech.tablesaw.api.Table;
 
 /**
@@ -259,7 +260,13 @@ public final class TrainedModel {
 
     /** The columns that new rows need; empty if the training data had no named columns. */
     public List<String> columns() {
-        return input.table() == null ? List.of() : input.table().columnNames();
+        return input.table() == null
+                ? List.of()
+                : Stream.concat(
+                                input.table().columnNames().stream(),
+                                input.table().siteColumn())
+                        .distinct()
+                        .toList();
     }
 
     /**

@@ -127,9 +127,12 @@ class ExportedTablesTest {
     }
 
     @Test
-    void aSplitOfFewDifferentRowsGetsAWarning() throws IOException {
+    void aSplitOfFewRecordsWithManyCopiesGetsAWarning() throws IOException {
         Csv survey = csv("a,label\n" + rows(i -> i % 4 + "," + i % 3).repeat(3));
-        assertTold("warning: only 4 of 60 rows differ", survey.load().notes());
+        assertEquals(List.of(), survey.load().notes());
+        Csv copied = csv(
+                "a,b,label\n" + rows(i -> i + ".25," + i * i + ".5," + i % 3).repeat(10));
+        assertTold("warning: only 20 of 200 rows differ", copied.load().notes());
     }
 
     @Test

@@ -168,9 +168,7 @@ class UntidyTablesTest {
                 .toString()
                 .contains("cents repeats the label"));
         assertEquals(
-                List.of(
-                        "warning: only one row has the label 1; correct it if it is a typing error",
-                        "warning: only 3 of 300 rows differ in their features, and copies stay on one side of the split, so scores may mislead; give test rows with test(...)"),
+                List.of("warning: only one row has the label 1; correct it if it is a typing error"),
                 csv("x,label\n" + rows(300, i -> i % 3 + (i == 0 ? ",1" : ",0")))
                         .load()
                         .notes());
@@ -276,6 +274,8 @@ class UntidyTablesTest {
                 false,
                 RowChoices.NONE,
                 false,
+                false,
+                List.of(),
                 false);
         TableReader reader = new TableReader(options, Dialect.AUTO, 1 << 20);
         return assertThrows(

@@ -1,6 +1,8 @@
 package grapevine.peers;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -22,7 +24,9 @@ import grapevine.peers.internal.run.PlanFile;
 import grapevine.privacy.DpSgd;
 import grapevine.tasks.Agreement;
 import grapevine.training.ClassWeights;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -276,6 +280,35 @@ class PeerPlanTest {
         refused(
                 "their own test rows, got splitBy",
                 () -> plan(Experiment.ring(3).data(new Csv(marked, "ripe").splitBy("fold")), 5, 80));
+        Path sites = Files.writeString(
+                folder.resolve("sites.csv"), "sugar,site,ripe\n" + "1,a,no\n5,b,yes\n2,c,yes\n3,c,no\n".repeat(6));
+        refused(
+                "the plan's scaling, got scaleBySite(true)",
+                () -> plan(
+                        Experiment.ring(3)
+                                .data(new Csv(sites, "ripe").clients("site").scaleBySite(true)),
+                        5,
+                        80));
+    }
+
+    @Test
+    void aPlanWarnsOfAPartitionThatSitesWouldIgnore() throws IOException {
+        Experiment plain = fruit("ripe");
+        String said = "concerns only the plan's sample";
+        assertTrue(warningsOfPlan(plain.dirichlet(0.5)).contains("new Dirichlet(0.5) " + said));
+        assertFalse(warningsOfPlan(plain).contains(said));
+    }
+
+    private String warningsOfPlan(Experiment experiment) {
+        PrintStream before = System.err;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(printed, true, UTF_8));
+        try {
+            assertDoesNotThrow(() -> plan(experiment, 5, 80));
+        } finally {
+            System.setErr(before);
+        }
+        return printed.toString(UTF_8);
     }
 
     @Test

@@ -72,7 +72,9 @@ public record ExampleTable(
             table.row("text", texts.stream().map(text -> CardCell.words(Labels.shortened(text, 50))
                     .wrapped()
                     .styled("max-width:100px")));
-        else if (metadata.encoding() != null && metadata.encoding().rowWidth() == examples.width()) addColumns(table);
+        else if (metadata.encoding() != null
+                && metadata.encoding().rowWidth() == examples.width()
+                && (metadata.encoding().bySite() == null || examples.subjects().length > 0)) addColumns(table);
         else
             for (int k : CardTable.ends(examples.width(), FEATURES))
                 if (k == CardTable.GAP) table.row(CardCell.GAP);
@@ -90,12 +92,17 @@ public record ExampleTable(
     private void addColumns(CardTable table) {
         List<ColumnEncoding> columns = metadata.encoding().columns();
         int offset = 0;
-        for (ColumnEncoding column : columns.subList(0, Math.min(FEATURES, columns.size()))) {
-            int first = offset;
-            table.row(column.name(), each(one -> cell(column, k -> unscaled(one, first + k))));
+        for (int c = 0; c < Math.min(FEATURES, columns.size()); c++) {
+            ColumnEncoding column = columns.get(c);
+            int first = offset, position = c;
+            table.row(column.name(), each(one -> cell(column, scaling(position, one), k -> unscaled(one, first + k))));
             offset += column.width();
         }
         if (columns.size() > FEATURES) table.row(CardCell.GAP);
+    }
+
+    private Scaling scaling(int column, Samples one) {
+        return metadata.encoding().scaling(column, one.subjects().length == 0 ? 0 : one.subjects()[0]);
     }
 
     private double unscaled(Samples one, int feature) {
@@ -103,19 +110,18 @@ public record ExampleTable(
         return (scales.isEmpty() ? Scaling.NONE : scales.get(feature)).restore(one.features()[feature]);
     }
 
-    private static CardCell cell(ColumnEncoding column, IntToDoubleFunction feature) {
+    private static CardCell cell(ColumnEncoding column, Scaling scaling, IntToDoubleFunction feature) {
         if (column.type() == ColumnEncoding.Type.WORDS)
             return names(IntStream.range(0, column.width())
                     .filter(k -> feature.applyAsDouble(k) > 0.5)
                     .mapToObj(column.words()::get)
                     .toList());
-        double value = column.scaling().restore(feature.applyAsDouble(0));
+        double value = scaling.restore(feature.applyAsDouble(0));
         if (column.type() == ColumnEncoding.Type.DATE)
             return names(List.of(
                     LocalDate.ofEpochDay((long) Math.floor(value + 0.01)).toString()));
         // In float32, a standardised 0 comes back as a rounding error.
-        return CardCell.number(
-                Math.abs(value) < 1e-6 * Math.abs(column.scaling().mean()) ? 0 : value);
+        return CardCell.number(Math.abs(value) < 1e-6 * Math.abs(scaling.mean()) ? 0 : value);
     }
 
     private List<String> labels(Samples one) {

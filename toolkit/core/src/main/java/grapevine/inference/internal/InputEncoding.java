@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import tech.tablesaw.api.Table;
@@ -182,6 +183,9 @@ public record InputEncoding(
         require(
                 table == null || table.windows() == null,
                 "gradient(example, factors) needs a model of single rows, got one of windows");
+        require(
+                table == null || table.bySite() == null,
+                "gradient(example, factors) needs a model with one scaling, got one with scaleBySite(true)");
         double[] units = new double[width()];
         Arrays.setAll(units, k -> scales.isEmpty() ? 1 : scales.get(k).deviation());
         for (int k = 0; table != null && k < table.columns().size(); k++) {
@@ -240,7 +244,9 @@ public record InputEncoding(
         return scales.equals(other.scales)
                 && (table == null
                         ? other.table == null
-                        : other.table != null && table.columns().equals(other.table.columns()));
+                        : other.table != null
+                                && table.columns().equals(other.table.columns())
+                                && Objects.equals(table.bySite(), other.table.bySite()));
     }
 
     @Override

@@ -24,11 +24,12 @@ final class TableTransfer {
 
     private record Encoded(int position, Scaling scaling) {}
 
-    /** Whether both are models of tables with a named architecture, which then has dense layers only. */
+    /** Whether both are models of tables with a named architecture, which then has dense layers only, and one scaling for all sites. */
     static boolean applies(ModelDescription saved, ModelDescription wanted) {
         return List.of(saved, wanted).stream()
                 .allMatch(model -> model.architecture() != null
                         && model.input().table() != null
+                        && model.input().table().bySite() == null
                         && model.input().shape().size() == 1);
     }
 

@@ -7,6 +7,11 @@ import grapevine.core.Records;
 import grapevine.core.internal.NeedsLocalSteps;
 import grapevine.core.internal.messages.SendsNothing;
 import grapevine.data.Dataset;
+import grapevine.data.Derived;
+import grapevine.data.IndexPartition;
+import grapevine.data.Source;
+import grapevine.data.internal.coupling.Coupling;
+import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.tables.UntestedSites;
 import grapevine.graph.Participants;
 import grapevine.internal.code.Text;
@@ -65,6 +70,7 @@ public final class OptionWarnings {
         ArrayCallNotes.of(setup).forEach(notes::add);
         honestStatistics(setup, run).ifPresent(notes::add);
         untestedSites(setup).ifPresent(notes::add);
+        shuffledIndices(setup).ifPresent(notes::add);
         return new Findings(warnings, notes, target);
     }
 
@@ -96,6 +102,19 @@ public final class OptionWarnings {
         return Optional.of(
                 "The attack does not forge the statistics of batch normalisation, which are estimated from all"
                         + " clients' examples; with localStatistics(), none are shared.");
+    }
+
+    /** A partition from another program may count the rows of the file instead. */
+    private static Optional<String> shuffledIndices(Setup setup) {
+        if (!(setup.learning() instanceof FromData from) || !(from.partition() instanceof IndexPartition))
+            return Optional.empty();
+        Source origin = from.data();
+        while (origin instanceof Derived derived) origin = derived.source();
+        return DeclaredCouplings.of(origin)
+                .filter(steps -> steps.stream().anyMatch(Coupling::isTestSplit))
+                .map(steps ->
+                        "The indices of IndexPartition count the training examples after the test split, and not the"
+                                + " rows of the file; Npz.write(source.load(), file) exports them in that order.");
     }
 
     /** The sites that own scores leave out, unless the reader of the data has named them. */

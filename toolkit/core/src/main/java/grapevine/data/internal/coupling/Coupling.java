@@ -25,6 +25,8 @@ public record Coupling(Kind kind, String step, String remedy) {
     public static final Coupling EARLIER_TOTALS =
             new Coupling(Kind.SELECTION, "the skipping of a last total", "call legacy(false)");
 
+    private static final String TEST_SPLIT = "the test split";
+
     /** How far a row reaches. */
     public enum Kind {
         /** It decides which examples the clients have. With public data, this only sets the experiment up. */
@@ -37,7 +39,11 @@ public record Coupling(Kind kind, String step, String remedy) {
 
     /** Test rows that are chosen by their positions or their number. */
     public static Coupling testSplit(String remedy) {
-        return new Coupling(Kind.SELECTION, "the test split", remedy);
+        return new Coupling(Kind.SELECTION, TEST_SPLIT, remedy);
+    }
+
+    public boolean isTestSplit() {
+        return step.equals(TEST_SPLIT);
     }
 
     /** An optional step that chooses examples by their positions. */

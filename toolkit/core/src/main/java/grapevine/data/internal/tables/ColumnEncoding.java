@@ -123,7 +123,7 @@ public record ColumnEncoding(
         return words.stream().map(word -> new Category(name, word));
     }
 
-    private double rounded(double value) {
+    double rounded(double value) {
         return single ? (float) value : value;
     }
 

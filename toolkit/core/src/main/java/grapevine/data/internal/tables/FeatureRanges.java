@@ -46,7 +46,10 @@ public record FeatureRanges(List<Float> low, List<Float> high) {
         List<String> warnings = new ArrayList<>();
         int k = 0;
         for (ColumnEncoding column : table.columns()) {
-            if (column.type() != ColumnEncoding.Type.WORDS) {
+            if (column.type() != ColumnEncoding.Type.WORDS && table.bySite() != null)
+                warnings.addAll(
+                        warning(features, k, Cells.shown(column.name()) + ", scaled by site,", FeatureRanges::rounded));
+            else if (column.type() != ColumnEncoding.Type.WORDS) {
                 Scaling scaling =
                         scales.isEmpty() ? column.scaling() : column.scaling().andThen(scales.get(k));
                 warnings.addAll(

@@ -57,7 +57,7 @@ public record MemoryBudget(long heap, Advice advice) {
 
     /** Checks a first pass that has seen this share of a file, and so many rows with these columns. */
     public void requireProjected(String name, long rows, int columns, double share, Selection selection) {
-        int stored = selection.leaveOut() == null
+        int stored = selection.leaveOut() == null || !selection.only().isEmpty()
                 ? selection.needed().size()
                 : Math.max(1, columns - selection.leaveOut().size());
         double bytes = (double) rows * (ROW_BYTES + 12.0 * stored);

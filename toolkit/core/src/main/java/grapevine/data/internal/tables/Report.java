@@ -17,6 +17,7 @@ public final class Report {
     private final Set<String> problems = new LinkedHashSet<>();
 
     private Report findings;
+    private String remedy = "";
 
     /** For what checks of the folder, the sites and the split have found; see {@link Metadata#findings}. */
     public Report findings() {
@@ -36,6 +37,11 @@ public final class Report {
 
     public void problem(String line) {
         problems.add(line);
+    }
+
+    /** A last line for the error, which may settle all problems at once. */
+    public void remedy(String line) {
+        remedy = "\n" + line;
     }
 
     public int problems() {
@@ -64,6 +70,7 @@ public final class Report {
     public void requireNoProblems() {
         if (problems.isEmpty()) return;
         throw new IllegalArgumentException(problems.stream().limit(MAX_PROBLEMS).collect(Collectors.joining("\n"))
-                + (problems.size() > MAX_PROBLEMS ? "\nand " + (problems.size() - MAX_PROBLEMS) + " more" : ""));
+                + (problems.size() > MAX_PROBLEMS ? "\nand " + (problems.size() - MAX_PROBLEMS) + " more" : "")
+                + remedy);
     }
 }

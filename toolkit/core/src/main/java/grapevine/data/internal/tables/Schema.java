@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
 
 /** Gives each column of one or more tables its role and type: label, client, feature, or left out. */
 public final class Schema {
+    private static final int MANY_PROBLEMS = 10;
+
     public final List<TypedColumn> features = new ArrayList<>();
     public final List<ColumnSummary> summary = new ArrayList<>();
     public final TypedColumn label;
@@ -23,7 +25,7 @@ public final class Schema {
     private final ColumnTypes types;
     private final Sites sites;
     private final String name;
-    private final Set<Integer> words, keep, leaveOut;
+    private final Set<Integer> words, keep;
 
     /** Converts the tables, whose text is released; throws with all problems that their columns have. */
     public Schema(String name, List<TextTable> tables, TableOptions options, Report report) {
@@ -35,7 +37,6 @@ public final class Schema {
         types = new ColumnTypes(name, options, report);
         words = positions(options.words());
         keep = positions(options.keep());
-        leaveOut = positions(options.leaveOut());
         int labelAt = first.find(options.label()),
                 clientsAt = options.clients() == null ? -1 : first.find(options.clients());
         requireSameColumns();
@@ -48,7 +49,7 @@ public final class Schema {
                 options.rows().split() == null ? -1 : first.find(options.rows().split());
         boolean forecasts = options.rows().horizon() > 0;
         int last = IntStream.range(0, first.names().size())
-                .filter(c -> c != labelAt && c != clientsAt && c != splitAt && !leaveOut.contains(c) && !isEmpty(c))
+                .filter(c -> c != labelAt && c != clientsAt && c != splitAt && first.stores(c) && !isEmpty(c))
                 .max()
                 .orElse(-1);
         for (int c = 0; c < first.names().size(); c++) {
@@ -63,10 +64,12 @@ public final class Schema {
             else if (c == splitAt && !keep.contains(c)) describe(c, "split");
             else if (times.contains(c) && !keep.contains(c)) describe(c, "time");
             else if (ids.contains(c) && !keep.contains(c)) describe(c, "group");
-            else if (leaveOut.contains(c)) describe(c, "left out");
+            else if (!first.stores(c)) describe(c, "left out");
             else addFeature(c, c == last && features.isEmpty() && !forecasts);
             parts(c).forEach(TextColumn::release);
         }
+        if (report.problems() >= MANY_PROBLEMS && options.select().isEmpty())
+            report.remedy("if you need only some columns, name them with select(columns)");
         report.requireNoProblems();
         Records.require(
                 !label.isWords() || label.encoding.width() >= 2,
@@ -76,7 +79,7 @@ public final class Schema {
             if (!keep.contains(first.find(feature.encoding.name())) && LabelLeaks.repeatsLabel(feature, label))
                 report.note("warning: " + feature.encoding.name() + " repeats the label; call "
                         + Cells.call("leaveOut", feature.encoding.name()) + " unless new rows will have it");
-        SiteWarnings.warn(label, features, sites, report.findings());
+        SiteWarnings.warn(label, features, sites, options.scaleBySite(), report.findings());
         if (forecasts) addEarlierLabels();
     }
 

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param advice which messages may name options
  * @param labels if no row may decide whether another is read, the cells that may be an example's label; otherwise null
  * @param categories those that other files have, so that a row called "average" is no mean by its name alone
+ * @param only the columns to store unless they are left out; empty: all
  */
 public record Selection(
         String label,
@@ -36,7 +37,8 @@ public record Selection(
         List<String> elsewhere,
         Advice advice,
         Predicate<String> labels,
-        Set<Category> categories) {
+        Set<Category> categories,
+        List<String> only) {
 
     /** Which summary rows are skipped. */
     public enum Totals {
@@ -48,7 +50,19 @@ public record Selection(
 
     /** Some columns of rows to which no options apply. */
     public Selection(String label, List<String> needed, List<String> optional, Totals totals, boolean totalsByName) {
-        this(label, needed, optional, null, totals, totalsByName, false, List.of(), Advice.NONE, null, Set.of());
+        this(
+                label,
+                needed,
+                optional,
+                null,
+                totals,
+                totalsByName,
+                false,
+                List.of(),
+                Advice.NONE,
+                null,
+                Set.of(),
+                List.of());
     }
 
     /** Some columns of the table that has these options. */
@@ -64,7 +78,8 @@ public record Selection(
                 List.of(),
                 advice,
                 null,
-                Set.of());
+                Set.of(),
+                List.of());
     }
 
     /** The columns for training. One of several files need not have those that are left out. */
@@ -72,6 +87,7 @@ public record Selection(
         List<String> needed = new ArrayList<>(List.of(options.label()));
         needed.addAll(options.words());
         needed.addAll(options.keep());
+        needed.addAll(options.select());
         if (!several) needed.addAll(options.leaveOut());
         needed.addAll(options.otherColumns());
         return new Selection(
@@ -88,13 +104,34 @@ public record Selection(
                 List.of(),
                 Advice.ALL,
                 null,
-                Set.of());
+                Set.of(),
+                options.select().isEmpty()
+                        ? List.of()
+                        : Stream.of(
+                                        List.of(options.label()),
+                                        options.select(),
+                                        options.keep(),
+                                        Stream.ofNullable(options.clients()).toList(),
+                                        options.rows().columns())
+                                .flatMap(List::stream)
+                                .toList());
     }
 
     /** The same for a file whose folders give these columns. */
     public Selection besides(List<String> columns) {
         return new Selection(
-                label, needed, optional, leaveOut, totals, totalsByName, earlier, columns, advice, labels, categories);
+                label,
+                needed,
+                optional,
+                leaveOut,
+                totals,
+                totalsByName,
+                earlier,
+                columns,
+                advice,
+                labels,
+                categories,
+                only);
     }
 
     /** The same if each row is read or skipped by its own cells, as differential privacy needs it. */
@@ -110,7 +147,8 @@ public record Selection(
                 elsewhere,
                 advice,
                 mayBeLabel,
-                Set.of());
+                Set.of(),
+                only);
     }
 
     /** The same with these {@link #categories}, unless no other file may decide about a row. */
@@ -127,12 +165,14 @@ public record Selection(
                 elsewhere,
                 advice,
                 null,
-                known.collect(Collectors.toSet()));
+                known.collect(Collectors.toSet()),
+                only);
     }
 
     /** Whether the cells of a column with this name are wanted. */
     public boolean stores(String column) {
-        if (leaveOut != null) return Cells.find(leaveOut, column) < 0;
+        if (leaveOut != null)
+            return Cells.find(leaveOut, column) < 0 && (only.isEmpty() || Cells.find(only, column) >= 0);
         return Cells.find(needed, column) >= 0 || Cells.find(optional, column) >= 0;
     }
 
@@ -158,9 +198,11 @@ public record Selection(
                 .filter(c -> c >= 0)
                 .map(names::get)
                 .collect(Collectors.toSet());
+        Set<Integer> selected = only.stream().map(table::find).collect(Collectors.toSet());
         Set<String> stored = new HashSet<>();
         for (int c = 0; c < names.size(); c++)
-            if (chosen.contains(names.get(c)) == (leaveOut != null)) table.skip(c);
+            if (chosen.contains(names.get(c)) == (leaveOut != null)
+                    || !(only.isEmpty() || selected.contains(table.find(names.get(c))))) table.skip(c);
             else if (!stored.add(names.get(c)))
                 throw new IllegalArgumentException(place + " needs columns of different names" + got);
         Records.require(

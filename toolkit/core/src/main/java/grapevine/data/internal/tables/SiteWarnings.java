@@ -9,7 +9,7 @@ public final class SiteWarnings {
 
     private SiteWarnings() {}
 
-    static void warn(TypedColumn label, List<TypedColumn> features, Sites sites, Report report) {
+    static void warn(TypedColumn label, List<TypedColumn> features, Sites sites, boolean scaledBySite, Report report) {
         List<TypedColumn> all =
                 Stream.concat(features.stream(), Stream.of(label)).toList();
         if (label.isWords()) warn(CategoryMismatch.find(label, sites, features), report);
@@ -26,7 +26,7 @@ public final class SiteWarnings {
                         "filled all of {} at " + sites.listed(without) + " from the other sites",
                         feature.encoding.name());
         }
-        UnitMismatch.warn(all, sites, report);
+        UnitMismatch.warn(scaledBySite ? List.of(label) : all, sites, report);
         GapCodes.warn(all, sites, report);
     }
 

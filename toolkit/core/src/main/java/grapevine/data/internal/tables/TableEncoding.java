@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param edits the user's corrections to cells, or null
  * @param windows how several rows make an example; null if each is one
  * @param clients the column of sites, if corrections or windows depend on it; otherwise null
+ * @param bySite null unless each site has its own scaling, which then replaces that of the columns
  */
 @Persistent("model files and job files")
 public record TableEncoding(
@@ -30,7 +31,8 @@ public record TableEncoding(
         Dialect dialect,
         @Added CellEdits edits,
         @Added RowChoices windows,
-        @Added String clients) {
+        @Added String clients,
+        @Added SiteScaling bySite) {
 
     public TableEncoding {
         Records.require(
@@ -41,11 +43,16 @@ public record TableEncoding(
                         && !columns.isEmpty()
                         && columns.stream().allMatch(column -> column != null && column.width() > 0),
                 "an encoding needs a label and columns, got none");
+        int count = columns.size();
+        Records.require(
+                bySite == null || bySite.scalings().stream().allMatch(site -> site.size() == count),
+                "an encoding needs a scaling for each column at each site, got others");
         columns = List.copyOf(columns);
         missing = List.copyOf(missing);
     }
 
-    public static TableEncoding of(String label, List<ColumnEncoding> columns, TableOptions options, Dialect dialect) {
+    public static TableEncoding of(
+            String label, List<ColumnEncoding> columns, TableOptions options, Dialect dialect, SiteScaling bySite) {
         CellEdits edits = options.edits().equals(CellEdits.NONE) ? null : options.edits();
         RowChoices windows = options.rows().hasWindows() ? options.rows() : null;
         return new TableEncoding(
@@ -56,7 +63,8 @@ public record TableEncoding(
                 dialect,
                 edits,
                 windows,
-                edits == null && windows == null ? null : options.clients());
+                edits == null && windows == null ? null : options.clients(),
+                bySite);
     }
 
     /** The number of features of a row. */
@@ -74,6 +82,18 @@ public record TableEncoding(
         return columns.stream().map(ColumnEncoding::name).toList();
     }
 
+    /** The scaling of a column at a site, which matters only {@link #bySite}. */
+    public Scaling scaling(int column, int site) {
+        return bySite == null
+                ? columns.get(column).scaling()
+                : bySite.scalings().get(site).get(column);
+    }
+
+    /** The column that names the site of new rows, if their scaling depends on it. */
+    public Stream<String> siteColumn() {
+        return Stream.ofNullable(bySite).map(scaling -> scaling.sites().name());
+    }
+
     /** Such as {@code length} and {@code soil=clay}. */
     public List<String> featureNames() {
         return columns.stream()
@@ -89,7 +109,10 @@ public record TableEncoding(
                 .map(column -> values(column, table, format, report))
                 .toList();
         report.requireNoProblems();
-        return features(values, IntStream.range(0, table.rows()).toArray());
+        return features(
+                values,
+                bySite == null ? null : bySite.sitesOf(table, format),
+                IntStream.range(0, table.rows()).toArray());
     }
 
     private double[] values(ColumnEncoding column, TextTable table, CellFormat format, Report report) {
@@ -113,23 +136,26 @@ public record TableEncoding(
         return values;
     }
 
-    /** The features of some rows, from the values of each column. */
-    public float[] features(List<double[]> values, int[] rows) {
+    /** The features of some rows, from the values of each column; {@code sites} are needed only {@link #bySite}. */
+    public float[] features(List<double[]> values, double[] sites, int[] rows) {
         int width = rowWidth();
         float[] features = new float[rows.length * width];
         int[] starts = new int[values.get(0).length];
         Arrays.fill(starts, -1);
         for (int i = 0; i < rows.length; i++) starts[rows[i]] = i * width;
         for (int row = 0; row < starts.length; row++) { // in file order: a cache miss per row instead of per cell
-            if (starts[row] >= 0) write(values, row, features, starts[row]);
+            if (starts[row] >= 0) write(values, row, bySite == null ? -1 : (int) sites[row], features, starts[row]);
         }
         return features;
     }
 
-    private void write(List<double[]> values, int row, float[] features, int start) {
+    private void write(List<double[]> values, int row, int site, float[] features, int start) {
         for (int c = 0, at = start; c < columns.size(); c++) {
             ColumnEncoding column = columns.get(c);
-            column.write(values.get(c)[row], features, at);
+            double value = values.get(c)[row];
+            if (site < 0 || column.type() == ColumnEncoding.Type.WORDS) column.write(value, features, at);
+            else if (!Double.isNaN(value))
+                features[at] = (float) scaling(c, site).apply(column.rounded(value));
             at += column.width();
         }
     }

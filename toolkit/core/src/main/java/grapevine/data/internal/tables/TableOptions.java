@@ -26,7 +26,9 @@ public record TableOptions(
         boolean dropUnlabelled,
         RowChoices rows,
         boolean earlier,
-        boolean totalsByName) {
+        boolean totalsByName,
+        List<String> select,
+        boolean scaleBySite) {
 
     /** The columns that say where, when and of whom a row is, and those that are corrected. */
     public List<String> otherColumns() {
@@ -41,12 +43,17 @@ public record TableOptions(
     }
 
     /** Rejects choices that contradict each other. */
-    public static void check(String label, List<String> leaveOut, List<String> keep, String clients) {
+    public static void check(
+            String label, List<String> leaveOut, List<String> keep, List<String> select, String clients) {
         Records.require(
                 !leaveOut.contains(label),
                 "leaveOut(columns) needs other columns than the label, got " + Quoted.of(label));
         Records.require(
                 !label.equals(clients), "clients(column) needs another column than the label, got " + Quoted.of(label));
+        for (String name : select)
+            Records.require(
+                    !leaveOut.contains(name),
+                    "select(columns) needs columns that are not left out, got " + Quoted.of(name));
         for (String name : keep)
             Records.require(
                     !leaveOut.contains(name),

@@ -139,7 +139,7 @@ public final class NewRows {
                 encoding.label(),
                 Stream.concat(more.stream(), encoding.columnNames().stream()).toList(),
                 Stream.concat(
-                                Stream.ofNullable(encoding.clients()),
+                                Stream.concat(Stream.ofNullable(encoding.clients()), encoding.siteColumn()),
                                 Objects.requireNonNullElse(encoding.windows(), RowChoices.NONE).columns().stream())
                         .toList(),
                 Selection.Totals.LAST,

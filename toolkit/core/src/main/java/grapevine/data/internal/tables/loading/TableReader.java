@@ -15,6 +15,7 @@ import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.RowDependence;
 import grapevine.data.internal.tables.Schema;
 import grapevine.data.internal.tables.Selection;
+import grapevine.data.internal.tables.SiteScaling;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.TextTable;
@@ -186,15 +187,17 @@ public final class TableReader {
         SplitColumn.warn(schema.features, options, tests.areGiven(), report);
         examples.split(schema.features, schema.label, schema.clients, false);
         TypedColumn clients = examples.clients(schema.clients);
-        TableEncoding encoding = TableEncoding.of(
-                schema.label.encoding.name(),
-                fit(name, schema.features, examples.trainingRows),
-                options,
-                dialect.asHint(tables.get(0).names()));
+        List<ColumnEncoding> fitted = fit(name, schema.features, examples.trainingRows);
         List<double[]> values =
                 schema.features.stream().map(column -> column.values).toList();
-        Function<int[], float[]> features =
-                examples.features(some -> encoding.features(values, some), encoding.rowWidth());
+        TableEncoding encoding = TableEncoding.of(
+                schema.label.encoding.name(),
+                fitted,
+                options,
+                dialect.asHint(tables.get(0).names()),
+                options.scaleBySite() ? bySite(name, schema, clients, fitted, examples) : null);
+        Function<int[], float[]> features = examples.features(
+                some -> encoding.features(values, clients == null ? null : clients.values, some), encoding.rowWidth());
         Function<int[], EncodedTable.Rows> encode = some -> new EncodedTable.Rows(
                 features.apply(some), schema.label.at(some), ExampleRows.clientsOf(some, clients));
         EncodedTable.Rows train = encode.apply(examples.train),
@@ -217,6 +220,26 @@ public final class TableReader {
                 .with("cuts", examples.cuts)
                 .with("clients", clients == null ? List.of() : clients.encoding.words());
         return new EncodedTable(name, schema.label.encoding.words(), train, test, metadata);
+    }
+
+    private SiteScaling bySite(
+            String name, Schema schema, TypedColumn clients, List<ColumnEncoding> fitted, ExampleRows examples) {
+        Records.require(
+                clients != null,
+                "scaleBySite(true) needs a table that names its sites, got " + name + "; call clients(column)");
+        SiteScaling scaling = SiteScaling.fit(
+                clients,
+                options.clients() == null,
+                fitted,
+                schema.features.stream().map(column -> column.values).toList(),
+                examples.trainingRows);
+        for (int row : examples.test)
+            if (clients.values[row] < 0)
+                throw scaling.refusal(
+                        name,
+                        "test rows of "
+                                + Cells.shown(schema.clients.encoding.words().get((int) schema.clients.values[row])));
+        return scaling;
     }
 
     private List<ColumnEncoding> fit(String name, List<TypedColumn> columns, int[] training) {
