@@ -260,7 +260,7 @@ public record FromData(
         // Up to release 0.7.0, such data had other validation rows.
         boolean redrawn = validation > 0
                 && !(data instanceof EarlierSplit)
-                && holdOut(dataset.train()).hasEqualExamples();
+                && holdOut(dataset.train()).hasManyEqualExamples();
         return dataset.checksum() + partition.checksum() + (redrawn ? "1" : "");
     }
 

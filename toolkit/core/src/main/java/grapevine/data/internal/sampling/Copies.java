@@ -12,8 +12,8 @@ import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 
 /**
- * The split of releases up to 0.7.0, in which all equal rows are in the same part. It serves their saved runs and {@code Magic},
- * which has hardly any equal rows and on whose split published results rest; other data are split by {@link RandomSplit}.
+ * The split of releases up to 0.7.0, in which all equal rows are in the same part. It serves their saved runs, and
+ * hold-outs with hardly any equal rows; other data are split by {@link RandomSplit}.
  */
 public final class Copies {
 

@@ -36,6 +36,7 @@ public final class HoldOut {
         if (EarlierDraw.applies()) return Copies.together(order, held, i -> features(i));
         int[] equal = equal();
         if (Duplicates.count(equal) == 1) return List.of(new int[0], order);
+        if (areFew(equal)) return Copies.together(order, i -> equal[i], i -> 0, new int[] {held});
         return RandomSplit.of(order, records(equal), new int[size], new int[] {held});
     }
 
@@ -72,9 +73,20 @@ public final class HoldOut {
         return RandomSplit.of(joined(members.stream()), images ? equal : records(equal), strata, wanted);
     }
 
-    /** Whether some examples have the same features. If not, all releases draw the same ones. */
-    public boolean hasEqualExamples() {
-        return Duplicates.count(equal()) < size;
+    /** Whether so many examples are equal that {@link #positions} gives others than up to release 0.7.0. */
+    public boolean hasManyEqualExamples() {
+        return !areFew(equal());
+    }
+
+    /**
+     * Whether there are at most sqrt(n) equal pairs, as among the photos of CIFAR-100. How they are drawn then moves a
+     * score by about its sampling error at worst, so the earlier draw stays, and with it the results that were tuned on it.
+     */
+    private boolean areFew(int[] equal) {
+        int[] seen = new int[size];
+        long pairs = 0;
+        for (int first : equal) pairs += seen[first]++;
+        return pairs <= Math.sqrt(size);
     }
 
     private static int[] joined(Stream<int[]> parts) {
