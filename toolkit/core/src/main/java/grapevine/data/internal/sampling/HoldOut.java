@@ -79,7 +79,7 @@ public final class HoldOut {
     }
 
     /**
-     * Whether there are at most sqrt(n) equal pairs, as among the photos of CIFAR-100. How they are drawn then moves a
+     * Whether there are at most sqrt(n) equal pairs, as among the showers of MAGIC. How they are drawn then moves a
      * score by about its sampling error at worst, so the earlier draw stays, and with it the results that were tuned on it.
      */
     private boolean areFew(int[] equal) {
