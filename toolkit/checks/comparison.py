@@ -40,14 +40,29 @@ class Case:
         before, now = self.before["result"], self.now["result"]
         return all(before.get(part) == now.get(part) for part in {*before, *now} - set(parts))
 
+    def calls(self, pattern: str) -> bool:
+        return re.search(pattern, self.now.get("call", "")) is not None
+
     def says(self, words: str) -> bool:
         return any(words in line for line in self.now["warnings"])
 
 
 # What may change a result, and thereby its warnings. The changelog tells users of each.
-CORRECTIONS: dict[str, Callable[[Case], bool]] = {}
+CORRECTIONS: dict[str, Callable[[Case], bool]] = {
+    "local steps repeat no momentum or correction": lambda case: (
+        case.has("local steps|epochs") and case.calls(r"new (QuasiGlobalMomentum|D2|Extra|AdomPlus)\(")
+    ),
+    "a server's bytes take their time": lambda case: case.has("server") and case.calls(r"\.bandwidth\(") and case.changes_only("time"),
+    "an attack sees no dropped upload": lambda case: case.has("server", "drop", "attack") and case.changes_only("models", "time"),
+    "an undeclared message is judged in one way": lambda case: case.has("typed .*") and case.says("By its numbers") and case.changes_only("models"),
+}
 # Patterns, and what replaces them in both warnings before these are compared.
-REWORDED: dict[str, str] = {}
+REWORDED: dict[str, str] = {
+    r".* does not say what .* is relative to, .*": "",
+    r".* has forged the models of .*": "",
+    r".* counts too few bytes: .*": "",
+    r".* is made for many local steps\. .*": "",
+}
 
 
 def verdict(case: Case) -> str:

@@ -37,8 +37,8 @@ public interface Learner {
     Learner with(TrainingOption... options);
 
     /**
-     * A view whose optimizer has the buffers of this name, whatever its settings. Without a name, optimizers with the same
-     * settings share their buffers, and others have their own.
+     * A view whose optimizer has the buffers of this name, whatever its settings. Without a name, your own optimizers with the
+     * same settings share their buffers, and others have their own.
      *
      * <pre>{@code me.model().with("outer", new Momentum(0.9)).minimize(1, 1, k -> loss);}</pre>
      */

@@ -9,6 +9,7 @@ import grapevine.Run;
 import grapevine.core.Client;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
+import grapevine.core.Learner;
 import grapevine.fixtures.Phased;
 import grapevine.fixtures.StandardError;
 import grapevine.tasks.Quadratic;
@@ -86,8 +87,9 @@ class SeveralOptimizersTest {
     @Test
     void settingsThatChangeFromRoundToRoundKeepOneBufferWithOneNote() {
         Phased scheduled = new Phased(all -> all.clients(me -> {
-            descend(me, 0.1 * (all.t() + 1));
-            descend(me, 0.1 * (all.t() + 1));
+            Learner model = me.model().with(new Momentum(0.1 * (all.t() + 1)));
+            model.train(0.1, 1);
+            model.train(0.1, 1);
         }));
         List<String> notes = StandardError.warningsOf(() -> {
             try (Run run = BOWL.algorithm(scheduled).run(2).run(1)) {
@@ -100,6 +102,33 @@ class SeveralOptimizersTest {
                         "Phased has a Momentum whose settings change from round to round. It was taken for one optimizer"
                                 + " that keeps its buffers; with(name, optimizer) keeps one set of buffers for each name."),
                 notes);
+    }
+
+    @Test
+    void anOptimizerLikeTheExperimentsHasItsOwnBuffers() {
+        Phased both = Phased.each(me -> {
+            me.model().train(0.1, 1);
+            descend(me, 0.9);
+        });
+        assertEquals(List.of(), StandardError.warningsOf(() -> {
+            try (Run run = BOWL.algorithm(both).trainWith(new Momentum(0.9)).run(2)) {
+                assertEquals(byHand(0, 0.9, 1, 0.9, 0, 0.9, 1, 0.9), run.models()[0][0], 1e-12);
+            }
+        }));
+    }
+
+    @Test
+    void twoEqualOptimizersWithoutNamesAreOneWithANote() {
+        assertEquals(
+                List.of(
+                        "Phased makes a Momentum with the same settings in two places. They were taken for one optimizer that"
+                                + " shares its buffers; with(name, optimizer) keeps one set of buffers for each name."),
+                StandardError.warningsOf(() -> BOWL.algorithm(new Phased(all -> all.clients(me -> {
+                            descend(me, 0.9);
+                            descend(me, 0.9);
+                        })))
+                        .run(2)
+                        .close()));
     }
 
     @Test

@@ -151,6 +151,12 @@ record LearnerView(
         return ((LearnerView) with(optimizer)).named(name);
     }
 
+    /** Whether its optimizer is another object than the experiment's. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean hasOwnOptimizer() {
+        return options.optimizer() != party.options().optimizer();
+    }
+
     private LearnerView named(String name) {
         return new LearnerView(
                 party,

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.DoubleStream;
@@ -21,7 +20,8 @@ import java.util.stream.DoubleStream;
 /**
  * The buffers of one network's optimizers during a round. Each part has its own for each optimizer.
  *
- * <p>An optimizer with a name is known by that, and one without by its settings. New settings continue the buffers of an
+ * <p>An optimizer with a name is known by that, and one without by its settings and by whether it is the
+ * experiment's. New settings continue the buffers of an
  * optimizer that took its steps at the same place in the code, unless that one is in use in this round too. So a
  * schedule or a fork neither resets buffers nor leaves any behind.
  */
@@ -43,11 +43,16 @@ final class OptimizerSlots {
         private final Set<Integer> places = new LinkedHashSet<>(); // of its steps in the code
         private Optional<Integer> settings = Optional.empty();
         private Optional<NDArray> buffers = Optional.empty(); // once it has taken a step in this round
-        private boolean used;
+        private Optional<LocalOptimizer> last = Optional.empty(); // in this round
 
         private Slot(String name, boolean lasts) {
             this.name = name;
             this.lasts = lasts;
+        }
+
+        @SuppressWarnings("ReferenceEquality") // one object in two places is one optimizer
+        private boolean steppedWithAnother(LocalOptimizer optimizer) {
+            return last.isPresent() && last.get() != optimizer;
         }
 
         void put(NDArray next) {
@@ -76,14 +81,23 @@ final class OptimizerSlots {
         List<Slot> slots = families.computeIfAbsent(family, this::remembered);
         if (!name.isEmpty() || round.plan().follows(EarlierRule.SHARED_BUFFERS))
             return slots.isEmpty() ? added(family, slots) : slots.get(0);
-        Optional<Integer> settings = Optional.of(OptimizerIdentity.settings(optimizer));
+        Optional<Integer> settings =
+                Optional.of(OptimizerIdentity.settings(optimizer) + (view.hasOwnOptimizer() ? 1 : 0));
         Slot slot = slots.stream()
                 .filter(one -> one.settings.equals(settings) && one.places.contains(place))
                 .findFirst()
                 .orElseGet(() -> forNewUse(view, family, slots, settings, place));
+        if (view.hasOwnOptimizer() && !slot.places.contains(place) && slot.steppedWithAnother(optimizer))
+            view.party()
+                    .work
+                    .assumptions
+                    .add(
+                            "makes a " + family.optimizer
+                                    + " with the same settings in two places. They were taken for one"
+                                    + " optimizer that shares its buffers; with(name, optimizer) keeps one set of buffers for each name");
+        slot.last = Optional.of(optimizer);
         slot.settings = settings;
         slot.places.add(place);
-        slot.used = true;
         return slot;
     }
 
@@ -91,10 +105,9 @@ final class OptimizerSlots {
     private Slot forNewUse(LearnerView view, Family family, List<Slot> slots, Optional<Integer> settings, int place) {
         List<Slot> here =
                 slots.stream().filter(one -> one.places.contains(place)).toList();
-        Optional<Slot> continued = here.stream().filter(one -> !one.used).findFirst();
-        boolean ofExperiment = Objects.equals(
-                view.options().optimizer(), view.party().options().optimizer());
-        if (!here.isEmpty() && !(ofExperiment && continued.isPresent())) {
+        Optional<Slot> continued =
+                here.stream().filter(one -> one.last.isEmpty()).findFirst();
+        if (!here.isEmpty() && (view.hasOwnOptimizer() || continued.isEmpty())) {
             String taken = continued.isPresent() && here.size() == 1
                     ? "from round to round. It was taken for one optimizer that keeps its buffers"
                     : "within a round. It was taken for several optimizers with their own buffers";
