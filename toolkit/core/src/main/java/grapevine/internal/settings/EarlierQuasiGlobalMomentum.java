@@ -9,9 +9,11 @@ import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.internal.stored.EarlierRule;
+import grapevine.internal.stored.Persistent;
 import java.util.Set;
 
 /** Quasi-global momentum under {@link EarlierRule#MOMENTUM_IN_EVERY_STEP}: the experiment repeats its whole step. */
+@Persistent("no file so far, since only a plan holds it, but any algorithm can be stored")
 record EarlierQuasiGlobalMomentum(QuasiGlobalMomentum today)
         implements Algorithm<QuasiGlobalMomentum.State>, FixedMessages {
 

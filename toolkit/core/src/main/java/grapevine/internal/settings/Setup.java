@@ -148,7 +148,9 @@ public record Setup(
                 consensus == null || consensus.promises().contains(Promise.MERGES_MODELS),
                 "consensus(operator) needs an operator that merges models alone, got " + Text.of(consensus));
         require("algorithm(algorithm)", Arguments.required("algorithm", algorithm), "Algorithm<Name.State>");
-        legacy = EarlierRule.named(legacy).stream().map(EarlierRule::storedName).toList();
+        legacy = EarlierRule.named(legacy.stream().map(Quoted::of).toList()).stream()
+                .map(EarlierRule::storedName)
+                .toList();
     }
 
     /** A copy that also follows the earlier rule of this name. */
