@@ -133,6 +133,30 @@ class RandomTestRowsTest {
         assertLikePlainSamples(validated);
     }
 
+    /** Some people had no costs at all, and are well. All others have their own measurements. */
+    @Test
+    @Tag("slow")
+    void oneVeryCommonRowAmongMeasurementsIsTestedLikeAPlainRandomFifth() throws IOException {
+        List<double[]> tested = new ArrayList<>();
+        for (int seed = 0; seed < 30; seed++) {
+            Random random = new Random(seed);
+            List<String> rows = measurements(300, random);
+            for (int k = 20 + random.nextInt(400); k > 0; k--) rows.add("s" + k % 4 + ",0,0,well");
+            Collections.shuffle(rows, random);
+            Dataset data = table(FINE, rows).load();
+            assertFifths(data);
+            tested.add(errors(data.train(), data.test()));
+        }
+        assertLikePlainSamples(tested);
+    }
+
+    @Test
+    void recordsOfWhichManyWereRepeatedOftenStayOnOneSide() throws IOException {
+        List<String> rows = measurements(200, new Random(0)), rare = List.copyOf(rows.subList(0, 12));
+        for (int k = 0; k < 20; k++) rows.addAll(rare);
+        assertApart(table(FINE, rows).load());
+    }
+
     /** Three answers as one-hot columns, then ten questions that most people skip. */
     @Test
     @Tag("slow")

@@ -10,6 +10,9 @@ import java.util.stream.IntStream;
  * is about as likely to be drawn as one with a single row.
  */
 public final class RandomSplit {
+    private static final int FEW = 5; // records
+    private static final int MOST_COPIES = 10; // that are always believed
+
     private final int[] strata, room, left;
 
     /** For each row, the next one of its record; 0 after the last. */
@@ -43,11 +46,12 @@ public final class RandomSplit {
      * order. None are drawn if there is only one record.
      *
      * @param order a random order of the rows
-     * @param records for each row, the first one of its record
+     * @param found for each row, the first one of its record
      * @param strata of each row, from 0
      * @param wanted how many rows each stratum should give
      */
-    public static List<int[]> of(int[] order, int[] records, int[] strata, int[] wanted) {
+    public static List<int[]> of(int[] order, int[] found, int[] strata, int[] wanted) {
+        int[] records = withoutCommonRows(found);
         RandomSplit split = new RandomSplit(records, strata, wanted);
         // A record has the place of one fixed row. At the earliest of its places, larger ones would be drawn more
         // often.
@@ -59,6 +63,28 @@ public final class RandomSplit {
         IntStream.Builder drawn = IntStream.builder(), others = IntStream.builder();
         for (int first : firsts) split.rows(first).forEach(split.drawn[first] ? drawn : others);
         return List.of(drawn.build().toArray(), others.build().toArray());
+    }
+
+    /**
+     * Takes a record apart if its rows alone would move a test set by more than its sampling error, and few other records
+     * have even half as many. Such a row is a common answer, such as that of all who had no costs.
+     */
+    private static int[] withoutCommonRows(int[] records) {
+        int[] sizes = sizes(records);
+        int[] largest = Arrays.stream(sizes)
+                .filter(size -> size > 0)
+                .map(size -> -size)
+                .sorted()
+                .limit(FEW)
+                .map(size -> -size)
+                .toArray();
+        if (largest.length == 1) return records;
+        double most = Math.max(
+                Math.max(MOST_COPIES, Math.sqrt(records.length / 5.0)),
+                largest.length < FEW ? 0 : 2 * largest[FEW - 1]);
+        return IntStream.range(0, records.length)
+                .map(row -> sizes[records[row]] > most ? row : records[row])
+                .toArray();
     }
 
     private IntStream rows(int first) {
