@@ -49,6 +49,19 @@ class Spare(nn.Module):
         return logits
 
 
+class Steps(nn.Module):
+    """Has two layers whose results are only compared or rounded, and one whose rounding lets the gradient pass."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.compared, self.rounded, self.passed = nn.Linear(16, 4), nn.Linear(16, 4), nn.Linear(16, 4)
+        self.out = nn.Linear(4, 10)
+
+    def forward(self, x: torch.Tensor) -> torch.Tensor:
+        h = self.passed(pooled(x))
+        return self.out((self.compared(pooled(x)) > 0).float() + self.rounded(pooled(x)).round() + h + (h.sign() - h).detach())
+
+
 class Tied(nn.Module):
     """Its output layer shares the weights of its first layer, and has a bias of its own."""
 
@@ -92,6 +105,7 @@ models = {
     "lstm-steps": Lstm(False),
     "lstm-state": Lstm(True),
     "lstm-joined": StackedStates(),
+    "steps": Steps(),
 }
 for name, model in models.items():
     program = torch.export.export(

@@ -90,6 +90,10 @@ class DataFlowTest {
                 "spare.pt2: no gradient reaches fixed.weight, fixed.bias, auxiliary.weight, auxiliary.bias from its output,"
                         + " so these parameters are sent but never learn; use them in forward, or export them with requires_grad_(False).",
                 printed("spare"));
+        assertTrue(
+                printed("steps")
+                        .startsWith(
+                                "steps.pt2: no gradient reaches compared.weight, compared.bias, rounded.weight, rounded.bias from"));
         for (String name : List.of("head-first", "tied-head", "lstm-steps")) assertEquals("", printed(name));
     }
 

@@ -11,9 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Which tensors of a graph its output depends on, and where its parameters meet the examples. */
 final class DataFlow {
+    private static final Pattern WITHOUT_GRADIENT =
+            Pattern.compile("(detach|sign|floor|ceil|round)_?|\\w+_like|new_\\w+");
 
     private final Value input, output;
     private final List<StoredTensor> tensors;
@@ -29,7 +32,15 @@ final class DataFlow {
 
         nodes.forEach(node -> read.addAll(node.tensors()));
         needed = reaching(node -> true);
-        differentiated = reaching(node -> !node.operator().name().matches("detach_?"));
+        differentiated = reaching(DataFlow::passesGradients);
+    }
+
+    /** Comparisons, integers and rounded numbers have none. */
+    private static boolean passesGradients(Node node) {
+        return !WITHOUT_GRADIENT.matcher(node.operator().name()).matches()
+                && node.results().stream()
+                        .anyMatch(
+                                result -> result.type() == ElementType.FLOAT32 || result.type() == ElementType.FLOAT64);
     }
 
     /** The tensors that lead to the output through calls that pass a test. A change in place also reaches all views. */
