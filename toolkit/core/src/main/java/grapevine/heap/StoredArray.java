@@ -157,7 +157,7 @@ abstract class StoredArray extends NDArrayAdapter implements OnHeap {
     @Override
     public NDArray toType(DataType type, boolean copy) {
         if (type == getDataType()) return copy ? duplicate() : this;
-        return made(numbers.clone(), shape, Types.require(type));
+        return made(numbers().clone(), shape, Types.require(type));
     }
 
     @Override
@@ -177,7 +177,7 @@ abstract class StoredArray extends NDArrayAdapter implements OnHeap {
 
     @Override
     public double[] toDoubleArray() {
-        return getDataType() == DataType.FLOAT64 ? numbers.clone() : super.toDoubleArray();
+        return getDataType() == DataType.FLOAT64 ? numbers().clone() : super.toDoubleArray();
     }
 
     @Override
@@ -210,7 +210,7 @@ abstract class StoredArray extends NDArrayAdapter implements OnHeap {
     public boolean contentEquals(NDArray other) {
         if (!getShape().equals(other.getShape()) || dataType != other.getDataType()) return false;
         double[] theirs = own(other).numbers();
-        for (int k = 0; k < numbers.length; k++) if (numbers[k] != theirs[k]) return false;
+        for (int k = 0; k < numbers().length; k++) if (numbers[k] != theirs[k]) return false;
         return true;
     }
 }

@@ -68,7 +68,7 @@ class CompressionByHandTest {
         Measurement sent = after(1, server.channel(narrow));
         assertEquals(4, sent.messages());
         assertEquals(2 * (18 + 24), sent.bytes());
-        assertEquals(21 / 2.0, sent.time());
+        assertEquals((18 + 24) / 2.0, sent.time());
         assertEquals(4 * 18, after(1, server.channel(narrow.legacy(true))).bytes());
     }
 

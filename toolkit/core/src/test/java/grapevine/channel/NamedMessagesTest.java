@@ -77,7 +77,7 @@ class NamedMessagesTest {
     private static Experiment occasional(boolean named) {
         return SIXES.algorithm(new Steps((X, round) -> {
             UnaryOperator<NDArray> mix = named ? round.messages().named("extra")::mix : round::mix;
-            if (round.local().t() % 5 == 0) mix.apply(X.add(1000)).close();
+            if (round.local().t() % 5 == 0) mix.apply(X.add(1000)).toDoubleArray();
             return round.mix(X);
         }));
     }
@@ -181,9 +181,10 @@ class NamedMessagesTest {
         double[][] ones = {{1, 1}, {1, 1}};
         Experiment e = Experiment.complete(2).task(Quadratic.of(ones, ones)).algorithm(new Steps((X, round) -> {
             NDArray share = X.get(0).add(round.local().t() + 1);
-            round.messages()
+            var inboxes = round.messages()
                     .named("push", MessageKind.SHARES, MessageKind.COUNTER)
                     .send((i, j) -> new NDList(share, share.get(0)));
+            assertEquals(2, inboxes.size());
             return X.duplicate();
         }));
         Experiment sparse = e.channel(c -> c.compress(new TopK(0.5)));

@@ -88,9 +88,9 @@ class UploadsByHandTest {
     }
 
     @Test
-    void anUploadAndItsAnswerTakeTheExactMeanOfTheirSizes() {
+    void anUploadAndItsAnswerTakeTheTimeOfAllTheirBytes() {
         assertEquals(
-                (17 + 24) / 2.0,
+                17 + 24,
                 after(1, around(x(0, 1, 4), x(0, 1, 4)).channel(c -> c.compress(new Quantized(1))
                                 .bandwidth(1)))
                         .time());

@@ -116,7 +116,9 @@ public final class Checkpointer {
      */
     public void run(RunLimit limit, Supplier<JsonObject> experiment, IntConsumer afterRound, Rounds rounds) {
         if (saving == null) {
-            if (loop.round() == 0 && RunIdentity.hasOwnCode(setup)) probes.begin(); // for EditedCode
+            // For EditedCode. An added metric is called only in the rounds that its user has asked for.
+            if (loop.round() == 0 && setup.observation().metric().isEmpty() && RunIdentity.hasOwnCode(setup))
+                probes.begin();
             rounds.run(limit.rounds(), round -> {
                 probes.afterRound();
                 afterRound.accept(round);

@@ -15,6 +15,7 @@ import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.EarlierRule;
 import grapevine.simulation.internal.cost.LinkSpeeds;
+import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -61,7 +62,7 @@ public final class EarlierRules {
     }
 
     private static boolean isOwn(Algorithm<?> algorithm) {
-        return !algorithm.getClass().getName().matches("grapevine\\.(algorithms|studies)\\..*");
+        return !RunPlan.isShipped(algorithm);
     }
 
     private static boolean namesLayersOfOwnModel(Setup setup) {

@@ -48,6 +48,10 @@ public record RunPlan(
 
     /** Whether the algorithm is one of the toolkit's, whose tests cover what a run would otherwise have to check. */
     public boolean shipped() {
+        return isShipped(algorithm);
+    }
+
+    public static boolean isShipped(Algorithm<?> algorithm) {
         return algorithm.getClass().getProtectionDomain() == Algorithm.class.getProtectionDomain();
     }
 
