@@ -196,7 +196,10 @@ class PreconditionWarningsTest {
         @Override
         public State step(State state, Round round) {
             NDArray X = state.models();
-            round.messages().named("age").received(new NDList(X.zerosLike().toType(DataType.INT32, false)));
+            var ages = round.messages()
+                    .named("age")
+                    .received(new NDList(X.zerosLike().toType(DataType.INT32, false)));
+            assertEquals(X.size(0), ages.size());
             return round.local().t() % 2 == 0
                     ? state
                     : new State(round.messages().named("model").mix(X));
