@@ -154,7 +154,24 @@ class RandomTestRowsTest {
     void recordsOfWhichManyWereRepeatedOftenStayOnOneSide() throws IOException {
         List<String> rows = measurements(200, new Random(0)), rare = List.copyOf(rows.subList(0, 12));
         for (int k = 0; k < 20; k++) rows.addAll(rare);
-        assertApart(table(FINE, rows).load());
+        Dataset data = table(FINE, rows).load();
+        assertApart(data);
+        assertTrue(
+                data.metadata()
+                        .notes()
+                        .toString()
+                        .contains("warning: rows that occur up to 21 times are taken for copies"),
+                "" + data.metadata().notes());
+    }
+
+    @Test
+    void aNoteSaysThatOneVeryCommonRowIsTakenForDifferentCases() throws IOException {
+        List<String> rows = measurements(200, new Random(0));
+        rows.addAll(Collections.nCopies(50, "s0,0,0,well"));
+        List<String> notes = table(FINE, rows).load().metadata().notes();
+        assertTrue(
+                notes.size() == 1 && notes.get(0).startsWith("a row that occurs 50 times is taken for different cases"),
+                "" + notes);
     }
 
     /** Three answers as one-hot columns, then ten questions that most people skip. */

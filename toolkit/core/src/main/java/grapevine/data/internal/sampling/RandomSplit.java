@@ -69,7 +69,7 @@ public final class RandomSplit {
      * Takes a record apart if its rows alone would move a test set by more than its sampling error, and few other records
      * have even half as many. Such a row is a common answer, such as that of all who had no costs.
      */
-    private static int[] withoutCommonRows(int[] records) {
+    public static int[] withoutCommonRows(int[] records) {
         int[] sizes = sizes(records);
         int[] largest = Arrays.stream(sizes)
                 .filter(size -> size > 0)
