@@ -54,7 +54,6 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
     ),
     "a server's bytes take their time": lambda case: case.has("server") and case.calls(r"\.bandwidth\(") and case.changes_only("time"),
     "an attack sees no dropped upload": lambda case: case.has("server", "drop", "attack") and case.changes_only("models", "time"),
-    "an undeclared message is judged in one way": lambda case: case.has("typed .*") and case.says("By its numbers") and case.changes_only("models"),
 }
 # Patterns, and what replaces them in both warnings before these are compared.
 REWORDED: dict[str, str] = {
