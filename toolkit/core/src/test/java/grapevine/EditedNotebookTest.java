@@ -121,7 +121,7 @@ class EditedNotebookTest {
             ".localSteps(2)",
             ".differentStarts()",
             ".evaluateEvery(4)",
-            ".evaluateOn(3)",
+            ".evaluateOn(6)",
             ".metric(new TrainingLoss())",
             ".seed(7)");
 
