@@ -168,7 +168,7 @@ public final class FactorRules {
                 tuned,
                 base,
                 settings,
-                IntStream.range(0, Math.toIntExact(design.size() * variants))
+                IntStream.range(0, (int) (design.size() * variants))
                         .mapToObj(k -> setup.apply(k / variants, k % variants))
                         .toList());
         Stream.concat(design.factors().stream(), tuned.factors().stream())
