@@ -25,6 +25,7 @@ class UnreadMessagesTest {
                 () -> experiment.algorithm(algorithm).run(3).run(2).close());
     }
 
+    @SuppressWarnings("UnnecessaryLambda")
     private static final Consumer<Client> SENDS =
             me -> me.sendToNeighbors("model", me.model().weights());
 

@@ -210,7 +210,7 @@ class RandomTestRowsTest {
         long unseen = features(data.test()).stream()
                 .filter(row -> !trained.contains(row))
                 .count();
-        assertEquals(expected, unseen, 3 * Math.sqrt(expected) + 1);
+        assertEquals(expected, (double) unseen, 3 * Math.sqrt(expected) + 1);
     }
 
     @Test
@@ -321,6 +321,6 @@ class RandomTestRowsTest {
                 .flatMapToInt(Arrays::stream)
                 .filter(i -> y[i] == 0)
                 .count();
-        assertEquals(640, trained, 15); // three standard errors
+        assertEquals(640, (double) trained, 15); // three standard errors
     }
 }
