@@ -84,7 +84,7 @@ final class Table {
         return parts.get(0).with(parts.get(1), name, classes);
     }
 
-    /** The same as earlier releases drew it, and if grouped with all equal rows on one side. */
+    /** A data set with the test fifth of earlier releases; if grouped, all equal rows are on one side. */
     Dataset split(String name, List<String> classes, long seed, boolean grouped) {
         List<Table> parts = parts(name, seed, grouped);
         return parts.get(0).with(parts.get(1), name, classes);

@@ -19,7 +19,7 @@ public record SeedCount(int scored, int all, int failed, String failure, int not
         return ofScores("", scores);
     }
 
-    /** The same for a metric that may be the cost of a target, which is infinite if that was missed. */
+    /** Counts a claim's scores of a metric. The cost of a target is infinite if the target was missed. */
     public static SeedCount ofScores(String metric, double... scores) {
         String failure = "diverged";
         if (TargetCost.of(metric).isPresent() && Arrays.stream(scores).anyMatch(Double::isInfinite))

@@ -32,7 +32,7 @@ public record TargetCost(String axis, String metric, String relation, double val
         };
     }
 
-    /** What is said beside a cost that was measured up to so many rounds apart; empty if the cost is exact. */
+    /** The remark on a cost whose measurements were up to this many rounds apart; empty if the cost is exact. */
     public static String coarseness(int interval) {
         return interval > 1 ? "measured up to " + interval + " rounds apart" : "";
     }

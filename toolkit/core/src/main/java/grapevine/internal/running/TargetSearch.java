@@ -81,7 +81,7 @@ public final class TargetSearch {
         return watched.values().containsKey(target.metric()) && !target.reachedBy(watched.mean(target.metric()));
     }
 
-    /** With only the one number that the target needs, since files hold it for every round. */
+    /** A measurement reduced to the number that the target needs, since files hold one for every round. */
     private Measurement reduced(Measurement row, TargetCost target) {
         double score = metrics.with(row, target.metric()).mean(target.metric());
         return new Measurement(

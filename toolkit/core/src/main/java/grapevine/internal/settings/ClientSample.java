@@ -47,7 +47,7 @@ public final class ClientSample {
                 : "";
     }
 
-    /** The same in brackets, to follow a metric's value. */
+    /** The size of the sample in brackets, to follow a metric's value; empty if it covers all clients. */
     public static String remark(Setup setup, Measurement row, String metric) {
         return usedFor(setup, row, metric) ? " (" + words(setup, row, metric) + ")" : "";
     }

@@ -55,7 +55,7 @@ public final class TestSample {
         return sampled ? String.format(Locale.ROOT, "test sample of %,.0f", size) : "";
     }
 
-    /** The same in brackets, to follow a metric's value. */
+    /** The size of the sample in brackets, to follow a metric's value; empty if it covers all clients. */
     public static String remark(Measurement row, String metric) {
         String words = words(row.mean(SIZE), metric);
         return words.isEmpty() ? "" : " (" + words + ")";

@@ -31,7 +31,7 @@ public final class Copies {
     }
 
     /**
-     * The same for several sites. A group of equal rows has to fit into the room at the site of its earliest row.
+     * Splits the rows of several sites. A group of equal rows has to fit at the site of its earliest row.
      *
      * @param kind the same number for equal rows
      */

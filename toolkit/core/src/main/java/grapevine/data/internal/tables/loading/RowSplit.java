@@ -74,7 +74,7 @@ final class RowSplit {
                             + " rows differ in their features, and copies stay on one side of the split, so scores may mislead; give test rows with test(...)");
     }
 
-    /** The same for texts, which are copies whenever they are equal. */
+    /** The test rows and the training rows of texts, which are copies whenever they are equal. */
     List<int[]> drawTexts(Report report) {
         describe(equal, report);
         return RandomSplit.of(order, equal, sites, fifths);
