@@ -23,7 +23,7 @@ from unittest import mock
 import nbformat
 
 from effort import LONG, PATIENCE, load_tests, long, quick_java  # noqa: F401
-from offline import offline_browser
+from offline import follow, offline_browser
 
 ROOT = Path(__file__).resolve().parents[5]
 BUILD = ROOT / "build"
@@ -587,7 +587,7 @@ class CostlyCommands(LabCase):
                 page.wait_for_function("!document.querySelector('.math:not(:has(mjx-container))')")
                 self.assertEqual([], page.locator("[data-mjx-error], [mathcolor=red]").all_text_contents(), file)
             page.goto((site / "search.html").as_uri() + "?q=Run.fork")
-            page.locator("#javadoc-results a").first.click()
+            follow(page.locator("#javadoc-results a").first)
             self.assertIn("fork", page.locator(":target h3").inner_text())
 
     def test_bench_measures_and_writes_a_table(self):

@@ -22,3 +22,9 @@ def offline_browser(test, folder):
         yield page
         browser.close()
     test.assertEqual([], faults)
+
+
+def follow(link):
+    """Clicks a link, and waits until the next page is whole. A click alone returns once that page has begun to arrive."""
+    with link.page.expect_navigation(wait_until="load"):
+        link.click()

@@ -13,7 +13,7 @@ from pathlib import Path
 import nbformat
 from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_output
 
-from offline import offline_browser
+from offline import follow, offline_browser
 
 ROOT = Path(__file__).resolve().parents[5]
 BUILDER = ROOT / "toolkit/site"
@@ -96,20 +96,19 @@ class SiteTest(unittest.TestCase):
             page.goto((self.site / "index.html").as_uri())
             self.assertEqual(["Guides", "Gallery", "API"], page.locator(".sidebar-tree .caption").all_text_contents())
             self.assertIn("9.8.7", page.title())
-            page.get_by_text("next step").click()
+            follow(page.get_by_text("next step"))
             self.assertIn("What's next", page.locator("section:has(> :target)").inner_text())
-            page.locator("article").get_by_text("folder").click()
-            page.get_by_text("Ring.java").click()
+            follow(page.locator("article").get_by_text("folder"))
+            follow(page.get_by_text("Ring.java"))
             self.assertIn("public class Ring", page.locator("article pre").inner_text())
-            page.get_by_text("All notebooks").click()
-            page.locator(".card:has(img)", has_text="To agree.").click()
-            page.wait_for_selector(".output pre:visible")  # the next call does not wait for the page
+            follow(page.get_by_text("All notebooks"))
+            follow(page.locator(".card:has(img)", has_text="To agree."))
             self.assertEqual(["1 < 2"], page.locator(".output pre:visible").all_inner_texts())
             page.wait_for_function("document.querySelector('.output img').naturalWidth")
             page.get_by_placeholder("Search").fill("gossip")
             page.keyboard.press("Enter")
             self.assertIn("Clients gossip in a lesson", page.locator("#search-results .context").inner_text())
-            page.get_by_text("Ring.gossip(int)").click()
+            follow(page.get_by_text("Ring.gossip(int)"))
             self.assertIn("Mixes.", page.locator(":target").inner_text())
         self.assertIn("Who sends to whom.", (self.site / "docs/api.html").read_text("utf-8"))
 
