@@ -60,6 +60,7 @@ REWORDED: dict[str, str] = {
     r".* does not say what .* is relative to, .*": "",
     r".* has forged the models of .*": "",
     r".* counts too few bytes: .*": "",
+    r".* (lets clients catch up for free|are told the counter of each share|mixes several arrays without their kinds).*": "",
     r".* is made for many local steps\. .*": "",
 }
 

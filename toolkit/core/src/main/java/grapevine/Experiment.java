@@ -306,6 +306,15 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     }
 
     /**
+     * Holds out this share of the training examples, in (0, 1), for a {@link grapevine.core.ClientAlgorithm} whose clients and
+     * server read them with {@code publicBatch(size, k)}, as in distillation. None of them is a validation example.
+     */
+    public Experiment publicExamples(double share) {
+        Records.require(share > 0 && share < 1, "publicExamples(share) needs 0 < share < 1, got " + share);
+        return with("publicExamples", share);
+    }
+
+    /**
      * A model by name: {@code softmax, mlp(64), mlp(128, 64), convNet, leNet, fedAvgCnn, dropoutCnn, groupNormCnn, patchResNet, resNet8, resNet20, resNet20BatchNorm, resNet18, resNet50}; for data
      * with masks {@code uNet, uNet(8, 16)}; for numeric targets {@code linear} or any of the first group but
      * {@code softmax}; and the variational autoencoders {@code vae, vae(512, 256, 2), convVae, convVae(32, 64, 32)}.

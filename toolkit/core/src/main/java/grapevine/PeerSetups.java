@@ -5,6 +5,7 @@ import static grapevine.core.Records.require;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import grapevine.core.GradientPrivacy;
+import grapevine.core.Metric;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.Task;
@@ -163,6 +164,9 @@ public final class PeerSetups {
     private static void requireNoHoldOut(FromData from) {
         String needs = "sites with their own data need to choose their own test rows, got ";
         require(from.validation() == 0, needs + "validation(share); leave it out");
+        require(
+                from.publicExamples() == 0,
+                "sites with their own data need no public examples, got publicExamples(share); leave it out");
         within(from.data())
                 .filter(part -> part instanceof Csv || part instanceof TableSource)
                 .map(table -> Records.components((Record) table))
@@ -284,12 +288,16 @@ public final class PeerSetups {
                             from.localStatistics(),
                             0,
                             from.pyTorchInitialisation(),
-                            from.shift()));
+                            from.shift(),
+                            0));
         }
 
         @Override
         public Portable portable() {
             Setup sent = setup.with("metric", List.of());
+            for (Metric metric : setup.observation().metric())
+                System.err.println("The sites take only the usual measurements, and not metric(" + Text.of(metric)
+                        + "); leave it out of a plan.");
             List<Integer> sizes = List.of();
             if (setup.learning() instanceof FromData from) {
                 require(
@@ -316,7 +324,8 @@ public final class PeerSetups {
                                 from.localStatistics(),
                                 0,
                                 from.pyTorchInitialisation(),
-                                from.shift());
+                                from.shift(),
+                                0);
                 sent = sent.with("learning", learning);
             }
             withoutFiles(sent);

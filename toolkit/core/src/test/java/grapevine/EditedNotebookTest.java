@@ -112,6 +112,7 @@ class EditedNotebookTest {
             ".timing(t -> t.compute(new ConstantTime(2)))",
             ".imbalance(0.5)",
             ".validation(0.2)",
+            ".publicExamples(0.2)",
             ".pyTorchInitialisation()",
             ".learningRate(0.01)",
             ".euclideanAdam(0.01)",

@@ -12,6 +12,7 @@ import grapevine.algorithms.DiLoCo;
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.FedNova;
 import grapevine.algorithms.GossipSgd;
+import grapevine.algorithms.PushSum;
 import grapevine.algorithms.Scaffold;
 import grapevine.attacks.SignFlip;
 import grapevine.channel.ConstantTime;
@@ -24,12 +25,14 @@ import grapevine.core.Attack;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
 import grapevine.core.Local;
+import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.data.Digits;
 import grapevine.fixtures.StoredFiles;
 import grapevine.graph.Participants;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.ServerWeights;
+import grapevine.graph.Topology;
 import grapevine.tasks.Quadratic;
 import grapevine.training.LocalEpochs;
 import grapevine.training.Momentum;
@@ -239,6 +242,45 @@ class RightDefaultsTest {
         assertSaysOnce("counts too few bytes", ring.asynchronous());
         assertLacks("bytes", ring);
         assertLacks("bytes", ring.graphs(new RandomEdges(0.5)).channel(c -> c.compress(new Quantized(8))));
+    }
+
+    @Test
+    void aRunSaysOnceWhatClientsLearnOfMessagesThatTheyHaveMissed() {
+        Experiment lossy = FIVE.topology(Topology.ring(5)).gossipSgd().channel(c -> c.drop(0.2));
+        Experiment sparse = lossy.channel(c -> c.compress(new TopK(0.5)));
+        assertSaysOnce("With drop(0.2), compress(new TopK(0.5)) lets clients catch up for free", sparse);
+        assertSaysOnce("catch up for free", sparse.channel(c -> c.drop(0)).availability(a -> a.churn(0.2)));
+        assertLacks("for free", sparse.channel(c -> c.drop(0)));
+        assertLacks("for free", sparse.topology(Topology.federated(5, 5)));
+        assertLacks("for free", lossy.channel(c -> c.compress(new Quantized(8))));
+        assertSaysOnce("are told the counter of each share", lossy.algorithm(new PushSum(0.1)));
+        assertLacks("counter", lossy.algorithm(new PushSum(0.1)).channel(c -> c.drop(0)));
+    }
+
+    private record Tracking(boolean declared) implements Algorithm<Tracking.State> {
+        record State(NDArray models, NDArray tracker, NDArray gradients) implements Algorithm.State {}
+
+        @Override
+        public State init(NDArray X0) {
+            return new State(X0, X0.zerosLike(), X0.zerosLike());
+        }
+
+        @Override
+        public State step(State s, Round round) {
+            NDArray G = round.gradients(s.models);
+            NDArray mixed = declared ? round.messages().mix(s.tracker, MessageKind.SHARES) : round.mix(s.tracker);
+            NDArray Y = mixed.add(G).sub(s.gradients);
+            return new State(round.mix(s.models.sub(Y.mul(0.01))), Y, G);
+        }
+    }
+
+    @Test
+    void aRunSaysOnceThatItTookSeveralLateArraysForModelsUnlessTheirKindsAreDeclared() {
+        Experiment ring = FIVE.topology(Topology.ring(5)).algorithm(new Tracking(false));
+        assertSaysOnce("all taken for models", ring.channel(c -> c.staleness(2)));
+        assertSaysOnce("all taken for models", ring.channel(c -> c.reorder(0.2)));
+        assertLacks("taken for", ring);
+        assertLacks("taken for", ring.algorithm(new Tracking(true)).channel(c -> c.staleness(2)));
     }
 
     @Test

@@ -44,7 +44,7 @@ interface Party {
 
     /**
      * The inputs and the labels of this round's k-th batch of public examples, k >= 0, which is the same for all clients and
-     * the server. The public examples are those that {@code Experiment.validation(share)} holds out.
+     * the server. The public examples are those that {@code Experiment.publicExamples(share)} holds out.
      */
     NDList publicBatch(int size, int k);
 

@@ -8,15 +8,18 @@ import grapevine.core.Batch;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
 import grapevine.core.Task;
+import grapevine.core.internal.networks.NetworkTask;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /**
  * The loss of each client's model on its own training examples: {@code metric(new TrainingLoss())}.
  *
  * <p>{@code trainingLoss}, one number per client. As for the task's {@code loss}, which is that of the test examples,
- * dropout and augmentations are off, and weight decay is left out. If it falls while {@code loss} rises, the clients
+ * dropout and augmentations are off, weight decay is left out, and an algorithm's own {@code predict} applies.
+ * If it falls while {@code loss} rises, the clients
  * overfit. Under label skew it is lower for another reason too: a client's examples are of a few classes.
  *
  * @param examples how many of its examples a client uses at most, evenly spaced and always the same, >= 1
@@ -54,9 +57,17 @@ public record TrainingLoss(int examples) implements Metric {
                         .toArray();
                 NDArray model = snapshot.models().get(new NDIndex().addSliceDim(row, row + 1L));
                 model.attach(scope);
-                NDArray loss = task.losses(model, new Batch(new int[] {client}, new int[][] {samples}, new long[1]));
-                sum += samples.length * loss.toType(DataType.FLOAT64, false).toDoubleArray()[0];
+                sum += samples.length
+                        * loss(task, model, new Batch(new int[] {client}, new int[][] {samples}, new long[1]));
             }
         return sum / used;
+    }
+
+    private static double loss(Task task, NDArray model, Batch batch) {
+        OptionalDouble predicted = task instanceof NetworkTask own
+                ? own.networks().lossOfPredictions(model, batch)
+                : OptionalDouble.empty();
+        return predicted.orElseGet(
+                () -> task.losses(model, batch).toType(DataType.FLOAT64, false).toDoubleArray()[0]);
     }
 }

@@ -174,8 +174,8 @@ abstract sealed class BlockTask
     }
 
     @Override
-    public final void prepareFurtherNetworks(int[] publicExamples, boolean pyTorchInitialisation) {
-        further.publish(publicExamples);
+    public final void prepareFurtherNetworks(int[] publicExamples, boolean validation, boolean pyTorchInitialisation) {
+        further.publish(publicExamples, validation);
         if (pyTorchInitialisation) further.initialiseAsPyTorch();
     }
 
@@ -471,6 +471,19 @@ abstract sealed class BlockTask
         Optional<float[]> direct = direct(X, List.of(batch)).map(layers -> layers.losses(X, r -> examples(batch, r)));
         float[] losses = direct.orElseGet(() -> lossesOnEngine(X, batch));
         return X.getManager().create(losses, new Shape(losses.length, 1));
+    }
+
+    /** The mean loss on one client's batch of the outputs with which a marked model is tested. */
+    final double testedLoss(NDArray marked, Batch batch) {
+        double[] sum = {0};
+        try (NDManager scope = manager()) {
+            lesson(scope, marked, batch, 0, 1)
+                    .inParts(
+                            testBatch(),
+                            (part, share) -> sum[0] +=
+                                    share * loss(batch).of(tested(part.rows(), part.examples()), part.targets()));
+        }
+        return sum[0];
     }
 
     private float[] lossesOnEngine(NDArray X, Batch batch) {

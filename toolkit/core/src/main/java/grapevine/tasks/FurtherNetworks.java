@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -38,7 +39,8 @@ final class FurtherNetworks implements TaskNetworks, AutoCloseable {
     private final NDManager manager;
     private List<FurtherTask> ofClients = List.of(); // which take turns; none if all have the task's
     private volatile Optional<PredictionRule> rule = Optional.empty();
-    private boolean asPyTorch;
+    private volatile boolean predictsOwnExamples;
+    private boolean asPyTorch, validation;
     private int[] shared = {}; // the positions of the public examples
 
     FurtherNetworks(BlockTask task) {
@@ -51,8 +53,9 @@ final class FurtherNetworks implements TaskNetworks, AutoCloseable {
         ofClients = blocks.stream().map(block -> onExamples(block, block, seed)).toList();
     }
 
-    void publish(int[] positions) {
+    void publish(int[] positions, boolean validated) {
         shared = positions.clone();
+        validation = validated;
     }
 
     void initialiseAsPyTorch() {
@@ -123,6 +126,11 @@ final class FurtherNetworks implements TaskNetworks, AutoCloseable {
     }
 
     @Override
+    public boolean publishesValidation() {
+        return validation;
+    }
+
+    @Override
     public NDList publicBatch(int[] places, NDManager owner) {
         int[] positions = Arrays.stream(places).map(place -> shared[place]).toArray();
         Samples train = task.data.train();
@@ -130,8 +138,15 @@ final class FurtherNetworks implements TaskNetworks, AutoCloseable {
     }
 
     @Override
-    public void predictBy(Optional<PredictionRule> next) {
+    public void predictBy(Optional<PredictionRule> next, boolean onOwnExamples) {
         rule = next;
+        predictsOwnExamples = next.isPresent() && onOwnExamples;
+    }
+
+    @Override
+    public OptionalDouble lossOfPredictions(NDArray row, Batch batch) {
+        if (!predictsOwnExamples) return OptionalDouble.empty();
+        return OptionalDouble.of(task.testedLoss(task.statistics().append(row, batch.clients()), batch));
     }
 
     /** Whether a test has to know whose model it gets. */

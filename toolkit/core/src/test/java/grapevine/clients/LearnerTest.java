@@ -33,6 +33,7 @@ import grapevine.core.Round;
 import grapevine.core.TrainingPass;
 import grapevine.data.Digits;
 import grapevine.fixtures.Phased;
+import grapevine.fixtures.StoredFiles;
 import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.graph.Topology;
 import grapevine.metrics.TrainingLoss;
@@ -47,9 +48,13 @@ import grapevine.training.Momentum;
 import grapevine.training.WeightDecay;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -470,12 +475,52 @@ class LearnerTest {
                     server -> server.memory().put("x", server.publicBatch(5, 1).head()));
         });
         Run run = SERVED.topology(Topology.federated(2, 2))
-                .validation(0.2)
+                .publicExamples(0.2)
                 .algorithm(reading)
                 .run(1);
         double[] first = run.state("server.x")[0];
         assertRows(new double[][] {first, first}, run.state("x"), 0);
         assertFalse(Arrays.equals(first, run.run(1).state("server.x")[0]));
-        assertRefusal("validation(0.1) holds out", SERVED.algorithm(reading));
+        assertRefusal("publicExamples(0.1) holds out", SERVED.algorithm(reading));
+    }
+
+    /** All public examples, as a client reads them. */
+    private static Set<String> published(Experiment experiment, int examples) {
+        Experiment reading = experiment.algorithm(
+                each(me -> me.memory().put("x", me.publicBatch(examples, 0).head())));
+        try (Run run = reading.run(1)) {
+            double[] all = run.state("x")[0];
+            int width = all.length / examples;
+            return IntStream.range(0, examples)
+                    .mapToObj(k -> Arrays.toString(Arrays.copyOfRange(all, k * width, (k + 1) * width)))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    @Test
+    void publicExamplesAreNeitherValidatedOnNorDealtOut() {
+        Experiment hundred = DIGITS.data(new Digits(100, 10, 0)),
+                both = hundred.validation(0.2).publicExamples(0.3);
+        Set<String> seen = new HashSet<>();
+        assertTrue(StoredFiles.notes(() -> seen.addAll(published(hundred.validation(0.2), 20)))
+                .contains("so validation scores flatter it"));
+        assertEquals(seen, published(hundred.publicExamples(0.2), 20));
+        assertEquals("", StoredFiles.notes(() -> seen.addAll(published(both, 30))));
+        assertEquals(20 + 30, seen.size());
+        try (Run run = both.algorithm(each(me -> me.memory().put("n", me.array(me.samples()))))
+                .run(1)) {
+            assertEquals(
+                    50, Arrays.stream(run.state("n")).mapToDouble(n -> n[0]).sum());
+        }
+        assertRefusal("publicExamples(share) needs to leave training examples", both.publicExamples(0.8));
+    }
+
+    @Test
+    void aPrivateRunSaysThatEpsilonDoesNotCoverAnExemptNetwork() {
+        Phased exempt = each(me -> me.model("own").without(DpSgd.class).train(0.1));
+        assertTrue(StoredFiles.notes(() -> PRIVATE.algorithm(exempt).run(2).close())
+                .contains("trains \"own\" without noise, so epsilon covers the messages, but neither"));
+        assertFalse(
+                StoredFiles.notes(() -> DIGITS.algorithm(exempt).run(2).close()).contains("epsilon"));
     }
 }

@@ -19,6 +19,7 @@ import grapevine.data.Csv;
 import grapevine.data.Digits;
 import grapevine.data.TableSource;
 import grapevine.graph.Topology;
+import grapevine.metrics.TrainingLoss;
 import grapevine.peers.PeersTest.Dying;
 import grapevine.peers.internal.run.PlanFile;
 import grapevine.privacy.DpSgd;
@@ -297,6 +298,13 @@ class PeerPlanTest {
         String said = "concerns only the plan's sample";
         assertTrue(warningsOfPlan(plain.dirichlet(0.5)).contains("new Dirichlet(0.5) " + said));
         assertFalse(warningsOfPlan(plain).contains(said));
+    }
+
+    @Test
+    void aPlanWarnsOfAMetricThatSitesWouldNotMeasure() throws IOException {
+        Experiment plain = fruit("ripe");
+        assertTrue(warningsOfPlan(plain.metric(new TrainingLoss())).contains("and not metric(new TrainingLoss("));
+        assertFalse(warningsOfPlan(plain).contains("metric"));
     }
 
     private String warningsOfPlan(Experiment experiment) {

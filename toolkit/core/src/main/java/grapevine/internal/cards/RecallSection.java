@@ -12,7 +12,6 @@ import grapevine.data.Dataset;
 import grapevine.internal.running.RunViews;
 import grapevine.metrics.ClassificationReport;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.clients.ClientRun;
 import grapevine.simulation.internal.rounds.Execution;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -40,12 +39,7 @@ final class RecallSection {
                                 ClassificationReport.evaluate(
                                         task, task.statistics().append(model, client)),
                                 task.classes(client),
-                                data),
-                        CardPart.note(
-                                ClientRun.hasOwnPrediction(
-                                                Execution.of(loop).plan().algorithm())
-                                        ? "This is its network alone, without the algorithm's predict(me, inputs)."
-                                        : ""));
+                                data));
             });
         } catch (IllegalArgumentException refused) { // the rest of the round can still be shown
             return CardPart.section(HEADING, CardPart.note(String.valueOf(refused.getMessage())));

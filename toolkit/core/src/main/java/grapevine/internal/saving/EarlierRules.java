@@ -14,6 +14,8 @@ import grapevine.graph.SamplingProtocol;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.EarlierRule;
+import grapevine.metrics.TrainingLoss;
+import grapevine.simulation.internal.clients.ClientRun;
 import grapevine.simulation.internal.cost.LinkSpeeds;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
@@ -50,6 +52,9 @@ public final class EarlierRules {
                         && setup.hasLocalSteps();
             case ATTACKS_SEE_DROPPED_UPLOADS ->
                 setup.served() && setup.attack() != null && setup.channel().drop() > 0;
+            case TRAINING_LOSS_WITHOUT_PREDICT ->
+                ClientRun.hasOwnPrediction(setup.algorithm())
+                        && setup.observation().metric().stream().anyMatch(TrainingLoss.class::isInstance);
         };
     }
 

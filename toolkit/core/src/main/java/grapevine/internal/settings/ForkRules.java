@@ -23,7 +23,8 @@ public final class ForkRules {
             "startFrom", "the same initial weights",
             "pyTorchInitialisation", "the same initial weights",
             "localStatistics", "the same statistics of batch normalisation",
-            "validation", "the same validation examples");
+            "validation", "the same validation examples",
+            "publicExamples", "the same public examples");
 
     private ForkRules() {}
 

@@ -76,6 +76,7 @@ import java.util.stream.Stream;
  * @param validation the share of the training examples that no client trains on; 0: none
  * @param pyTorchInitialisation whether layers start as in PyTorch
  * @param shift how examples differ by client and round; null: not at all
+ * @param publicExamples the share of the training examples that belong to no client, and that all can read; 0: none
  */
 @Persistent(value = "saved runs, pictures, sweep keys and job files", name = "grapevine.FromData")
 public record FromData(
@@ -88,7 +89,8 @@ public record FromData(
         @Added("false") boolean localStatistics,
         @Added("0") double validation,
         @Added("false") boolean pyTorchInitialisation,
-        @Added Shift shift)
+        @Added Shift shift,
+        @Added("0") double publicExamples)
         implements Learning {
 
     private static final int IMAGES = 12;
@@ -114,7 +116,7 @@ public record FromData(
 
     /** Synthetic digits, split at random. */
     public FromData() {
-        this(new Digits(), new Iid(), null, null, null, null, false, 0, false, null);
+        this(new Digits(), new Iid(), null, null, null, null, false, 0, false, null, 0);
     }
 
     @Override
@@ -295,8 +297,8 @@ public record FromData(
             task.shift(new ShiftedData(
                     shift, spare.addTo(seen(clients, streams)), shares(clients, pooled, streams), streams));
         }
-        task.prepareFurtherNetworks(
-                validation == 0 ? new int[0] : validated(streams).stream().toArray(), pyTorchInitialisation);
+        BitSet shared = publicExamples > 0 ? published(streams) : validated(streams);
+        task.prepareFurtherNetworks(shared.stream().toArray(), publicExamples == 0, pyTorchInitialisation);
         if (mixed()) assignArchitectures(task, streams.seed());
         return task;
     }
@@ -405,8 +407,7 @@ public record FromData(
     /** The positions of each client's training examples; all of them for one client if pooled. */
     public List<int[]> shares(int clients, boolean pooled, RandomStreams streams) {
         if (!pooled) return split(clients, streams);
-        return withoutValidation(
-                List.of(partition.pooled(dataset(streams).train().size())), streams);
+        return withoutHeldOut(List.of(partition.pooled(dataset(streams).train().size())), streams);
     }
 
     @Override
@@ -419,19 +420,35 @@ public record FromData(
 
     /** The positions of the validation examples. They do not depend on how the others are dealt. */
     private BitSet validated(RandomStreams streams) {
+        return drawn("validation(share)", validation, new BitSet(), streams);
+    }
+
+    /** The positions of the public examples, none of which is a validation example. */
+    private BitSet published(RandomStreams streams) {
+        return drawn("publicExamples(share)", publicExamples, validated(streams), streams);
+    }
+
+    /** The positions of a share of all training examples, drawn among those that are not taken. */
+    private BitSet drawn(String call, double share, BitSet taken, RandomStreams streams) {
+        if (share == 0) return new BitSet();
         Samples train = dataset(streams).train();
-        int size = train.size(), most = Shares.ceil(validation, size);
+        int size = train.size(), most = Shares.ceil(share, size);
+        int[] free = IntStream.range(0, size).filter(k -> !taken.get(k)).toArray();
+        require(
+                taken.isEmpty() || most < free.length,
+                call + " needs to leave training examples, got " + share + " beside validation(" + validation + ")");
         long seed = streams.of("validation").nextLong();
         BitSet held = new BitSet(size), dealt = new BitSet(size);
-        Supplier<int[]> draw = () ->
-                Memory.recall(train.features(), List.of(HoldOut.class, train.labels(), most, seed), () -> holdOut(train)
+        Supplier<int[]> draw = () -> Memory.recall(
+                train.features(), List.of(HoldOut.class, train.labels(), most, seed, taken), () -> holdOut(
+                                taken.isEmpty() ? train : train.at(free))
                         .positions(most, seed)
                         .get(0));
         Arrays.stream(data instanceof EarlierSplit ? EarlierDraw.of(draw) : draw.get())
-                .forEach(held::set);
+                .forEach(k -> held.set(free[k]));
         Arrays.stream(partition.pooled(size)).forEach(dealt::set);
         held.and(dealt);
-        require(!held.isEmpty(), "validation(share) needs examples that it can hold out, got none of " + size);
+        require(!held.isEmpty(), call + " needs examples that it can hold out, got none of " + size);
         return held;
     }
 
@@ -439,21 +456,23 @@ public record FromData(
         return new HoldOut(train.features(), train.labels(), train.targets(), train.subjects());
     }
 
-    private List<int[]> withoutValidation(List<int[]> shares, RandomStreams streams) {
-        if (validation == 0) return shares;
+    private List<int[]> withoutHeldOut(List<int[]> shares, RandomStreams streams) {
+        if (validation == 0 && publicExamples == 0) return shares;
         BitSet held = validated(streams);
+        held.or(published(streams));
+        String call = publicExamples > 0 ? "publicExamples(share)" : "validation(share)";
         List<int[]> rest = shares.stream()
                 .map(share -> Arrays.stream(share).filter(k -> !held.get(k)).toArray())
                 .toList();
         for (int i = 0; i < rest.size(); i++)
             require(
                     rest.get(i).length > 0,
-                    "validation(share) needs to leave each client a training example, got none for client " + i
-                            + ", which has " + shares.get(i).length + "; choose a smaller share");
+                    call + " needs to leave each client a training example, got none for client " + i + ", which has "
+                            + shares.get(i).length + "; choose a smaller share");
         return rest;
     }
 
-    /** The number of different examples that the partition gives out, before any are held out for validation. */
+    /** The number of different examples that the partition gives out, before any are held out. */
     public int usedExamples(int clients, boolean pooled, RandomStreams streams) {
         BitSet used = new BitSet();
         for (int[] share :
@@ -463,7 +482,7 @@ public record FromData(
     }
 
     private List<int[]> split(int clients, RandomStreams streams) {
-        return withoutValidation(dealt(clients, streams), streams);
+        return withoutHeldOut(dealt(clients, streams), streams);
     }
 
     private List<int[]> dealt(int clients, RandomStreams streams) {

@@ -17,7 +17,8 @@ public enum EarlierRule {
     LAYERS_AS_DECLARED("layersAsDeclared", "the last layer is the one that was declared last"),
     MOMENTUM_IN_EVERY_STEP("momentumInEveryStep", "each local step changes the momentum"),
     CORRECTION_IN_EVERY_STEP("correctionInEveryStep", "each local step repeats the whole correction of an exchange"),
-    ATTACKS_SEE_DROPPED_UPLOADS("attacksSeeDroppedUploads", "an attack also sees the uploads that are dropped");
+    ATTACKS_SEE_DROPPED_UPLOADS("attacksSeeDroppedUploads", "an attack also sees the uploads that are dropped"),
+    TRAINING_LOSS_WITHOUT_PREDICT("trainingLossWithoutPredict", "trainingLoss ignores the algorithm's predict");
 
     private final String storedName;
     private final String effect;

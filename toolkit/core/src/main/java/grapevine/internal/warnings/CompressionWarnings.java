@@ -22,29 +22,38 @@ record CompressionWarnings(Setup setup, ObservedRun run) {
         if (run.usage().none(Sent::compressed))
             return List.of(
                     call() + " has had no effect, since " + algorithm() + " has sent only integers or counters.");
-        return Stream.of(
-                        unusedStep(compression),
-                        innerStep(compression),
-                        growingError(compression),
-                        uncountedCopies(compression))
+        return Stream.of(unusedStep(compression), innerStep(compression), growingError(compression), uncountedCopies())
                 .flatMap(Optional::stream)
                 .toList();
     }
 
     /** All neighbours share one copy of a client's row, also those that have missed the messages which built it. */
-    private Optional<String> uncountedCopies(Compression compression) {
-        if (!compression.remembers()
-                || setup.served()
-                || !run.usage().any(message -> message.mixed() && message.compressed())) return Optional.empty();
-        ConditionCalls calls = new ConditionCalls(setup, run);
-        return Stream.of(Condition.CHANGING_GRAPH, Condition.PAIRS)
-                .map(calls::call)
-                .filter(Objects::nonNull)
-                .findFirst()
+    private Optional<String> uncountedCopies() {
+        return missing(Condition.CHANGING_GRAPH, Condition.PAIRS)
                 .map(
                         links -> "With " + links + ", " + call()
                                 + " counts too few bytes: each message builds on the earlier ones,"
                                 + " so real clients would send it to all possible neighbours. Quantized and RandomK need no earlier ones.");
+    }
+
+    /** Says what the simulator gives clients for free where a fault makes them miss some messages. */
+    Optional<String> note() {
+        if (uncountedCopies().isPresent()) return Optional.empty();
+        return missing(Condition.DROPS, Condition.CHURN, Condition.PARTITIONS)
+                .map(fault ->
+                        "With " + fault + ", " + call() + " lets clients catch up for free on the messages that they"
+                                + " have missed; on a real network, these would have to be sent again.");
+    }
+
+    /** The first call that makes clients miss messages on which later ones build. */
+    private Optional<String> missing(Condition... causes) {
+        if (!setup.channel().remembers()
+                || setup.served()
+                || !run.usage().any(message -> message.mixed() && message.compressed())) return Optional.empty();
+        return Stream.of(causes)
+                .map(new ConditionCalls(setup, run)::call)
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     private String call() {

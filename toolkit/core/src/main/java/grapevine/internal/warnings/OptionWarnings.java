@@ -66,6 +66,8 @@ public final class OptionWarnings {
         Optional<AttackTarget> target = AttackTarget.of(setup, run);
         target.flatMap(forged -> forged.unmet(setup)).ifPresent(warnings::add);
         target.flatMap(forged -> forged.note(setup)).ifPresent(notes::add);
+        new CompressionWarnings(setup, run).note().ifPresent(notes::add);
+        new VoidedGuarantees(setup, run).note().ifPresent(notes::add);
         sizeCountsTwice(setup).ifPresent(notes::add);
         ArrayCallNotes.of(setup).forEach(notes::add);
         honestStatistics(setup, run).ifPresent(notes::add);

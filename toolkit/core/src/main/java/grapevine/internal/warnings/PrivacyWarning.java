@@ -120,6 +120,7 @@ public final class PrivacyWarning {
 
     private void addOptions() {
         if (from.validation() > 0) found.add(Coupling.byPosition("validation(share)"));
+        if (from.publicExamples() > 0) found.add(Coupling.byPosition("publicExamples(share)"));
         if (from.corruption() != null) {
             if (!(from.corruption() instanceof RowWise)) addUnchecked(from.corruption(), "leave it out");
             else if (setup.centralized() && !(from.partition() instanceof RowWise))

@@ -99,11 +99,23 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
 
     /** In a mix, a counter makes up for missing shares. That moves the mean a little, which training forgets. */
     private boolean needsSum(Sent message) {
-        boolean repaired = message.mixed()
+        return message.shares() && (onlyAverages() || !repaired(message));
+    }
+
+    private boolean repaired(Sent message) {
+        return message.mixed()
                 && CompressionWarnings.sumsModels(message)
                 && !setup.channel().legacy()
                 && setup.channel().delay() == 0;
-        return message.shares() && (onlyAverages() || !repaired);
+    }
+
+    /** Says that the simulator keeps the counter of push-sum from draining. */
+    Optional<String> note() {
+        return Optional.ofNullable(new ConditionCalls(setup, run).call(Condition.DROPS))
+                .filter(drops -> run.usage().any(this::repaired))
+                .map(drops ->
+                        "With " + drops + ", the clients of " + algorithm() + " are told the counter of each share"
+                                + " that they have missed; real clients would have to estimate it.");
     }
 
     private Optional<String> voided(String goal, Condition... conditions) {

@@ -5,7 +5,9 @@ import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
+import grapevine.core.Batch;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Supplier;
 
 /** The networks of a task beside its own. Each is built once, and lives as long as the task. */
@@ -32,9 +34,15 @@ public interface TaskNetworks {
     /** The number of examples that belong to no client. */
     int publicExamples();
 
+    /** Whether the validation examples serve as the public ones. */
+    boolean publishesValidation();
+
     /** The inputs and the targets of some of the public examples. */
     NDList publicBatch(int[] places, NDManager owner);
 
-    /** Tests clients by this rule from now on; without one, by their models. */
-    void predictBy(Optional<PredictionRule> rule);
+    /** Tests clients by this rule from now on; without one, by their models. It may also hold for their own examples. */
+    void predictBy(Optional<PredictionRule> rule, boolean onOwnExamples);
+
+    /** The mean loss of one client's predictions on a batch of its own examples; empty if it is tested by its model. */
+    OptionalDouble lossOfPredictions(NDArray row, Batch batch);
 }

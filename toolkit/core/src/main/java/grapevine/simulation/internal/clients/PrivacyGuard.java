@@ -10,6 +10,7 @@ import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.TrainingSettings;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps a client's data from reaching its messages past the noise of private gradients. The algorithm's arithmetic is not
@@ -19,9 +20,11 @@ final class PrivacyGuard {
     private final RoundScope round;
     private final int owner;
     private final boolean active;
+    private final Set<String> notes; // of which the run tells the user
     private boolean unprotectedLoss; // whether the loss that is being computed trains only closed networks
 
-    PrivacyGuard(RoundScope round, int owner) {
+    PrivacyGuard(RoundScope round, int owner, Set<String> notes) {
+        this.notes = notes;
         this.round = round;
         this.owner = owner;
         active = round.privacy().isPresent() && owner != ClientMemory.NOBODY;
@@ -76,7 +79,11 @@ final class PrivacyGuard {
             throw refusal(
                     "trains me.model() without noise",
                     "the run's epsilon covers that model, so keep a personal one in me.model(\"personal\")");
-        else round.memory().put(mark(network), round.manager().create(new double[] {1}));
+        else {
+            round.memory().put(mark(network), round.manager().create(new double[] {1}));
+            notes.add("trains \"" + Quoted.of(network.name) + "\" without noise, so epsilon covers the messages,"
+                    + " but neither the scores of that network nor a saved run");
+        }
     }
 
     /** The private gradients of a view, if it has to take such. The accountant knows only the experiment's settings. */

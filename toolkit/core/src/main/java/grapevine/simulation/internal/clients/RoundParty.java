@@ -71,7 +71,7 @@ abstract class RoundParty {
         this.id = id;
         this.random = random;
         plan = round.plan();
-        guard = new PrivacyGuard(round, id);
+        guard = new PrivacyGuard(round, id, work.assumptions);
         sources = new ModelSources(
                 round,
                 id != ClientMemory.NOBODY
@@ -231,10 +231,15 @@ abstract class RoundParty {
         int all = task.publicExamples();
         require(
                 all > 0,
-                call + " needs public examples, got none; validation(0.1) holds out a tenth of the training examples");
+                call
+                        + " needs public examples, got none; publicExamples(0.1) holds out a tenth of the training examples");
         require(
                 size >= 1 && size <= all && k >= 0,
                 call + " needs a size from 1 to the " + all + " public examples and k >= 0, got " + size + " and " + k);
+        if (task.publishesValidation())
+            work.assumptions.add(
+                    "has got the validation examples from publicBatch(size, k), so validation scores flatter it;"
+                            + " publicExamples(share) holds out others for that");
         int[] places = plan.streams()
                 .of("public batch", round.t(), k)
                 .ints(0, all)

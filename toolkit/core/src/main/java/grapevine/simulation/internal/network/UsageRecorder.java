@@ -41,6 +41,7 @@ public final class UsageRecorder {
     private final Set<String> sinceLastExchange = new HashSet<>(); // the names that have declared that reference
     private final Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
     private int declaredInStep; // whole models with that reference
+    private int withoutKinds; // arrays of this step
     private boolean stepsAfter;
     private boolean usedSteps, trained, serverChanged, serverRead; // by an algorithm in phases
     private boolean mayHaveSentModels; // that clients have computed by hand
@@ -67,6 +68,7 @@ public final class UsageRecorder {
     public void beginStep() {
         calls = 0;
         models = 0;
+        withoutKinds = 0;
         declaredInStep = 0;
         names.clear();
     }
@@ -122,6 +124,19 @@ public final class UsageRecorder {
         for (int part = 0; part < parts.size(); part++) compressed |= rules.compresses(part, parts.get(part), false);
         sent(rules, true, compressed);
         carries(parts, rules, true);
+        if (rules.kinds().isEmpty() && rules.merge() != MessageRules.Merge.INBOX && rules.linear())
+            mixedWithoutKinds(parts.size());
+    }
+
+    /** The step averages so many arrays without saying what they are. Late shares would be treated otherwise. */
+    public void mixedWithoutKinds(int arrays) {
+        boolean late = plan.channel().staleness() > 0 || plan.channel().reorder() > 0;
+        if (shipped || !late || plan.channel().delay() > 0 || plan.consensus() != null) return;
+        withoutKinds += arrays;
+        if (withoutKinds > 1)
+            assumed(
+                    "mixes several arrays without their kinds, so late ones were all taken for models. Declare"
+                            + " MessageKind.SHARES for one whose sum matters, such as a gradient tracker, and otherwise MessageKind.MODEL");
     }
 
     /** The step asks for messages to single receivers. */

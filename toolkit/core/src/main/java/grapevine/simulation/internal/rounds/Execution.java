@@ -15,6 +15,7 @@ import grapevine.core.internal.Activity;
 import grapevine.core.internal.CommonStart;
 import grapevine.core.internal.networks.NetworkTask;
 import grapevine.core.internal.shift.Shiftable;
+import grapevine.internal.stored.EarlierRule;
 import grapevine.machine.Windows;
 import grapevine.machine.internal.fusion.InitialRows;
 import grapevine.machine.internal.fusion.SparseRows;
@@ -549,7 +550,10 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         boolean keeps = plan.keepsDraws();
         plan.poisonIn(round - 1);
         if (plan.task() instanceof NetworkTask task)
-            task.networks().predictBy(clientRun.flatMap(ClientRun::predictionRule));
+            task.networks()
+                    .predictBy(
+                            clientRun.flatMap(ClientRun::predictionRule),
+                            !plan.follows(EarlierRule.TRAINING_LOSS_WITHOUT_PREDICT));
         return new Snapshot(part, plan.algorithm(), plan.task(), draws, keeps, clients, buffers.save(), shared)
                 .withRound(round, plan.streams())
                 .withMemory(() -> new MemoryTables(

@@ -97,6 +97,12 @@ public final class StepMessages implements Messages {
     }
 
     @Override
+    public NDArray mix(NDArray A) {
+        network.usage().mixedWithoutKinds(1);
+        return mix(A, MessageKind.MODEL);
+    }
+
+    @Override
     public NDArray mix(NDArray A, MessageKind kind) {
         return average(A, spec.of(kind));
     }
