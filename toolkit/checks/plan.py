@@ -14,9 +14,8 @@ from pathlib import Path
 
 from check import CHECKS, SKIPPED
 from jobs import Job
-from tools import FIRST_COMPILER, HERE, MAVEN, SHORT_JVM, installed_jdk, maven_environment
+from tools import FIRST_COMPILER, HERE, MAVEN, MODULES, SHORT_JVM, installed_jdk, maven_environment, reactor
 
-MODULES = ["core", "kernel", "studies", "pretrained", "spark", "peers", "benchmarks"]
 PYTHON_TESTS = {
     "browser": ["jupyterlab"],
     "homework": ["test_grading", "test_class", "homework", "exercises", "slides", "assignments", "test_student_copy"],
@@ -134,14 +133,13 @@ class Plan:
         return any(fnmatchcase(f"/{found}", wanted) for found in classes)
 
     def _build(self, modules: Sequence[str]) -> Job:
-        command = [*MAVEN, *_reactor(modules), "-T", "2", "test-compile"]
-        return Job("build", "build", command, environment=maven_environment())
+        return Job("build", "build", [sys.executable, HERE / "rebuild.py", self.root, *modules])
 
     def _java(self, name: str, module: str, excluded_tags: str, *options: str, alone: bool = False) -> Job:
         # Maven finds the classes of other modules only after their phase compile, in which it has nothing to do here.
         built = [f"-D{step}.skip=true" for step in ("maven.main", "maven.resources", "mdep")]
         forks = max(1, self.at_a_time // (1 if alone else 2)) if module == "core" else 1
-        command = [*MAVEN, *_reactor([module]), "compile", "surefire:test", *built, f"-DforkCount={forks}"]
+        command = [*MAVEN, *reactor([module]), "compile", "surefire:test", *built, f"-DforkCount={forks}"]
         command += [f"-Dtest.cache={os.environ['XDG_CACHE_HOME']}", "-Dmaven.test.redirectTestOutputToFile=false"]
         reports = self.logs / name
         command += [f"-Dtest.reports={reports}", f"-DtempDir=surefire-{name}"]  # two jobs of a module may run at a time
@@ -182,9 +180,3 @@ class Plan:
 def _only(patterns: str) -> list[str]:
     """Maven's options for these tests, which the parent and other modules lack."""
     return [f"-Dtest={patterns}", "-Dsurefire.failIfNoSpecifiedTests=false"]
-
-
-def _reactor(modules: Sequence[str]) -> list[str]:
-    """Maven's options for these modules with their tests, and for the modules that they use without."""
-    without_tests = [f"-Dskip.{module}.tests=true" for module in MODULES if module not in modules]
-    return ["-pl", ",".join(f"toolkit/{module}" for module in modules), "-am", *without_tests]

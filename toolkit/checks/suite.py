@@ -2,7 +2,7 @@
 
 START is when ./lab began, in seconds since 1970. SELECTION is fast, rest, all, checks or stages, for which ./lab has built
 the project, or quick or named, which build what they need. LAB_LONG=yes in the environment chooses the long run.
-With --check-names as START, it only fails if a name chooses no test.
+With --check-names as START, it fails if a name chooses no test, and otherwise only prints the chosen stages.
 """
 
 from __future__ import annotations
@@ -71,7 +71,7 @@ if __name__ == "__main__":
     project = Path(sys.argv[1])
     try:
         if sys.argv[2] == "--check-names":
-            _batches(Plan(project, project, long=False, at_a_time=1), sys.argv[3], sys.argv[4:])
+            print(*(job.stage for job in _batches(Plan(project, project, long=False, at_a_time=1), sys.argv[3], sys.argv[4:])[-1]))
         else:
             with _only_run(project):
                 sys.exit(not main(project, float(sys.argv[2]), sys.argv[3], sys.argv[4:]))

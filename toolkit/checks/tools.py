@@ -7,9 +7,11 @@ import os
 import re
 import subprocess
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+MODULES = ["core", "kernel", "studies", "pretrained", "spark", "peers", "benchmarks"]
 FIRST_COMPILER = ["-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"]
 SHORT_JVM = [*FIRST_COMPILER, "-XX:+UseSerialGC"]  # for programs that end before Java's second compiler pays off
 MAVEN = [sys.executable, str(HERE.parent / "kernel/src/wheel/maven_monitor.py"), "mvn", "--strict-checksums"]
@@ -55,6 +57,12 @@ def maven(folder: Path, *arguments: str) -> None:
     if done.returncode:
         print(done.stdout.decode(errors="replace"), flush=True)
     done.check_returncode()
+
+
+def reactor(modules: Sequence[str]) -> list[str]:
+    """Maven's options for these modules with their tests, and for the modules that they use without."""
+    without_tests = [f"-Dskip.{module}.tests=true" for module in MODULES if module not in modules]
+    return ["-pl", ",".join(f"toolkit/{module}" for module in modules), "-am", *without_tests]
 
 
 def maven_environment() -> dict[str, str]:

@@ -7,7 +7,7 @@ import shutil
 import subprocess
 import sys
 
-from tools import HERE
+from tools import HERE, MODULES
 
 from . import ProjectTest
 
@@ -68,7 +68,9 @@ class LabTest(ProjectTest):
         self.write("toolkit/kernel/src/lab/tools.sh", SETUP)
         for name in "pom.xml", "toolkit/kernel/src/lab/kernel.sh":
             self.write(name)
-        for name in "core/src/test/java/a/ATest", "studies/src/test/java/b/ClaimsTest":
+        for module in MODULES:
+            self.write(f"toolkit/{module}/pom.xml", "<project/>")
+        for name in "core/src/test/java/a/ATest", "studies/src/test/java/b/ClaimsTest", "kernel/src/test/java/c/CellTest":
             self.write(f"toolkit/{name}.java")
         for name in "quickstart", "a", "pretrained", "course/1-a", "papers/kl-a", "systems/a":
             self.write(f"notebooks/{name}.ipynb")
@@ -162,6 +164,14 @@ class LabTest(ProjectTest):
         self.assertRegex(self.calls, r"-DexcludedGroups= -Dtest=Claims\*#c .* LAB_LONG= ")
         self.lab("test", "a.ATest", "ClaimsTest")
         self.assertIn("-pl toolkit/core,toolkit/studies ", self.calls)
+
+    def test_names_after_the_whole_build_need_no_other_build_and_jupyter_only_for_the_kernel(self):
+        self.lab("test")
+        self.lab("test", "ATest", "ClaimsTest")
+        self.assertNotIn("test-compile", self.calls)
+        self.lab("test", "ATest", "CellTest")
+        needs = (self.root / "needs").read_text("utf-8").splitlines()
+        self.assertEqual(["need java maven interpreter", "need java maven jupyter tests"], needs[1:])
 
     def test_any_part_that_fails_is_named_and_fails_the_run(self):
         for part, name in ("ruff", "ruff"), ("homework", "homework.Case.test_it"), ("1-a.ipynb", "course/1-a.ipynb"):
