@@ -52,6 +52,7 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
     "local steps repeat no momentum or correction": lambda case: (
         case.has("local steps|epochs") and case.calls(r"new (QuasiGlobalMomentum|D2|Extra|AdomPlus)\(")
     ),
+    "clients at work take part": lambda case: case.calls(r"new Dadao\(") and case.calls(r"\.availability\(") and case.changes_only("models"),
     "a server's bytes take their time": lambda case: case.has("server") and case.calls(r"\.bandwidth\(") and case.changes_only("time"),
     "an attack sees no dropped upload": lambda case: case.has("server", "drop", "attack") and case.changes_only("models", "time"),
 }

@@ -257,6 +257,33 @@ class RightDefaultsTest {
         assertLacks("counter", lossy.algorithm(new PushSum(0.1)).channel(c -> c.drop(0)));
     }
 
+    /** Counts the steps in which a client is said not to take part. */
+    private record Absences() implements Algorithm<Absences.State> {
+        record State(NDArray models) implements Algorithm.State {}
+
+        @Override
+        public State init(NDArray X0) {
+            return new State(X0.zerosLike());
+        }
+
+        @Override
+        public State step(State s, Round round) {
+            return new State(round.mix(s.models).add(1).sub(round.messages().participating()));
+        }
+    }
+
+    @Test
+    void theClientsOfAPairwiseExchangeTakePartInIt() {
+        Experiment pairs =
+                FIVE.topology(Topology.ring(5)).algorithm(new Absences()).asynchronous();
+        for (Experiment away :
+                List.of(pairs.availability(a -> a.churn(0.3)), pairs.availability(a -> a.crash(10, 3)))) {
+            assertArrayEquals(new double[5][1], away.run(40).models());
+            assertFalse(Arrays.deepEquals(
+                    new double[5][1], away.legacy("absencesByEvent").run(40).models()));
+        }
+    }
+
     private record Tracking(boolean declared) implements Algorithm<Tracking.State> {
         record State(NDArray models, NDArray tracker, NDArray gradients) implements Algorithm.State {}
 

@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.AdomPlus;
 import grapevine.algorithms.D2;
+import grapevine.algorithms.Dadao;
 import grapevine.algorithms.Extra;
 import grapevine.algorithms.QuasiGlobalMomentum;
 import grapevine.algorithms.Scaffold;
 import grapevine.attacks.ALittleIsEnough;
+import grapevine.channel.Clocks;
 import grapevine.fixtures.StoredFiles;
 import grapevine.graph.Topology;
 import grapevine.tasks.Quadratic;
@@ -42,6 +44,14 @@ class StoredRulesTest {
                 Arguments.of("d2", "correctionInEveryStep", RING.algorithm(new D2(0.1))),
                 Arguments.of("extra", "correctionInEveryStep", RING.algorithm(new Extra(0.1))),
                 Arguments.of("adom", "correctionInEveryStep", RING.algorithm(new AdomPlus(3, 1, 0.4))),
+                Arguments.of(
+                        "dadao",
+                        "absencesByEvent",
+                        SERVER.topology(Topology.ring(5))
+                                .algorithm(new Dadao(3, 1, Topology.ring(5)))
+                                .timing(t -> t.clocks(Clocks.edges(0.1).computing(9)))
+                                .availability(a -> a.crash(1, 0, 1))
+                                .seed(1)),
                 Arguments.of(
                         "attack",
                         "attacksSeeDroppedUploads",

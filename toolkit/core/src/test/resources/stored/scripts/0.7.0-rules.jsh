@@ -8,6 +8,8 @@ Map.of("bandwidth", server.channel(c -> c.bandwidth(8)),
         "d2", ring.algorithm(new D2(0.1)),
         "extra", ring.algorithm(new Extra(0.1)),
         "adom", ring.algorithm(new AdomPlus(3, 1, 0.4)),
+        "dadao", server.topology(Topology.ring(5)).algorithm(new Dadao(3, 1, Topology.ring(5)))
+                .timing(t -> t.clocks(Clocks.edges(0.1).computing(9))).availability(a -> a.crash(1, 0, 1)).seed(1),
         "attack", server.algorithm(new Scaffold(0.1)).channel(c -> c.drop(0.3)).attack(1, new ALittleIsEnough(1))).forEach((name, experiment) -> {
     var run = experiment.run(3);
     run.save(folder.resolve(name + ".run"));

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import grapevine.algorithms.AdomPlus;
 import grapevine.algorithms.D2;
+import grapevine.algorithms.Dadao;
 import grapevine.algorithms.Extra;
 import grapevine.algorithms.QuasiGlobalMomentum;
 import grapevine.core.Algorithm;
@@ -52,6 +53,10 @@ public final class EarlierRules {
                         && setup.hasLocalSteps();
             case ATTACKS_SEE_DROPPED_UPLOADS ->
                 setup.served() && setup.attack() != null && setup.channel().drop() > 0;
+            case ABSENCES_BY_EVENT ->
+                setup.timing().clocks() != null
+                        && !setup.availability().full()
+                        && (isOwn(setup.algorithm()) || setup.algorithm() instanceof Dadao);
             case TRAINING_LOSS_WITHOUT_PREDICT ->
                 ClientRun.hasOwnPrediction(setup.algorithm())
                         && setup.observation().metric().stream().anyMatch(TrainingLoss.class::isInstance);

@@ -18,7 +18,8 @@ public enum EarlierRule {
     MOMENTUM_IN_EVERY_STEP("momentumInEveryStep", "each local step changes the momentum"),
     CORRECTION_IN_EVERY_STEP("correctionInEveryStep", "each local step repeats the whole correction of an exchange"),
     ATTACKS_SEE_DROPPED_UPLOADS("attacksSeeDroppedUploads", "an attack also sees the uploads that are dropped"),
-    TRAINING_LOSS_WITHOUT_PREDICT("trainingLossWithoutPredict", "trainingLoss ignores the algorithm's predict");
+    TRAINING_LOSS_WITHOUT_PREDICT("trainingLossWithoutPredict", "trainingLoss ignores the algorithm's predict"),
+    ABSENCES_BY_EVENT("absencesByEvent", "clients at work in an asynchronous run may count as absent");
 
     private final String storedName;
     private final String effect;

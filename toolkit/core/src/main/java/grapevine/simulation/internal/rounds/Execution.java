@@ -51,6 +51,7 @@ import grapevine.simulation.internal.network.UsageRecorder;
 import grapevine.simulation.internal.plan.LocalColumns;
 import grapevine.simulation.internal.plan.RoundNetwork;
 import grapevine.simulation.internal.plan.RunPlan;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -233,6 +234,11 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
 
     /** The same without the clients whose uploads to a server are dropped in it, which count as absent. */
     final boolean[] contributing() {
+        if (plan.pairwise() && !plan.follows(EarlierRule.ABSENCES_BY_EVENT)) {
+            boolean[] all = new boolean[plan.clients()];
+            Arrays.fill(all, true);
+            return all;
+        }
         if (!plan.served() || plan.channel().drop() == 0) return participating();
         return new FaultDraws(plan.channel(), plan.streams(), round, 0).uploaded(participating());
     }
