@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The history is that of data with the sample as their test set, and all other scores are those without a sample. */
@@ -60,7 +61,7 @@ class EvaluateOnTest {
     }
 
     @Test
-    void theSampleKeepsTheSharesOfTheClassesAndHasTheRarest() {
+    void theSampleKeepsTheSharesOfTheClasses() {
         int[]
                 labels =
                         IntStream.range(0, 1001)
@@ -69,8 +70,36 @@ class EvaluateOnTest {
                 counts = new int[4];
         int[] sample = StratifiedSample.positions(labels, 41);
         Arrays.stream(sample).distinct().forEach(k -> counts[labels[k]]++);
-        assertArrayEquals(new int[] {30, 10, 0, 1}, counts);
+        assertArrayEquals(new int[] {31, 10, 0, 0}, counts);
         assertTrue(sample[29] > 375, "it is not the start of each class");
+    }
+
+    /** A model that knows only the frequent class has its share as accuracy, here 0.8, also in a long tail. */
+    @ParameterizedTest
+    @CsvSource({"1, 400", "1, 1000", "4, 200", "10, 250", "10, 750", "100, 50"})
+    void rareClassesHaveTheirShareOfTheSampleTogether(int each, int size) {
+        int[] labels = IntStream.range(0, 5000)
+                .map(k -> k < 4000 ? 0 : 1 + (k - 4000) / each)
+                .toArray();
+        long frequent = Arrays.stream(StratifiedSample.positions(labels, size))
+                .filter(k -> labels[k] == 0)
+                .count();
+        assertEquals(0.8, (double) frequent / size, 2 * Math.sqrt(0.8 * 0.2 / size));
+    }
+
+    /** The classes of the test sets of MNIST, CIFAR-10 and CIFAR-100. */
+    @Test
+    void theSamplesOfEvenClassesAreThoseOfEarlierReleases() {
+        int[] digits = {980, 1135, 1032, 1010, 982, 892, 958, 1028, 974, 1009};
+        for (int[] labels : List.of(
+                IntStream.range(0, 10)
+                        .flatMap(c -> IntStream.range(0, digits[c]).map(k -> c))
+                        .toArray(),
+                IntStream.range(0, 10_000).map(k -> k % 10).toArray(),
+                IntStream.range(0, 10_000).map(k -> k % 100).toArray()))
+            for (int size : new int[] {100, 1000})
+                assertArrayEquals(
+                        StratifiedSample.positions(labels, size, true), StratifiedSample.positions(labels, size));
     }
 
     record Turned() implements Shift {
@@ -224,8 +253,6 @@ class EvaluateOnTest {
     @Test
     void samplesThatCannotBeDrawnAreRefused() {
         refused("evaluateOn(examples) needs examples >= 1, got 0", () -> FULL.evaluateOn(0));
-        refused("evaluateOn(examples) needs at least 10 examples, one of each class, got 9", () -> FULL.evaluateOn(9)
-                .run(1));
         assertTrue(Refusals.refusal(() -> SAMPLED.consensusOnly().run(1))
                 .startsWith("evaluateOn(examples) needs the test set of data(source), got the task"));
     }

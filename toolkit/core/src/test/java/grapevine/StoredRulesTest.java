@@ -3,6 +3,7 @@ package grapevine;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import grapevine.algorithms.QuasiGlobalMomentum;
 import grapevine.algorithms.Scaffold;
 import grapevine.attacks.ALittleIsEnough;
 import grapevine.channel.Clocks;
+import grapevine.data.Digits;
 import grapevine.fixtures.StoredFiles;
 import grapevine.graph.Topology;
 import grapevine.tasks.Quadratic;
@@ -21,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +99,24 @@ class StoredRulesTest {
         assertFalse(Arrays.equals(StoredFiles.noted(FOLDER, name, double[].class), today));
         assertArrayEquals(today, end(Run.resume(file).run(3)));
         assertThrows(IllegalArgumentException.class, () -> typed.legacy(rule).resume(file));
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunKeepsItsTestSampleWithEveryClass() throws IOException {
+        Experiment typed = Experiment.complete(2)
+                .data(new Digits(20, 50, 0))
+                .model("softmax")
+                .evaluateOn(12);
+        double noted = StoredFiles.noted(FOLDER, "sample", double.class);
+        try (Run old = Run.resume(StoredFiles.file(FOLDER, "sample.run")).run(3);
+                Run today = typed.run(6)) {
+            assertEquals(
+                    typed.legacy("everyClassInSample").toString(),
+                    old.experiment().toString());
+            assertEquals(noted, old.history().last().mean("loss"), 1e-4);
+            assertNotEquals(noted, today.history().last().mean("loss"), 1e-3);
+        }
     }
 
     @Test

@@ -367,7 +367,9 @@ class StoredSweepsTest {
         Sweep sweep = once(RING);
         for (String name : noted(release, stem + ".jobs", String[].class))
             try (Run run = Run.resume(file(release, name + ".run"))) {
-                Experiment experiment = run.experiment();
+                List<String> rules = new ArrayList<>(run.experiment().setup().legacy());
+                rules.remove("everyClassInSample"); // the saved run keeps it, and the sweep's notebook never typed it
+                Experiment experiment = run.experiment().with("legacy", rules);
                 sweep = sweep.setting(name, e -> experiment);
             }
         assertEquals(0, sweep.saveTo(copy(release, stem + ".json")).run(2).computed());

@@ -14,7 +14,6 @@ import grapevine.core.Engines;
 import grapevine.core.HiddenLayers;
 import grapevine.core.Layout;
 import grapevine.core.ParameterSubsets;
-import grapevine.core.Records;
 import grapevine.core.Statistics;
 import grapevine.core.internal.CommonStart;
 import grapevine.core.internal.MixedArchitectures;
@@ -245,16 +244,11 @@ abstract sealed class BlockTask
     }
 
     @Override
-    public final void drawTestSample(int examples) {
+    public final void drawTestSample(int examples, boolean everyClass) {
         if (examples >= testSize()) return;
-        long classes = Arrays.stream(data.test().labels()).distinct().count();
-        Records.require(
-                examples >= classes,
-                "evaluateOn(examples) needs at least " + classes + " examples, one of each "
-                        + (data.numeric() || data.masked() ? "range of the targets" : "class") + ", got " + examples);
-        int[] positions = StratifiedSample.positions(data.test().labels(), examples);
+        int[] positions = StratifiedSample.positions(data.test().labels(), examples, everyClass);
         sampledTests = new TestSet(data.with(data.train(), data.test().at(positions)), positions);
-        if (attackGoal() != null) attackGoal().drawTestSample(examples);
+        if (attackGoal() != null) attackGoal().drawTestSample(examples, everyClass);
     }
 
     @Override

@@ -16,4 +16,7 @@ Map.of("bandwidth", server.channel(c -> c.bandwidth(8)),
     run.run(3).chart().save(folder.resolve(name + ".svg"));
     noted.put(name, new double[] {run.models()[0][0], run.history().last().time()});
 });
+var sampled = Experiment.complete(2).data(new Digits(20, 50, 0)).model("softmax").evaluateOn(12).run(3);
+sampled.save(folder.resolve("sample.run"));
+noted.put("sample", sampled.run(3).history().last().mean("loss"));
 Files.writeString(folder.resolve("noted.json"), new com.google.gson.Gson().toJson(noted) + "\n");

@@ -60,6 +60,7 @@ public final class EarlierRules {
             case TRAINING_LOSS_WITHOUT_PREDICT ->
                 ClientRun.hasOwnPrediction(setup.algorithm())
                         && setup.observation().metric().stream().anyMatch(TrainingLoss.class::isInstance);
+            case EVERY_CLASS_IN_SAMPLE -> setup.observation().evaluateOn() != null;
         };
     }
 

@@ -594,7 +594,8 @@ public record Setup(
         var task = learning.task(topology.clients(), centralized, streams(), runsOn(), attackers());
         boolean owned = learning instanceof FromData;
         try {
-            if (observation.evaluateOn() != null) ((ModelTask) task).drawTestSample(observation.evaluateOn());
+            if (observation.evaluateOn() != null)
+                ((ModelTask) task).drawTestSample(observation.evaluateOn(), follows(EarlierRule.EVERY_CLASS_IN_SAMPLE));
             return new Plan(
                     EarlierQuasiGlobalMomentum.orChosen(this),
                     exchanges(),

@@ -19,7 +19,8 @@ public enum EarlierRule {
     CORRECTION_IN_EVERY_STEP("correctionInEveryStep", "each local step repeats the whole correction of an exchange"),
     ATTACKS_SEE_DROPPED_UPLOADS("attacksSeeDroppedUploads", "an attack also sees the uploads that are dropped"),
     TRAINING_LOSS_WITHOUT_PREDICT("trainingLossWithoutPredict", "trainingLoss ignores the algorithm's predict"),
-    ABSENCES_BY_EVENT("absencesByEvent", "clients at work in an asynchronous run may count as absent");
+    ABSENCES_BY_EVENT("absencesByEvent", "clients at work in an asynchronous run may count as absent"),
+    EVERY_CLASS_IN_SAMPLE("everyClassInSample", "the test sample has an example of each class, however rare");
 
     private final String storedName;
     private final String effect;
