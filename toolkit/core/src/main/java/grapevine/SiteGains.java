@@ -34,10 +34,14 @@ import tech.tablesaw.api.Table;
  * }</pre>
  *
  * <p>The gain is the difference in the main score, such as accuracy or {@code rmse}, and is positive if the run is better.
- * Its 95 % confidence interval is paired by test row, from the jackknife and Student's t distribution. It covers the
- * choice of test rows, not that of training rows or seeds, and is rough for a site with few rows.
+ * Its 95 % confidence interval is paired by test row, so it covers the choice of test rows, not that of training rows or
+ * seeds. For accuracy it is Bonett and Price's adjusted Wald interval, which suits few rows too. For other scores it is
+ * from the jackknife and Student's t distribution, and its ends are NaN if all rows gain the same. One row has no interval.
  */
 public final class SiteGains implements Drawable {
+    private static final double NORMAL_QUANTILE = 1.959964; // of 0.975
+    private static final double ROUNDING = 1e-9;
+
     private final Tested together;
     private final Tested alone;
 
@@ -162,9 +166,25 @@ public final class SiteGains implements Drawable {
         Site first = (highest ? together : alone).sites().get(site),
                 second = (highest ? alone : together).sites().get(site);
         double gain = first.score() - second.score();
+        if (first.pseudoValues().length < 2) return new ConfidenceInterval(gain, Double.NaN, Double.NaN);
+        if (together.score().equals("accuracy")) return ofShares(gain, first.pseudoValues(), second.pseudoValues());
         ConfidenceInterval paired = ConfidenceInterval.paired(first.pseudoValues(), second.pseudoValues());
-        double half = (paired.high() - paired.low()) / 2;
-        return new ConfidenceInterval(gain, gain - half, gain + half);
+        // Rows that all differ by the same amount tell nothing about the spread.
+        double half = paired.high() - paired.low() > ROUNDING * Math.abs(gain)
+                ? (paired.high() - paired.low()) / 2
+                : Double.NaN;
+        double most = together.score().equals("dice") ? 1 : Double.POSITIVE_INFINITY;
+        return new ConfidenceInterval(gain, Math.max(-most, gain - half), Math.min(most, gain + half));
+    }
+
+    /** Bonett and Price's interval, which adds one row that only the first model gets right, and one for the second. */
+    private static ConfidenceInterval ofShares(double gain, double[] first, double[] second) {
+        double rows = first.length + 2.0, mean = gain * first.length / rows;
+        long different = IntStream.range(0, first.length)
+                .filter(k -> Math.round(first[k]) != Math.round(second[k]))
+                .count();
+        double half = NORMAL_QUANTILE * Math.sqrt(((different + 2) / rows - mean * mean) / rows);
+        return new ConfidenceInterval(gain, Math.max(-1, mean - half), Math.min(1, mean + half));
     }
 
     /** A row for each site: its number of test rows, its score alone and in the run, the gain, and the ends of its interval. */

@@ -149,10 +149,16 @@ class SiteScoresTest {
                 Run alone = RING.algorithm(new LocalOnly()).run(20)) {
             SiteGains gains = SiteGains.of(run);
             for (int site = 0; site < 3; site++) {
-                ConfidenceInterval expected =
-                        ConfidenceInterval.paired(hits(run.model(site), site), hits(alone.model(site), site));
-                assertEquals(expected.mean(), gains.gain(SITES.get(site)).mean(), 1e-9);
-                assertEquals(expected.low(), column(gains.table(), "low")[site], 1e-9);
+                double[] first = hits(run.model(site), site), second = hits(alone.model(site), site);
+                double won = 0, lost = 0, n = first.length;
+                for (int k = 0; k < n; k++) {
+                    won += Math.max(0, first[k] - second[k]);
+                    lost += Math.max(0, second[k] - first[k]);
+                }
+                double p = (won + 1) / (n + 2), q = (lost + 1) / (n + 2);
+                double low = p - q - 1.959964 * Math.sqrt((p + q - (p - q) * (p - q)) / (n + 2));
+                assertEquals((won - lost) / n, gains.gain(SITES.get(site)).mean(), 1e-9);
+                assertEquals(Math.max(-1, low), column(gains.table(), "low")[site], 1e-9);
                 assertEquals(accuracy(alone.model(site), site), column(gains.table(), "alone")[site], 1e-12);
             }
             assertTrue(gains.gain("west").mean() < 0, gains.toString());
@@ -184,6 +190,21 @@ class SiteScoresTest {
         }
     }
 
+    /** Two models that agree on n rows may differ on a share 1 - 0.05^(1/n) of all, which is 0.45 for five rows. */
+    @Test
+    void aHandfulOfRowsGivesAWideIntervalOfPossibleGains() {
+        Experiment few = RING.data(data(DATA.train(), samples(1, 2, 3, 5)));
+        try (Run untrained = few.run(0);
+                Run trained = few.run(20)) {
+            ConfidenceInterval same = SiteGains.of(untrained, untrained).gain("west");
+            assertTrue(same.mean() == 0 && same.low() < -0.3 && same.high() > 0.3, same.toString());
+            for (String site : SITES) {
+                ConfidenceInterval gain = SiteGains.of(trained, untrained).gain(site);
+                assertTrue(-1 <= gain.low() && gain.low() + 0.5 < gain.high() && gain.high() <= 1, gain.toString());
+            }
+        }
+    }
+
     @Test
     void theEndOfAnIntervalIsNotPrintedAsZero() {
         double[] lows = {0.0002, 0.035};
@@ -202,6 +223,8 @@ class SiteScoresTest {
             ConfidenceInterval gain = SiteGains.of(trained, untrained).gain("west");
             assertEquals(before[2] - after[2], gain.mean(), 1e-5);
             assertTrue(0 < gain.low() && gain.low() < gain.mean(), gain.toString());
+            assertTrue(
+                    Double.isNaN(SiteGains.of(untrained, untrained).gain("west").low()));
         }
     }
 
