@@ -471,8 +471,9 @@ class GradeFolderTest(unittest.TestCase):
         spec.parent.mkdir(parents=True)
         spec.write_text(json.dumps({"argv": [sys.executable, "-c", ""], "display_name": "broken", "language": "java"}))
         self.write("a.ipynb", graded("q", "2"))
-        with mock.patch.dict(os.environ, JUPYTER_PATH=str(self.folder)):
+        with mock.patch.dict(os.environ, JUPYTER_PATH=str(self.folder)), contextlib.redirect_stderr(io.StringIO()) as said:
             self.assertEqual(1, main([str(self.folder)]))
+        self.assertEqual(1, said.getvalue().count("without ASSIGNMENT.ipynb, students can change their tests and points"))
         self.assertEqual([("", "not graded")], [(row[1], row[-1][:10]) for row in self.rows()[1:]])
 
     def test_a_faulty_assignment_is_refused_before_anything_is_written(self):

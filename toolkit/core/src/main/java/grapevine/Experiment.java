@@ -43,6 +43,7 @@ import grapevine.internal.Arguments;
 import grapevine.internal.ChosenLearningRate;
 import grapevine.internal.cards.ExperimentCard;
 import grapevine.internal.cards.LoadedData;
+import grapevine.internal.code.Text;
 import grapevine.internal.names.FileLabels;
 import grapevine.internal.names.FileNames;
 import grapevine.internal.settings.DeprecatedValues;
@@ -121,6 +122,10 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     @Override
     Experiment with(String axis, Object value) {
         Setup next = setup.with(axis, value);
+        if (setup.learning() instanceof OwnTask own && next.learning() instanceof FromData from)
+            System.err.println("The choice of " + axis + " replaces the task " + own.task()
+                    + ", so the clients train on " + Text.of(from.data())
+                    + "; a task has no data or model, so leave out one of the two calls");
         boolean chosen = axis.equals("partition") || (partitionChosen && next.learning() instanceof FromData);
         if (chosen && axis.equals("data"))
             next = next.with("partition", setup.data("data(source)").partition());
@@ -368,7 +373,7 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
 
     /**
      * A task without a data set, such as a {@link grapevine.tasks.Quadratic}. Choosing data, a partition or a model
-     * later replaces it. The run does not close it.
+     * later replaces it, with a warning. The run does not close it.
      */
     public Experiment task(Task task) {
         return with("learning", new OwnTask(Arguments.required("task", task)));
@@ -524,7 +529,7 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     /**
      * Saves time by measuring the history, and so curves and stopping rules, on a stratified sample of this many test
      * examples, which is the same for all seeds and algorithms. {@link Run#accuracy}, {@link Run#value} and a sweep's final
-     * scores still use the whole test set. {@code run} rejects fewer examples than classes, and a {@link #task}.
+     * scores still use the whole test set. {@code run} rejects a {@link #task}.
      */
     public Experiment evaluateOn(int examples) {
         return with("evaluateOn", examples);

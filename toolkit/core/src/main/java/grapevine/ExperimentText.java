@@ -11,6 +11,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Writes an experiment as calls of the methods of {@link Experiment}, with shortcuts where possible. */
@@ -21,6 +22,9 @@ final class ExperimentText {
             .filter(Text::isCurrent)
             .sorted(Text.SHORTEST)
             .toList();
+
+    private static final Set<String> DATA_CALLS =
+            Records.components(new FromData()).keySet();
 
     private ExperimentText() {}
 
@@ -60,6 +64,8 @@ final class ExperimentText {
 
     /** The arguments for a shortcut to this value: none, or the value's components; null if it does not fit. */
     private static Object[] arguments(Method choice, String axis, Object value) {
+        if (DATA_CALLS.contains(choice.getName()) && !choice.getName().equals(axis))
+            return null; // on a task, trying it would print a warning
         if (choice.getParameterCount() == 0) return new Object[0];
         if (choice.getParameterTypes()[0] == Source.class) return null; // it would load the source of a derived one
         boolean known = value instanceof Record && named(choice, axis, value);

@@ -239,7 +239,7 @@ final class DatasetBuilder {
         IntUnaryOperator group = stratified ? i -> client.applyAsInt(i) * Labels.MAX_CLASSES + all.labels()[i] : client;
         String why = "; a fifth of them is for testing";
         require(all.size() >= LEAST_ROWS, name + " needs at least " + LEAST_ROWS + " rows, got " + all.size() + why);
-        List<int[]> drawn = all.holdOut().fifth(group, stratified, seed);
+        List<int[]> drawn = all.holdOut().fifth(group, stratified, seed, this::note);
         if (drawn.get(0).length > 0) return List.of(all.at(drawn.get(1)), all.at(drawn.get(0)));
         boolean one = IntStream.range(0, all.size()).map(group).distinct().count() == 1;
         throw new IllegalArgumentException(name + " needs different rows, got "

@@ -2,6 +2,7 @@ package grapevine.inference;
 
 import static grapevine.core.Records.require;
 
+import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
 import grapevine.charts.internal.card.Cards;
 import grapevine.data.Samples;
@@ -15,6 +16,8 @@ import grapevine.inference.internal.OutputEncoding;
 import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.TokenSampler;
 import grapevine.internal.names.FileNames;
+import grapevine.internal.notes.UserNotes;
+import grapevine.tasks.internal.InputLayout;
 import grapevine.tasks.internal.LanguageModel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +55,7 @@ public final class TrainedModel {
 
     private final Predictor predictor;
     private final InputEncoding input;
-    private volatile boolean warned;
+    private volatile boolean warned, orderChecked;
 
     /** For the toolkit's own use; call {@code run.model()} or {@link #load(Path)}. */
     public TrainedModel(Predictor predictor) {
@@ -154,7 +157,21 @@ public final class TrainedModel {
      */
     public Predictions predict(double[]... examples) {
         require(examples != null, "predict(examples) needs numbers, got null");
-        return predictEncoded(warnOnce(input.encode(examples)));
+        return predictEncoded(warnOnce(encodeNumbers(examples)));
+    }
+
+    /** A model that was written for channels last invites numbers in that order, which cannot be told from the other. */
+    private float[] encodeNumbers(double[]... examples) {
+        List<Integer> shape = input.shape();
+        if (!orderChecked && shape.size() == 3 && shape.get(0) > 1) {
+            orderChecked = true;
+            Shape batch = new Shape(1, shape.get(0), shape.get(1), shape.get(2));
+            if (InputLayout.of(predictor.block().get(), batch) == InputLayout.CHANNELS_LAST)
+                UserNotes.print(
+                        "An array of numbers is read channel by channel, in the shape " + shape
+                                + ", although the model has its channels last; predict(file) takes a .npy file with the model's axes.");
+        }
+        return input.encode(examples);
     }
 
     /**
@@ -189,7 +206,7 @@ public final class TrainedModel {
                 needs + "factors for " + output + ", got " + (factors == null ? null : factors.length));
         require(Arrays.stream(factors).allMatch(Double::isFinite), needs + "finite factors, got NaN or infinity");
         double[] units = input.units();
-        float[] slopes = predictor.gradient(input.encode(new double[][] {example}), factors);
+        float[] slopes = predictor.gradient(encodeNumbers(new double[][] {example}), factors);
         double[] gradient = new double[units.length];
         Arrays.setAll(gradient, k -> slopes[k] / units[k]);
         return gradient;

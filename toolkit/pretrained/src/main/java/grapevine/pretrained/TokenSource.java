@@ -12,12 +12,14 @@ import grapevine.data.TextSource;
 import grapevine.data.Texts;
 import grapevine.data.internal.io.Memory;
 import grapevine.internal.code.Text;
+import grapevine.internal.notes.UserNotes;
 import grapevine.internal.stored.Persistent;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.Tokenizer;
 import grapevine.pretrained.internal.language.LlamaConfig;
 import grapevine.pretrained.internal.language.Passages;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** Texts as passages of a language model's tokens. */
@@ -55,11 +57,19 @@ record TokenSource(TextSource texts, PretrainedModel model, int context) impleme
         return texts.partition();
     }
 
-    /** Keeps at most this many test passages, evenly spaced, and so from all clients and classes. */
+    /** Keeps at most this many test passages, evenly spaced, and so from all clients and classes, and says so. */
     record TestSample(Source source, int passages) implements Derived {
         @Override
         public Dataset change(Dataset all) {
             int size = all.test().size(), kept = Math.min(passages, size);
+            int tokens = all.test().width() - 1;
+            if (kept < size)
+                UserNotes.print(String.format(
+                        Locale.ROOT,
+                        "%s: loss and perplexity are measured on %,d of the %,d tokens of the test texts; Lora's testTokens(%3$d) scores all",
+                        all.name(),
+                        (long) kept * tokens,
+                        (long) size * tokens));
             int[] some = IntStream.range(0, kept)
                     .map(k -> (int) ((2L * k + 1) * size / (2L * kept)))
                     .toArray();

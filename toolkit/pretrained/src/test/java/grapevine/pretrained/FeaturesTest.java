@@ -68,6 +68,19 @@ class FeaturesTest {
     }
 
     @Test
+    void aNoteSaysOnceThatTextsWereCut() {
+        for (int words : new int[] {2, 1000}) {
+            Features features = new Features(
+                    new Sentences(List.of("card ".repeat(words), "money ".repeat(words))), TinyModels.model("bert"));
+            String said = TinyModels.printed(features::load);
+            assertEquals(
+                    words == 2 ? 0 : 1,
+                    said.lines().filter(line -> line.contains("were cut")).count(),
+                    said);
+        }
+    }
+
+    @Test
     void newTextsArePredictedLikeTheTestTexts() throws IOException {
         TextSource questions = questions(caches.folder());
         Features features = new Features(questions, TinyModels.model("bert"));

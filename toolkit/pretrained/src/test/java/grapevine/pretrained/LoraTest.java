@@ -95,6 +95,25 @@ class LoraTest {
     }
 
     @Test
+    void aNoteSaysOnceOnHowManyTokensTheScoresRest() {
+        Lines lines = new Lines(List.of("ab ".repeat(99), "ba ".repeat(99)));
+        Lora all = tiny("tied").testTokens(10_000);
+        int[] passages = {0};
+        assertEquals(
+                "",
+                TinyModels.printed(
+                        () -> passages[0] = all.encode(lines).load().test().size()));
+        String said = TinyModels.printed(() -> Experiment.complete(2)
+                .data(lines)
+                .model(all.testTokens(40))
+                .run(1)
+                .run(1)
+                .close());
+        String note = "measured on 32 of the " + 16 * passages[0] + " tokens of the test texts";
+        assertEquals(1, said.lines().filter(line -> line.contains(note)).count(), said);
+    }
+
+    @Test
     void theLastLayerIsTheWholeLastAdapter() {
         try (Run counted = gossip().trainWith(new LocalLayers(1)).run(0)) {
             List<String> names = List.copyOf(counted.model().weights().keySet());

@@ -17,6 +17,8 @@ final class ColumnNames {
             + "|(round|step|slot|tick|epoch|iteration|(milli|micro|nano)?sec(ond)?|minute|hour|day|week)s?");
     private static final Pattern UNIT =
             Pattern.compile("[mnuµμ]?s|[mnu]secs?|millis|micros|nanos|mins?|h|hrs?|d|unix|utc|in|at|event|elapsed");
+    private static final Pattern MEASURE = Pattern.compile("[mnuµμ]?s|[mnu]?secs?|millis|micros|nanos|mins?|h|hrs?"
+            + "|((milli|micro|nano)?second|minute|hour|day|week)s?|[kmg]?(bps|bits?|bytes?)|[kmg]i?b");
 
     private ColumnNames() {}
 
@@ -35,6 +37,11 @@ final class ColumnNames {
         return unit.find() && !NO_UNIT.matcher(unit.group()).find()
                 ? name.substring(0, unit.start()).strip()
                 : name;
+    }
+
+    /** Whether a name has a unit of time or of data, as in "start (days)" or rtt_ms. */
+    static boolean hasUnit(String name) {
+        return words(name).stream().anyMatch(MEASURE.asMatchPredicate());
     }
 
     /** Whether pandas gives this name to the numbers of its rows. */

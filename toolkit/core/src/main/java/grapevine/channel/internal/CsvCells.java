@@ -278,6 +278,13 @@ final class CsvCells {
         rules.add(rule);
     }
 
+    /** Virtual time has no unit, so that of a header cannot be converted. */
+    void noteUnit(String header) {
+        if (ColumnNames.hasUnit(header))
+            rule("the numbers keep the unit of " + Quoted.of(header)
+                    + ", while a run counts rounds or virtual time, and bytes; scale(factor) converts them");
+    }
+
     /** Prints what the file holds, and then each rule once. */
     void note(String note) {
         UserNotes.print(file.getFileName() + ": " + note);

@@ -116,6 +116,7 @@ record EventLogReader(Columns table, int time, int client, int event) {
                 + table.shown(client)
                 + "; the state in " + table.shown(event) + (states ? ", where 1 is online," : "")
                 + " holds until the client's next event");
+        csv.noteUnit(table.header().cell(time));
         Map<String, List<Double>> online = new HashMap<>();
         logs.forEach((name, log) -> online.put(name, bounds(merged(name, log, states), states)));
         return online;

@@ -76,6 +76,7 @@ final class IntervalReader {
         for (Row row : table.body())
             addInterval(row, intervals.computeIfAbsent(csv.name(row, client), name -> new DoubleArrayList(2)), bits);
         if (bits) csv.rule("warning: the columns are read as client, from, to; " + OTHER_LAYOUTS);
+        csv.noteUnit(table.header().cell(ColumnNames.hasUnit(table.header().cell(from)) ? from : to));
         List<String> start = unit(from), end = unit(to);
         if (!start.isEmpty() && !end.isEmpty() && !start.equals(end))
             csv.rule("warning: " + table.shown(from) + " and " + table.shown(to)

@@ -41,7 +41,10 @@ final class LinkCells {
         if (numeric.length == 0) throw csv.error("a column of numbers beside its clients", "none");
         int[] found = name == null ? numeric : table.where(k -> header.cell(k).equals(name));
         if (found.length == 0) found = table.where(k -> isSpelling(header.cell(k), name));
-        if (found.length == 1 && !ofClients.contains(found[0])) return found[0];
+        if (found.length == 1 && !ofClients.contains(found[0])) {
+            csv.noteUnit(header.cell(found[0]));
+            return found[0];
+        }
         if (name != null && found.length > 1)
             throw csv.error("one column " + Quoted.of(name), found.length + "; give them different names");
         String choices =

@@ -65,11 +65,15 @@ public final class LinkMatrixReader {
 
     private ClientRows read() {
         if (rest.isEmpty()) throw csv.error(CONTENTS + ", with a line for each client", "1 line");
+        Row header = csv.commentAbove().orElse(first);
+        csv.noteUnit(header.cell(0));
         if (width == 1) return column();
         boolean wordsAbove = first.cells().stream().skip(1).anyMatch(CsvCells::isWord);
         boolean wordsLeft = rest.stream().anyMatch(row -> isWord(row.cell(0)));
-        if (width == 2 && isNamedColumn(wordsAbove, wordsLeft))
+        if (width == 2 && isNamedColumn(wordsAbove, wordsLeft)) {
+            csv.noteUnit(header.cell(1));
             return namedColumn(wordsAbove || first.cell(0).isEmpty() ? rest : all);
+        }
         List<Row> lines = csv.rows().stream()
                 .filter(row -> row.cells().size() > 1 || row.width() > 0)
                 .toList();

@@ -71,6 +71,7 @@ final class TimeStepReader {
     Map<String, List<Double>> read() {
         table.requireFullLines();
         boolean down = timeRunsDown();
+        table.csv().noteUnit(corner);
         int rows = table.body().size(), columns = table.width() - skipped;
         List<Label> clients = down ? above : left;
         NavigableMap<Double, Integer> steps = steps(down ? left : above, down ? rows : columns);

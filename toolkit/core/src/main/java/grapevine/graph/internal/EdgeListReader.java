@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 final class EdgeListReader {
     private static final Pattern SOURCE = Pattern.compile("(?i)source|src|from|(node|client|id)[ _]?1");
     private static final Pattern TARGET = Pattern.compile("(?i)target|dst|destination|to|(node|client|id)[ _]?2");
+    private static final Set<List<String>> PANDAS = Set.of(List.of("0", "1"), List.of("0", "1", "2"));
+    private static final Pattern SEPARATOR = Pattern.compile("[,;\t|]");
 
     private EdgeListReader() {}
 
@@ -18,7 +20,26 @@ final class EdgeListReader {
         Line first = rows.get(0);
         List<Line> rest = rows.subList(1, rows.size());
         if (first.fields().size() == 1 && first.linksNumbers()) counted(first, withoutCount(rest), directed, graph);
+        else if (isPandasHeader(first, rest, graph)) links(rest, directed, graph);
         else links(withoutHeader(rows, graph), directed, graph);
+    }
+
+    /** Pandas numbers columns without names. Above numbered clients that may be a link too, and a note says so. */
+    private static boolean isPandasHeader(Line first, List<Line> rest, NamedGraph graph) {
+        if (rest.isEmpty()
+                || !PANDAS.contains(first.fields())
+                || !SEPARATOR.matcher(first.text()).find()) return false;
+        if (rest.stream().flatMap(row -> row.fields().stream().limit(2)).noneMatch(NamedGraph::isNumber)) {
+            graph.note("line " + first.number() + " is read as a header");
+            return true;
+        }
+        if (rest.stream()
+                .noneMatch(row -> row.width() > 1
+                        && row.name(0).equals("0")
+                        && row.name(1).equals("1")))
+            graph.note("line " + first.number() + " is read as a link from 0 to 1; if it is the header of pandas,"
+                    + " name the columns source and target, and otherwise put that header above it");
+        return false;
     }
 
     /** The number of links may follow that of the clients, in a line of its own. */

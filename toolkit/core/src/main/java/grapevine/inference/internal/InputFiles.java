@@ -15,6 +15,7 @@ import java.nio.FloatBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -79,7 +80,9 @@ public final class InputFiles {
         List<String> pandasHeader =
                 IntStream.range(0, width).mapToObj(Integer::toString).toList();
         List<float[]> rows = new ArrayList<>();
+        BitSet filled = new BitSet();
         Reading.lines(file, (line, text) -> {
+            filled.set(line);
             List<String> cells = List.of(SEPARATOR.split(text.strip(), -1));
             if (cells.size() != width)
                 throw Reading.bad(
@@ -99,6 +102,9 @@ public final class InputFiles {
             rows.add(row);
         });
         require(!rows.isEmpty(), file.getFileName() + " needs at least 1 row, got none");
+        int empty = filled.nextClearBit(filled.nextSetBit(0));
+        if (empty < filled.length())
+            UserNotes.print(file.getFileName() + ": warning: empty rows get no prediction, the first in line " + empty);
         return joined(rows, width);
     }
 

@@ -1,5 +1,7 @@
 package grapevine.internal.warnings;
 
+import grapevine.algorithms.EuclideanAdam;
+import grapevine.algorithms.KlAdam;
 import grapevine.channel.Availability;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.internal.Intervals;
@@ -29,10 +31,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
 /** Finds the options that do not do what their user expects. Some show only in what the algorithm does in its rounds. */
 public final class OptionWarnings {
     private static final int LONG_WAIT = 1000; // rounds or units of time
+    private static final int SAMPLED_PIXELS = 2000;
 
     private OptionWarnings() {}
 
@@ -73,6 +78,7 @@ public final class OptionWarnings {
         honestStatistics(setup, run).ifPresent(notes::add);
         untestedSites(setup).ifPresent(notes::add);
         shuffledIndices(setup).ifPresent(notes::add);
+        rawPhotos(setup).ifPresent(notes::add);
         return new Findings(warnings, notes, target);
     }
 
@@ -98,12 +104,32 @@ public final class OptionWarnings {
     }
 
     private static Optional<String> honestStatistics(Setup setup, ObservedRun run) {
-        if (setup.attack() == null
+        if ((setup.attack() == null && setup.channel().reliable())
                 || setup.centralized()
                 || run.loop().get().task().statistics().sent() == 0) return Optional.empty();
+        return Optional.of((setup.attack() != null ? "The attack does not forge" : "The channel's faults do not reach")
+                + " the statistics of batch normalisation, which are estimated from all"
+                + " clients' examples; with localStatistics(), none are shared.");
+    }
+
+    /**
+     * Adam moves all weights of a unit by about the same step, and these add up if the inputs have one sign. Digits on
+     * a black background have a mean below their deviation, and photographs one above it. A model of the user's may
+     * scale its inputs itself.
+     */
+    private static Optional<String> rawPhotos(Setup setup) {
+        if (!(setup.algorithm() instanceof EuclideanAdam || setup.algorithm() instanceof KlAdam)
+                || !(setup.learning() instanceof FromData from)
+                || !(from.model() == null || from.model() instanceof FromData.Named)) return Optional.empty();
+        Dataset data = from.source().forSeed(setup.seed()).load();
+        if (data.shape().size() != 3 || data.masked()) return Optional.empty();
+        float[] pixels = data.train().features();
+        SummaryStatistics some = new SummaryStatistics();
+        new SplittableRandom(0).ints(SAMPLED_PIXELS, 0, pixels.length).forEach(k -> some.addValue(pixels[k]));
+        if (some.getMean() <= some.getStandardDeviation()) return Optional.empty();
         return Optional.of(
-                "The attack does not forge the statistics of batch normalisation, which are estimated from all"
-                        + " clients' examples; with localStatistics(), none are shared.");
+                "The pixels of " + data.name() + " are not centred, from which Adam learns slowly or not at all;"
+                        + " data(new Standardised(source)) centres them.");
     }
 
     /** A partition from another program may count the rows of the file instead. */

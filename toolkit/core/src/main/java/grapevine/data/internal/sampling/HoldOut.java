@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -46,8 +47,9 @@ public final class HoldOut {
      *
      * @param group of each position, such as its class or client
      * @param images whether equal examples are copies for certain
+     * @param notes is told what was assumed of frequent examples
      */
-    public List<int[]> fifth(IntUnaryOperator group, boolean images, long seed) {
+    public List<int[]> fifth(IntUnaryOperator group, boolean images, long seed, Consumer<String> notes) {
         Map<Integer, List<Integer>> groups = new TreeMap<>();
         int[] order = Pools.order(size, new SplittableRandom(seed));
         for (int i : order)
@@ -70,7 +72,9 @@ public final class HoldOut {
             wanted[k] = Math.max(differ ? 1 : 0, some.length / ONE_IN);
         }
         if (Duplicates.count(equal) == 1 || Arrays.stream(wanted).sum() == 0) return List.of(new int[0], order);
-        return RandomSplit.of(joined(members.stream()), images ? equal : records(equal), strata, wanted);
+        int[] records = images ? equal : records(equal);
+        RandomSplit.describe(records, "give test examples of their own", notes);
+        return RandomSplit.of(joined(members.stream()), records, strata, wanted);
     }
 
     /** Whether so many examples are equal that {@link #positions} gives others than up to release 0.7.0. */

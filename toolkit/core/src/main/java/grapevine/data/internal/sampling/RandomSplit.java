@@ -3,6 +3,7 @@ package grapevine.data.internal.sampling;
 import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -12,6 +13,8 @@ import java.util.stream.IntStream;
 public final class RandomSplit {
     private static final int FEW = 5; // records
     private static final int MOST_COPIES = 10; // that are always believed
+    private static final int UNEVEN = 2; // how many times the variance of a test share grows by records of unequal size
+    private static final int MANY_COPIES = 10; // of a record on average
 
     private final int[] strata, room, left;
 
@@ -69,7 +72,7 @@ public final class RandomSplit {
      * Takes a record apart if its rows alone would move a test set by more than its sampling error, and few other records
      * have even half as many. Such a row is a common answer, such as that of all who had no costs.
      */
-    public static int[] withoutCommonRows(int[] records) {
+    private static int[] withoutCommonRows(int[] records) {
         int[] sizes = sizes(records);
         int[] largest = Arrays.stream(sizes)
                 .filter(size -> size > 0)
@@ -85,6 +88,38 @@ public final class RandomSplit {
         return IntStream.range(0, records.length)
                 .map(row -> sizes[records[row]] > most ? row : records[row])
                 .toArray();
+    }
+
+    /**
+     * Says what is assumed of frequent rows, each of which may be many people or one record.
+     *
+     * @param found for each row, the first one of its record
+     * @param remedy how the user chooses the test rows
+     */
+    public static void describe(int[] found, String remedy, Consumer<String> notes) {
+        int[] records = withoutCommonRows(found), sizes = sizes(records);
+        if (!Arrays.equals(found, records))
+            notes.accept(
+                    "a row that occurs " + Arrays.stream(sizes(found)).max().orElseThrow()
+                            + " times is taken for different cases, and is on both sides of the split; if these are copies, remove them");
+        double squares =
+                Arrays.stream(sizes).mapToDouble(size -> (double) size * size).sum();
+        double rows = records.length;
+        if (!warnOfFew(records, remedy, notes) && squares / rows >= UNEVEN * rows / Duplicates.count(records))
+            notes.accept("warning: rows that occur up to "
+                    + Arrays.stream(sizes).max().orElseThrow()
+                    + " times are taken for copies, and stay on one side of the split, so the test rows may be unlike the others;"
+                    + " remove the copies, or " + remedy);
+    }
+
+    /** Warns if most rows are copies, and tells whether they are. */
+    public static boolean warnOfFew(int[] records, String remedy, Consumer<String> notes) {
+        long different = Duplicates.count(records);
+        if (MANY_COPIES * different > records.length) return false;
+        notes.accept("warning: only " + different + " of " + records.length
+                + " rows differ in their features, and copies stay on one side of the split, so scores may mislead; "
+                + remedy);
+        return true;
     }
 
     private IntStream rows(int first) {

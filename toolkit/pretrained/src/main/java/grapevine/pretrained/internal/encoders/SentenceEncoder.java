@@ -3,6 +3,7 @@ package grapevine.pretrained.internal.encoders;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import grapevine.core.Quoted;
+import grapevine.internal.notes.UserNotes;
 import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.Tokenizer;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 /**
@@ -27,6 +29,7 @@ public final class SentenceEncoder {
     private final Pooling pooling;
     private final Tokenizer tokenizer;
     private final boolean lowerCase;
+    private final AtomicBoolean noted = new AtomicBoolean();
 
     /** Reads the model into a manager of PyTorch, with which its tokenizer is closed too. */
     public SentenceEncoder(ModelFiles files, NDManager manager) {
@@ -66,6 +69,13 @@ public final class SentenceEncoder {
             from = to;
         }
         return features;
+    }
+
+    /** Says once that texts were cut, if any were. */
+    void noteCutTexts() {
+        if (tokenizer.cutTo() > 0 && !noted.getAndSet(true))
+            UserNotes.print(name + " reads at most " + tokenizer.cutTo()
+                    + " tokens of a text, and longer ones were cut; split them if the rest matters");
     }
 
     private long[] tokens(String text) {

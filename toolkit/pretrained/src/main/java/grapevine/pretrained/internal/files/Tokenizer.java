@@ -24,6 +24,7 @@ public final class Tokenizer implements AutoCloseable {
     private final int maxTokens;
     private final boolean cutsLeft;
     private final HuggingFaceTokenizer tokenizer;
+    private volatile boolean hasCut;
 
     /**
      * Keeps {@code maxTokens} of a text, or all if that is 0.
@@ -122,11 +123,17 @@ public final class Tokenizer implements AutoCloseable {
     private long[] cut(Encoding encoding) {
         long[] ids = encoding.getIds(), marks = encoding.getSpecialTokenMask();
         if (maxTokens == 0 || ids.length <= maxTokens) return ids;
+        hasCut = true;
         long room = maxTokens - LongStream.of(marks).sum();
         LongStream.Builder kept = LongStream.builder();
         long skipped = cutsLeft ? ids.length - maxTokens : 0;
         for (int k = 0; k < ids.length; k++) if (marks[k] == 1 || (skipped-- <= 0 && room-- > 0)) kept.add(ids[k]);
         return kept.build().toArray();
+    }
+
+    /** The number of tokens to which texts were cut; 0 if all have fitted so far. */
+    public int cutTo() {
+        return hasCut ? maxTokens : 0;
     }
 
     /** The text of some tokens, without the special ones. */

@@ -13,8 +13,8 @@ import java.util.SplittableRandom;
 
 /** Draws a fifth of each client's rows for testing. A record that was entered several times stays on one side. */
 final class RowSplit {
-    private static final int TEST_SHARE = 5, MANY_COPIES = 10;
-    private static final int UNEVEN = 2; // how many times the variance of a test share grows by records of unequal size
+    private static final int TEST_SHARE = 5;
+    private static final String REMEDY = "give test rows with test(...) or splitBy(column)";
     private final int[] sites, order, equal, fifths;
     private final int width;
     private final Duplicates.Values values;
@@ -39,50 +39,19 @@ final class RowSplit {
     /** The test rows and the training rows; {@code ids} are the columns that were left out and may name a person. */
     List<int[]> draw(TypedColumn label, List<double[]> ids, Report report) {
         int[] records = Duplicates.records(equal, width, values, row -> label.values[row], sites, ids);
-        describe(records, report);
+        RandomSplit.describe(records, REMEDY, report::note);
         return RandomSplit.of(order, records, sites, fifths);
-    }
-
-    /** A frequent row may be many people or one record, and the table cannot tell which. */
-    private void describe(int[] found, Report report) {
-        int[] records = RandomSplit.withoutCommonRows(found), sizes = RandomSplit.sizes(records);
-        if (!Arrays.equals(found, records))
-            report.note(
-                    "a row that occurs "
-                            + Arrays.stream(RandomSplit.sizes(found)).max().orElseThrow()
-                            + " times is taken for different cases, and is on both sides of the split; if these are copies, remove them");
-        double
-                squares =
-                        Arrays.stream(sizes)
-                                .mapToDouble(size -> (double) size * size)
-                                .sum(),
-                rows = records.length;
-        int different = Duplicates.count(records);
-        if (MANY_COPIES * different <= rows) warnOfFew(records, report);
-        else if (squares / rows >= UNEVEN * rows / different)
-            report.note("warning: rows that occur up to "
-                    + Arrays.stream(sizes).max().orElseThrow()
-                    + " times are taken for copies, and stay on one side of the split, so the test rows may be unlike the others;"
-                    + " remove the copies, or mark test rows with splitBy(column)");
-    }
-
-    private void warnOfFew(int[] records, Report report) {
-        long different = Duplicates.count(records);
-        if (MANY_COPIES * different <= records.length)
-            report.note(
-                    "warning: only " + different + " of " + records.length
-                            + " rows differ in their features, and copies stay on one side of the split, so scores may mislead; give test rows with test(...)");
     }
 
     /** The test rows and the training rows of texts, which are copies whenever they are equal. */
     List<int[]> drawTexts(Report report) {
-        describe(equal, report);
+        RandomSplit.describe(equal, REMEDY, report::note);
         return RandomSplit.of(order, equal, sites, fifths);
     }
 
     /** The test rows and the training rows of releases up to 0.7.0. */
     List<int[]> drawEarlier(Report report) {
-        warnOfFew(equal, report);
+        RandomSplit.warnOfFew(equal, REMEDY, report::note);
         return Copies.together(order, row -> equal[row], row -> sites[row], fifths);
     }
 }

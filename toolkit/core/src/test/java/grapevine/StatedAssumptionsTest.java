@@ -1,0 +1,205 @@
+package grapevine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ai.djl.ndarray.types.Shape;
+import ai.djl.nn.Blocks;
+import ai.djl.nn.SequentialBlock;
+import ai.djl.nn.core.Linear;
+import ai.djl.nn.norm.BatchNorm;
+import grapevine.channel.AvailabilityTrace;
+import grapevine.channel.LinkMatrix;
+import grapevine.data.Digits;
+import grapevine.data.Npz;
+import grapevine.data.Standardised;
+import grapevine.fixtures.NpzFiles;
+import grapevine.fixtures.StandardError;
+import grapevine.graph.Topology;
+import grapevine.inference.TrainedModel;
+import grapevine.tasks.Models;
+import grapevine.tasks.internal.FixedInputBlock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Where data or calls can be meant in two ways, the output says once which was assumed, and otherwise nothing. */
+class StatedAssumptionsTest {
+    private final Random random = new Random(0);
+
+    @TempDir
+    Path folder;
+
+    /** A file whose lines end at the slashes. */
+    private Path file(String lines) {
+        try {
+            return Files.writeString(folder.resolve("own.csv"), lines.replace(" / ", "\n") + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void assertSaid(int times, String text, Runnable action) {
+        List<String> lines = StandardError.warningsOf(action);
+        assertEquals(times, lines.stream().filter(line -> line.contains(text)).count(), lines.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            0,1 / a,b / b,c                         | 3 | 2 | 0
+            0, 1, / a, b, / b, c,                   | 3 | 2 | 0
+            0;1;2 / a;b;0.5 / b;c;2 / c;d;1         | 4 | 3 | 0
+            0,1 / 0,2 / 2,1 / 1,3                   | 4 | 4 | 1
+            0,1,2 / 0,2,0.5 / 2,1,0.5 / 1,3,2       | 4 | 4 | 1
+            0,1 / 2,3 / 4,5                         | 6 | 3 | 1
+            0,1 / 1,2 / 0,1                         | 3 | 2 | 0
+            0,1 / 1,a / a,b                         | 4 | 3 | 1
+            0 1 / 0 2 / 2 1 / 1 3                   | 4 | 4 | 0
+            source,target / 0,1 / 0,2 / 2,1 / 1,3   | 4 | 4 | 0
+            """)
+    void theDefaultHeaderOfPandasIsNoLinkOrIsSaidToBeOne(String lines, int clients, int links, int notes) {
+        assertSaid(notes, "pandas", () -> {
+            Topology graph = Topology.read(file(lines));
+            int ends = 0;
+            for (int i = 0; i < graph.clients(); i++) ends += graph.neighbors(i).size();
+            assertEquals(List.of(clients, 2 * links), List.of(graph.clients(), ends));
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            from,to,latency (ms) / a,b,30 / b,c,40  | 1
+            from,to,rtt_ms / a,b,30 / b,c,40        | 1
+            device,uploadMbps / a,30 / b,40 / c,5   | 1
+            latency [s] / 30 / 40 / 50              | 1
+            ping (ms),a,b / a,0,30 / b,30,0         | 1
+            from,to,latency / a,b,30 / b,c,40       | 0
+            ,s,Paris (FR) / s,0,3 / Paris (FR),3,0  | 0
+            """)
+    void aUnitAboveLinksIsSaidToStay(String lines, int notes) {
+        assertSaid(notes, "scale(factor)", () -> LinkMatrix.read(file(lines)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            client,start (days),end (days) / a,0,2 / b,1,3  | 1
+            seconds,client,event / 0,a,join / 5,b,join      | 1
+            time (h),a,b / 0,1,0 / 1,1,1 / 2,0,1            | 1
+            client,from,to / a,0,2 / b,1,3                  | 0
+            round,a,b / 0,1,0 / 1,1,1 / 2,0,1               | 0
+            """)
+    void aUnitAboveTimesIsSaidToStay(String lines, int notes) {
+        assertSaid(notes, "scale(factor)", () -> AvailabilityTrace.read(file(lines)));
+    }
+
+    @Test
+    void aCallAboutDataSaysThatItReplacesATask() {
+        Experiment averaging = Experiment.ring(4).consensusOnly();
+        assertSaid(1, "replaces the task", () -> averaging.dirichlet(0.1).model("softmax"));
+        assertSaid(1, "replaces the task", () -> averaging.data(new Digits(20, 20, 0)));
+        assertSaid(0, "replaces", () -> assertTrue(averaging.batch(2).toString().contains("consensusOnly()")));
+    }
+
+    @Test
+    void arraysSayThatAVeryCommonRowIsTakenForDifferentCases() {
+        Npz arrays = new NpzFiles(folder)
+                .write(250, List.of(3), k -> k < 150 ? 0 : random.nextGaussian(), List.of(), k -> k < 50 ? 0 : k % 2);
+        assertSaid(1, "a row that occurs 50 times is taken for different cases", arrays::load);
+    }
+
+    /** Takes images of 5 x 5 pixels with their three channels last, as an exported model may. */
+    private static final class ChannelsLastBlock extends SequentialBlock implements FixedInputBlock {
+        ChannelsLastBlock() {
+            add(Blocks.batchFlattenBlock()).add(Linear.builder().setUnits(2).build());
+        }
+
+        @Override
+        public Shape exampleShape() {
+            return new Shape(5, 5, 3);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aFileOfNumbersSaysThatItsEmptyRowsGetNoPrediction() {
+        Npz arrays = new NpzFiles(folder).write(20, List.of(2), k -> random.nextGaussian(), List.of(), k -> k % 2);
+        try (Run run = Experiment.complete(2).data(arrays).run(0)) {
+            TrainedModel model = run.model();
+            assertSaid(1, "no prediction, the first in line 2", () -> model.predict(file("0,1 /  / 1,0 /  / 1,1")));
+            assertSaid(0, "no prediction", () -> model.predict(file("0,1 / 1,0 /  / ")));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aModelWithItsChannelsLastSaysInWhichOrderItTakesNumbers() {
+        Experiment images = Experiment.complete(2)
+                .data(new NpzFiles(folder)
+                        .write(20, List.of(5, 5, 3), k -> random.nextDouble(), List.of(), k -> k % 2));
+        try (Run last = images.model(ChannelsLastBlock::new).run(0);
+                Run first = images.run(0)) {
+            TrainedModel model = last.model();
+            assertSaid(1, "channel by channel", () -> {
+                model.predict(new double[75]);
+                model.gradient(new double[75], 0, 1);
+            });
+            assertSaid(0, "channel", () -> first.model().predict(new double[75]));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aModelWithAsManyClassesAsTokensSaysWhichAxisIsWhich() {
+        Experiment tokens = Experiment.complete(2)
+                .data(new NpzFiles(folder)
+                        .write(20, List.of(4), k -> random.nextInt(4), List.of(4), k -> random.nextInt(4)));
+        for (int classes : new int[] {4, 5})
+            assertSaid(classes == 4 ? 1 : 0, "is read as (batch, tokens, classes)", () -> tokens.model(
+                            () -> new SequentialBlock()
+                                    .add(Models.embedding(4, 3))
+                                    .add(Linear.builder().setUnits(classes).build()))
+                    .run(1)
+                    .close());
+    }
+
+    @Test
+    @Tag("slow")
+    void adamOnRawPhotosNamesTheRemedy() {
+        Npz photos = new NpzFiles(folder).write(20, List.of(3, 6, 6), k -> random.nextDouble(), List.of(), k -> k % 2);
+        Experiment raw = Experiment.complete(2).data(photos), adam = raw.euclideanAdam();
+        for (Experiment told : List.of(adam, raw.klAdam()))
+            assertSaid(1, "new Standardised(source)", () -> told.run(1).run(1).close());
+        for (Experiment quiet : List.of(raw, adam.data(new Standardised(photos)), adam.data(new Digits(20, 20, 0))))
+            assertSaid(0, "Standardised", () -> quiet.run(1).close());
+    }
+
+    @Test
+    @Tag("slow")
+    void faultyLinksAreSaidToSpareTheStatisticsOfBatchNormalisation() {
+        Experiment shared = Experiment.complete(2).data(new Digits(20, 20, 0)).model(() -> new SequentialBlock()
+                .add(Blocks.batchFlattenBlock())
+                .add(BatchNorm.builder().build())
+                .add(Linear.builder().setUnits(10).build()));
+        Experiment faulty = shared.channel(c -> c.drop(0.5));
+        assertSaid(1, "statistics of batch normalisation", () -> faulty.run(1).close());
+        for (Experiment quiet : List.of(shared, faulty.localStatistics()))
+            assertSaid(0, "statistics", () -> quiet.run(1).close());
+    }
+}
