@@ -21,7 +21,6 @@ import grapevine.internal.tensorboard.EventWriter;
 import grapevine.internal.tensorboard.RunFolder;
 import grapevine.internal.warnings.WarningLog;
 import grapevine.simulation.internal.AlgorithmUsage;
-import grapevine.simulation.internal.rounds.Execution;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -123,8 +122,8 @@ record Job(
             }
             if (run.rounds() < rounds
                     && (budget == UNLIMITED || Thread.currentThread().isInterrupted())) return null;
-            Execution.of(run.simulation()).absentTime.note().ifPresent(NOTES::note);
-            Execution.of(run.simulation()).turnout.note(false).ifPresent(NOTES::note);
+            run.simulation().absentTimeNote().ifPresent(NOTES::note);
+            run.simulation().turnoutNote(false).ifPresent(NOTES::note);
             usage[0] = run.simulation().usage();
             if (run.hasOwnObjective()) warning = "";
             history = TestSample.withFinal(run.history(), run.simulation()::latestFull);

@@ -8,7 +8,6 @@ import grapevine.core.internal.RowBuffers;
 import grapevine.simulation.internal.RealPeer;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.network.PeerRules;
-import grapevine.simulation.internal.network.PeerTransport;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -57,8 +56,7 @@ final class PeerRehearsal implements RealPeer {
             try (Simulation<?> simulated = Simulation.forRounds(quiet, start)) {
 
                 simulated.logMessages();
-                simulated.execution().transport =
-                        PeerTransport.IMITATION; // some algorithms magnify any difference in rounding
+                simulated.execution().imitatePeers(); // some algorithms magnify any difference in rounding
                 PeerRehearsal rehearsal = new PeerRehearsal(simulated, client);
                 try (PeerSimulation peer = PeerSimulation.of(quiet, start, rehearsal)) {
                     for (int t = 0; t < rounds; t++) rehearsal.round(peer, plan, attackers.get(client));

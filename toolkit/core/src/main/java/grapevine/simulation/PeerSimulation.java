@@ -11,7 +11,6 @@ import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.clients.ClientRun;
 import grapevine.simulation.internal.network.PeerRules;
-import grapevine.simulation.internal.network.PeerTransport;
 import grapevine.simulation.internal.rounds.Execution;
 import grapevine.simulation.internal.rounds.SynchronousRounds;
 import java.util.LinkedHashMap;
@@ -32,9 +31,7 @@ public final class PeerSimulation implements AutoCloseable {
     private PeerSimulation(Simulation<?> simulation, RealPeer peer) {
         this.simulation = simulation;
         execution = simulation.execution();
-        execution.peer = peer;
-        if (peer != null) execution.transport = new PeerTransport(peer);
-        if (execution.ledger != null) execution.ledger.peer = peer;
+        if (peer != null) execution.runAs(peer);
         simulation.changed();
     }
 
@@ -59,7 +56,7 @@ public final class PeerSimulation implements AutoCloseable {
         Simulation<?> simulation = Simulation.of(plan, start);
         try {
             PeerRules.check(plan.forRun());
-            simulation.execution().traffic.forgetClients();
+            simulation.execution().traffic().forgetClients();
             simulation.checkMetrics();
         } catch (IllegalArgumentException refused) {
             simulation.close();
@@ -80,14 +77,14 @@ public final class PeerSimulation implements AutoCloseable {
 
     /** The peer's row of each array of its state, and its numbers as rows of one. */
     public Map<String, double[]> ownState() {
-        return rows(simulation, execution.peer.client());
+        return rows(simulation, execution.peerClient().orElseThrow());
     }
 
     static Map<String, double[]> rows(Simulation<?> simulation, int client) {
         Execution<?> execution = simulation.execution();
         Map<String, double[]> rows = new LinkedHashMap<>();
-        try (NDManager scope = execution.base.newSubManager()) {
-            Records.components(execution.state).forEach((name, value) -> {
+        try (NDManager scope = execution.newManager()) {
+            Records.components(execution.state()).forEach((name, value) -> {
                 if (value instanceof Number number) rows.put(name, new double[] {number.doubleValue()});
                 else if (value instanceof Boolean is) rows.put(name, new double[] {is ? 1 : 0});
                 else if (value instanceof NDArray array) {
@@ -102,7 +99,7 @@ public final class PeerSimulation implements AutoCloseable {
     }
 
     private static boolean hasRows(NDArray array, Execution<?> execution) {
-        return !array.isScalar() && array.size(0) == execution.plan.clients();
+        return !array.isScalar() && array.size(0) == execution.plan().clients();
     }
 
     /** Goes on at a later round, as a client that was absent until then. */
@@ -113,12 +110,12 @@ public final class PeerSimulation implements AutoCloseable {
 
     /** Replaces the simulated traffic since the start by the real one. */
     public void sent(long messages, long bytes) {
-        execution.traffic.replace(messages, bytes, null);
+        execution.traffic().replace(messages, bytes, null);
     }
 
     /** Charges a client for at least this many private gradients, which include those of rounds that were lost. */
     public void tookGradients(int client, long gradients) {
-        if (execution.ledger != null) execution.ledger.chargeAtLeast(client, gradients);
+        execution.ledger().ifPresent(spent -> spent.chargeAtLeast(client, gradients));
         simulation.changed();
     }
 
@@ -136,17 +133,18 @@ public final class PeerSimulation implements AutoCloseable {
 
     private static <S extends Record & Algorithm.State> void replace(
             Execution<S> execution, int round, List<Map<String, double[]>> states) {
-        NDManager fresh = execution.base.newSubManager();
-        S state = States.changed(execution.state, (name, value) -> {
-            Object now = value instanceof NDArray array
-                    ? Rows.copies(new NDList(array), fresh).head()
-                    : value;
-            for (int i = 0; i < states.size(); i++)
-                if (states.get(i).containsKey(name))
-                    now = with(now, i, states.get(i).get(name), execution);
-            return now;
-        });
-        execution.replace(state, fresh, round);
+        try (NDManager fresh = execution.newManager()) {
+            S state = States.changed(execution.state(), (name, value) -> {
+                Object now = value instanceof NDArray array
+                        ? Rows.copies(new NDList(array), fresh).head()
+                        : value;
+                for (int i = 0; i < states.size(); i++)
+                    if (states.get(i).containsKey(name))
+                        now = with(now, i, states.get(i).get(name), execution);
+                return now;
+            });
+            execution.replace(state, round);
+        }
     }
 
     /** A component of the state with what one client reports of it. */
@@ -156,7 +154,7 @@ public final class PeerSimulation implements AutoCloseable {
         if (value instanceof Boolean) return numbers[0] != 0;
         if (!(value instanceof NDArray array)) return numbers[0];
         if (!hasRows(array, execution) || numbers.length * array.size(0) != array.size()) return array;
-        try (NDManager scope = execution.base.newSubManager()) {
+        try (NDManager scope = execution.newManager()) {
             Shape row = new Shape(1).addAll(array.getShape().slice(1));
             Rows.write(array, scope.create(numbers, row).toType(array.getDataType(), false), client);
         }

@@ -26,12 +26,9 @@ import grapevine.machine.Parallel;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.States;
 import grapevine.simulation.internal.legacy.EarlierRunRules;
 import grapevine.simulation.internal.legacy.LocalLayersTrial;
-import grapevine.simulation.internal.links.FaultDraws;
-import grapevine.simulation.internal.local.ArchitectureMark;
-import grapevine.simulation.internal.local.PrivacyLedger;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.local.PrivacyRules;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.rounds.Draws;
@@ -42,6 +39,9 @@ import grapevine.simulation.internal.rounds.MetricValues;
 import grapevine.simulation.internal.rounds.MissingOperations;
 import grapevine.simulation.internal.rounds.PairwiseRounds;
 import grapevine.simulation.internal.rounds.ProtocolRounds;
+import grapevine.simulation.internal.rounds.Release;
+import grapevine.simulation.internal.rounds.RunDetails;
+import grapevine.simulation.internal.rounds.Snapshots;
 import grapevine.simulation.internal.rounds.Survivors;
 import grapevine.simulation.internal.rounds.SynchronousRounds;
 import grapevine.simulation.internal.rounds.TraceLimits;
@@ -67,12 +67,9 @@ import java.util.function.Predicate;
  *
  * @param <S> the algorithm's state
  */
-public final class Simulation<S extends Record & Algorithm.State> implements AutoCloseable {
+public final class Simulation<S extends Record & Algorithm.State> extends RunDetails implements AutoCloseable {
     private static final Cleaner CLEANER = Cleaner.create();
     private static final int MOST_SILENT = 1000, LONGEST_PAUSE = 10_000; // rounds
-
-    private static final Execution.Legacy LEGACY =
-            new Execution.Legacy(EarlierRunRules::new, LocalLayersTrial::requireApart);
 
     private final Plan chosen;
     private final RunPlan plan;
@@ -92,15 +89,11 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     private double testingSeconds, otherSeconds; // since it was created
     private int loggedSince; // the round
 
-    static {
-        Execution.declare(simulation -> ((Simulation<?>) simulation).execution);
-    }
-
     private Simulation(Plan chosen, Algorithm<S> algorithm, float[] initialModel, boolean rounds) {
         this.chosen = chosen;
         plan = ProtocolRounds.started(chosen.forRun());
         base = Engines.manager(plan.engine());
-        cleanable = CLEANER.register(this, new Release(base, chosen.ownsTask() ? plan.task() : null));
+        cleanable = CLEANER.register(this, new Freeing(base, chosen.ownsTask() ? plan.task() : null));
         try {
             if (rounds) PrivacyRules.checkRounds(plan);
             memory = new MemoryCheck(plan, base, rounds);
@@ -108,22 +101,21 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
             cleanable.clean();
             throw refused;
         }
-        boolean together = plan.timing().clocks() == null;
-        execution = together
-                ? new SynchronousRounds<>(plan, algorithm, base, initialModel, LEGACY)
-                : new PairwiseRounds<>(plan, algorithm, base, initialModel, LEGACY);
+        execution = !plan.pairwise()
+                ? new SynchronousRounds<>(plan, algorithm, base, initialModel, LocalLayersTrial::requireApart)
+                : new PairwiseRounds<>(plan, algorithm, base, initialModel, LocalLayersTrial::requireApart);
         draws = new Draws(chosen.observation().draws(), base);
         checkMetrics();
         memory.allocated(execution);
     }
 
     void checkMetrics() {
-        Snapshot start = execution.snapshot(List.of());
+        Snapshot start = new Snapshots<>(execution).of(List.of());
         chosen.observation().metric().forEach(metric -> metric.check(start));
     }
 
     /** Frees the memory of a run when it is closed or garbage collected. */
-    private record Release(NDManager base, Task task) implements Runnable {
+    private record Freeing(NDManager base, Task task) implements Runnable {
         @Override
         public void run() {
             base.close();
@@ -161,18 +153,13 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      * @param afterRound gets the number of rounds done
      */
     public void run(int rounds, IntConsumer afterRound) {
-        long end = (long) execution.round + rounds;
-        run(() -> execution.round < end, afterRound);
+        run(rounds, Long.MAX_VALUE, afterRound);
     }
 
     /** The same, but stops before a round after which all clients together would have sent more than these bytes. */
     public void run(int rounds, long bytes, IntConsumer afterRound) {
-        execution.budget = bytes;
-        try {
-            run(rounds, afterRound);
-        } finally {
-            execution.budget = Long.MAX_VALUE;
-        }
+        long end = (long) execution.round() + rounds;
+        run(() -> execution.round() < end, bytes, afterRound);
     }
 
     /**
@@ -182,7 +169,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      */
     public void until(double time, IntConsumer afterRound) {
         IntSupplier timeless =
-                roundsWithoutGrowth(execution::time, () -> execution.trace.waitsForWork(execution.round - 1));
+                roundsWithoutGrowth(execution::time, () -> execution.trace().waitsForWork(execution.round() - 1));
         try {
             run(
                     () -> {
@@ -190,11 +177,12 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
                             throw new IllegalStateException("until(time) needs rounds that take time, got "
                                     + LONGEST_PAUSE + " without a client or link at work; run(rounds) ends by itself");
                         return Thresholds.below(execution.time(), time)
-                                && !execution.trace.stopsAt(execution.round, execution.time());
+                                && !execution.trace().stopsAt(execution.round(), execution.time());
                     },
+                    Long.MAX_VALUE,
                     afterRound);
         } catch (TraceLimits.EndOfTraceException ended) {
-            execution.trace.warnIfEndsBefore(time);
+            execution.trace().warnIfEndsBefore(time);
         }
     }
 
@@ -205,32 +193,27 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      * @throws IllegalStateException if the clients send nothing, or fall silent; the rounds so far are kept
      */
     public void untilBytes(long bytes, IntConsumer afterRound) {
-        execution.budget = bytes;
-        IntSupplier silent = roundsWithoutGrowth(() -> (double) execution.traffic.bytes, this::inTemporaryOutage);
+        IntSupplier silent = roundsWithoutGrowth(() -> (double) execution.traffic().bytes, this::inTemporaryOutage);
         // An asynchronous round is an event of only one or two clients.
         long events = plan.timing().clocks() == null ? 1 : plan.clients();
-        try {
-            run(
-                    () -> {
-                        long most = Math.min(
-                                Integer.MAX_VALUE,
-                                events * (execution.traffic.bytes == 0 ? MOST_SILENT : LONGEST_PAUSE));
-                        if (silent.getAsInt() >= most)
-                            throw new IllegalStateException("untilBytes(bytes) needs clients that send something, got "
-                                    + most + " rounds without a message; the run keeps its rounds, so call"
-                                    + " untilBytes(bytes) again to wait longer, or run(rounds)");
-                        return true;
-                    },
-                    afterRound);
-        } finally {
-            execution.budget = Long.MAX_VALUE;
-        }
+        run(
+                () -> {
+                    long most = Math.min(
+                            Integer.MAX_VALUE, events * (execution.traffic().bytes == 0 ? MOST_SILENT : LONGEST_PAUSE));
+                    if (silent.getAsInt() >= most)
+                        throw new IllegalStateException("untilBytes(bytes) needs clients that send something, got "
+                                + most + " rounds without a message; the run keeps its rounds, so call"
+                                + " untilBytes(bytes) again to wait longer, or run(rounds)");
+                    return true;
+                },
+                bytes,
+                afterRound);
     }
 
     /** Whether the last round lay in a network partition that ends, or in a pause of the trace. */
     private boolean inTemporaryOutage() {
-        double now = plan.timing().clocks() == null ? execution.round - 1 : execution.time();
-        return execution.trace.waitsForLink(now)
+        double now = plan.timing().clocks() == null ? execution.round() - 1 : execution.time();
+        return execution.trace().waitsForLink(now)
                 || plan.mixing().availability().split().stream()
                         .anyMatch(split -> split.from() <= now && now < split.to() && split.to() < Integer.MAX_VALUE);
     }
@@ -238,11 +221,11 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     /** Counts the rounds since an amount last grew or was excused, if it is asked after each round. */
     private IntSupplier roundsWithoutGrowth(DoubleSupplier amount, BooleanSupplier excused) {
         double[] last = {amount.getAsDouble()};
-        int[] since = {execution.round};
+        int[] since = {execution.round()};
         return () -> {
-            if (amount.getAsDouble() > last[0] || excused.getAsBoolean()) since[0] = execution.round;
+            if (amount.getAsDouble() > last[0] || excused.getAsBoolean()) since[0] = execution.round();
             last[0] = amount.getAsDouble();
-            return execution.round - since[0];
+            return execution.round() - since[0];
         };
     }
 
@@ -251,23 +234,24 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      * one, each that is due, and the last. Returns whether it was satisfied.
      */
     public boolean until(Predicate<Measurement> stops, int rounds, IntConsumer afterRound) {
-        int start = execution.round;
+        int start = execution.round();
         long end = (long) start + rounds;
         boolean[] stopped = {false};
         run(
                 () -> {
-                    boolean looks = execution.round == start || execution.round == end || measured();
+                    boolean looks = execution.round() == start || execution.round() == end || measured();
                     stopped[0] = looks && stops.test(latest());
-                    return !stopped[0] && execution.round < end;
+                    return !stopped[0] && execution.round() < end;
                 },
+                Long.MAX_VALUE,
                 afterRound);
         return stopped[0];
     }
 
-    private void run(BooleanSupplier more, IntConsumer afterRound) {
+    private void run(BooleanSupplier more, long budget, IntConsumer afterRound) {
         requireOpen();
         try {
-            alone(() -> rounds(more, afterRound));
+            alone(() -> rounds(more, budget, afterRound));
         } catch (RuntimeException | Error e) {
             requireInterrupt(e);
         }
@@ -275,14 +259,14 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
 
     /** Gives tensor operations several threads only if models are large. */
     private void alone(Runnable work) {
-        Parallel.alone(plan.engine(), execution.state.models().size(), work);
+        Parallel.alone(plan.engine(), execution.state().models().size(), work);
     }
 
-    private void rounds(BooleanSupplier more, IntConsumer afterRound) {
+    private void rounds(BooleanSupplier more, long budget, IntConsumer afterRound) {
         measureWhenDue();
-        while (more.getAsBoolean() && step()) {
+        while (more.getAsBoolean() && step(budget)) {
             measureWhenDue();
-            afterRound.accept(execution.round);
+            afterRound.accept(execution.round());
         }
     }
 
@@ -296,16 +280,16 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     }
 
     /** Does one round; if the thread is interrupted before its end, changes nothing and returns false. */
-    private boolean step() {
+    private boolean step(long budget) {
         PrivacyRules.checkRounds(plan);
         memory.beforeRound(execution);
         long start = System.nanoTime();
         boolean whole = false;
         try {
-            whole = execution.advance();
+            whole = execution.advance(budget);
             if (whole) {
-                execution.trace.warnIfEndsAt(execution.round - 1);
-                draws.look(execution.round, execution.state.models());
+                execution.trace().warnIfEndsAt(execution.round() - 1);
+                draws.look(execution.round(), execution.state().models());
                 latest = null;
             }
         } catch (RuntimeException | Error e) {
@@ -318,10 +302,11 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     }
 
     private void measureWhenDue() {
-        if (chosen.observation().due(execution.round) && !measured()) history.add(latest());
+        if (chosen.observation().due(execution.round()) && !measured()) history.add(latest());
     }
 
-    Execution<S> execution() {
+    @Override
+    protected Execution<S> execution() {
         return execution;
     }
 
@@ -334,12 +319,12 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     void observed(double total) {
         seconds = total;
         latest = null;
-        draws.look(execution.round, execution.state.models());
+        draws.look(execution.round(), execution.state().models());
         measureWhenDue();
     }
 
     private boolean measured() {
-        return history.last() != null && history.last().round() == execution.round;
+        return history.last() != null && history.last().round() == execution.round();
     }
 
     /** The current measurement, on the sample of the test set if there is one. */
@@ -379,22 +364,20 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         if (checkedNames.addAll(values.keySet())) ColumnNames.checkMetrics(values);
         CrashedClients crashed = crashed();
         return new Measurement(
-                execution.round,
-                execution.traffic.messages,
-                execution.traffic.bytes,
+                execution.round(),
+                execution.traffic().messages,
+                execution.traffic().bytes,
                 seconds,
                 execution.time(),
                 values,
-                crashed == null
-                        ? null
-                        : Survivors.locate(execution.honest(), crashed, values, metricValues.notPerClient()));
+                crashed == null ? null : Survivors.locate(plan.honest(), crashed, values, metricValues.notPerClient()));
     }
 
     /** Null if no honest client has crashed. A fork's availability holds only once it has done a round. */
     private CrashedClients crashed() {
-        return atFork(execution.round) && measured()
+        return atFork(execution.round()) && measured()
                 ? history.last().crashed()
-                : Survivors.crashed(execution, execution.round, execution.time());
+                : Survivors.crashed(plan, execution.round(), execution.time());
     }
 
     private boolean atFork(int round) {
@@ -405,15 +388,15 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     public boolean outdated(Measurement row) {
         return row.crashed() == null
                 && !atFork(row.round())
-                && Survivors.crashed(execution, row.round(), row.time()) != null;
+                && Survivors.crashed(plan, row.round(), row.time()) != null;
     }
 
     private Map<String, double[]> measureAll(boolean timed) {
         Map<String, double[]> values = measure(chosen.observation().metric(), timed);
-        if (execution.ledger != null) values.putAll(measure(List.of(execution.ledger), timed));
+        execution.ledger().ifPresent(spent -> values.putAll(measure(List.of(spent), timed)));
         if (plan.mixing().graphs() instanceof ProtocolRounds protocol)
-            values.putAll(protocol.measure(execution.round, execution.traffic.bytes));
-        execution.clock.measure(execution.round).forEach(values::putIfAbsent);
+            values.putAll(protocol.measure(execution.round(), execution.traffic().bytes));
+        execution.clock().measure(execution.round()).forEach(values::putIfAbsent);
         return values;
     }
 
@@ -424,16 +407,16 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     }
 
     private Snapshot snapshot() {
-        Snapshot honest = execution.snapshot(draws.all());
+        Snapshot honest = new Snapshots<>(execution).of(draws.all());
         CrashedClients crashed = crashed();
         if (crashed == null || crashed.clients().isEmpty()) return honest;
-        return honest.withSurvivors(execution.snapshot(draws.all(), Survivors.among(execution.honest(), crashed)));
+        return honest.withSurvivors(
+                new Snapshots<>(execution).of(draws.all(), Survivors.among(plan.honest(), crashed)));
     }
 
     private Map<String, double[]> measure(List<Metric> metrics, boolean timed) {
         Map<String, double[]> values = new LinkedHashMap<>();
-        try (NDManager scope = base.newSubManager()) {
-            States.attach(execution.state, scope);
+        execution.reading(scope -> {
             draws.lend(scope);
             try {
                 Snapshot snapshot = snapshot();
@@ -445,10 +428,9 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
                     if (timed) count((System.nanoTime() - start) * 1e-9, measured.keySet());
                 }));
             } finally {
-                States.attach(execution.state, execution.here);
                 draws.takeBack();
             }
-        }
+        });
         return values;
     }
 
@@ -478,9 +460,9 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     public double[][] models() {
         requireOpen();
         Rows.requireOnHeap(
-                "models()", execution.state.models(), "model(client) gives one client's, and model() the mean");
+                "models()", execution.state().models(), "model(client) gives one client's, and model() the mean");
         try (NDManager scope = base.newSubManager()) {
-            return rows(Rows.view(execution.state.models(), scope));
+            return rows(Rows.view(execution.state().models(), scope));
         }
     }
 
@@ -504,7 +486,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         if (client < 0 || client >= plan.clients())
             throw new IllegalArgumentException(
                     "model(client) needs a client in 0 .. " + (plan.clients() - 1) + ", got " + client);
-        return copy(honest -> execution.state.personal().get(client));
+        return copy(honest -> personalModel(client));
     }
 
     /** Copies an array to the heap during a measurement, which frees all that was made for it. */
@@ -531,8 +513,9 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      */
     public <T> T state(Function<Map<String, Object>, T> look) {
         requireOpen();
-        Map<String, Object> parts = Records.components(execution.state);
-        if (execution.buffers.save() != null) parts.put("optimizerBuffers", execution.buffers.save());
+        Map<String, Object> parts = Records.components(execution.state());
+        if (execution.buffers().save() != null)
+            parts.put("optimizerBuffers", execution.buffers().save());
         try (NDManager scope = base.newSubManager()) {
             parts.replaceAll((name, value) -> {
                 if (!(value instanceof NDArray array)) return value;
@@ -548,16 +531,15 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     /** From the next round on, keeps copies of the messages of the last round. */
     public void logMessages() {
         requireOpen();
-        if (execution.log != null) return;
+        if (execution.log().isPresent()) return;
         execution.logMessages();
-        loggedSince = execution.round;
+        loggedSince = execution.round();
     }
 
     /** What a client received in the last round; empty if its messages were not {@linkplain #logMessages logged}. */
     public Optional<List<ReceivedMessage>> received(int client) {
         requireOpen();
-        boolean logged = execution.log != null && execution.round > loggedSince;
-        return logged ? Optional.of(execution.log.to(client)) : Optional.empty();
+        return execution.log().filter(log -> execution.round() > loggedSince).map(log -> log.to(client));
     }
 
     /**
@@ -566,15 +548,14 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      */
     public List<int[]> batches(int client) {
         requireOpen();
-        return execution.log == null ? List.of() : execution.log.batchesOf(client);
+        return execution.log().map(log -> log.batchesOf(client)).orElse(List.of());
     }
 
     /** Whether each client took part in the last round of a synchronous run; before the first, none did. */
     public boolean[] participated() {
-        if (execution.round == 0) return new boolean[plan.clients()];
-        boolean[] taking = plan.mixing().participating(plan.streams(), execution.round - 1);
-        if (!plan.served() || plan.channel().drop() == 0 || !usage().sends()) return taking;
-        return new FaultDraws(plan.channel(), plan.streams(), execution.round - 1, 0).uploaded(taking);
+        if (execution.round() == 0) return new boolean[plan.clients()];
+        RoundOutcome last = RoundOutcome.of(plan, execution.round() - 1);
+        return Rows.mask(plan.clients(), usage().sends() ? last::participates : last::present);
     }
 
     /** What the algorithm has used of the rounds since this simulation was created, which the toolkit needs for its warnings. */
@@ -589,12 +570,12 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
 
     /** The number of rounds done. */
     public int round() {
-        return execution.round;
+        return execution.round();
     }
 
     /** The gradients that algorithms asked for, one per example, since the simulation was created; it is not saved. */
     public long gradients() {
-        return execution.gradients;
+        return execution.gradients();
     }
 
     /** Everything that the rest of the run depends on; must be written before the run continues. */
@@ -603,9 +584,9 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         RunState<S> state = execution.save(draws.all());
         return new CheckpointWriter(
                 experiment,
-                execution.round,
-                execution.traffic.messages,
-                execution.traffic.bytes,
+                execution.round(),
+                execution.traffic().messages,
+                execution.traffic().bytes,
                 seconds,
                 history.copy(),
                 state);
@@ -613,7 +594,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
 
     /** Rejects now what could never be saved. */
     public void requireSavable(String call) {
-        CheckpointWriter.requireSavable(call, execution.state);
+        CheckpointWriter.requireSavable(call, execution.state());
     }
 
     private int mostDraws() {
@@ -626,35 +607,18 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     public void restore(Checkpoint saved) {
         requireOpen();
         memory.beforeRestoring();
-        NDManager fresh = base.newSubManager();
-        boolean whole = false;
         try (NDManager scope = base.newSubManager()) {
-            RunState<S> there = saved.state(execution.state, mostDraws(), scope);
-            execution.check(there);
-            execution.traffic.check(there.network().clients());
-            execution.buffers.check(there.buffers());
-            ArchitectureMark.check(plan.task(), there.network().entries());
-            PrivacyLedger.check(execution.ledger, there.privacy());
-            States.attach(there.state(), fresh);
-            execution.replace(there.state(), fresh, saved.round());
-            whole = true;
-            execution.traffic.replace(
-                    saved.messages(), saved.bytes(), there.network().clients());
-            execution.followRulesOf(there);
-            execution.restore(there);
-            execution.buffers.restore(there.buffers());
-            execution.clientMemory.restore(there.network().entries());
-            if (execution.ledger != null) execution.ledger.restore(there.privacy());
+            RunState<S> there = saved.state(execution.state(), mostDraws(), scope);
+            execution.restore(
+                    saved, there, there.network().withoutTrials() ? Release.CURRENT : EarlierRunRules.RELEASE);
             draws.restore(there.draws());
-        } finally {
-            if (!whole) fresh.close();
         }
         PrivacyRules.warnOfRounds(plan);
         seconds = saved.seconds();
         history = new AppendOnlyList<>();
         saved.history().forEach(history::add);
         latest = null;
-        loggedSince = execution.round;
+        loggedSince = execution.round();
     }
 
     /**
@@ -664,15 +628,14 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
      * @param algorithmStart the round at which a fork last started the algorithm anew, or 0
      */
     public void forked(IntFunction<NetworkSettings> networks, int algorithmStart) {
-        execution.earlier = round -> Optional.ofNullable(networks.apply(round))
-                .map(network -> network.forRun(plan.mixing().timeline()))
-                .orElse(null);
-        execution.algorithmStart = algorithmStart;
+        execution.forked(round -> Optional.ofNullable(networks.apply(round))
+                .map(network -> network.forRun(plan.mixing().timeline())));
+        execution.startAlgorithmAt(algorithmStart);
     }
 
     /** The round at which a fork last started the algorithm anew, or 0. */
     public int algorithmStart() {
-        return execution.algorithmStart;
+        return execution.algorithmStart();
     }
 
     /**
@@ -684,13 +647,13 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
         other.requireOpen();
         memory.beforeRestoring();
         List<String> notes = Handover.of(other.execution, execution);
-        if (!draws.continueFrom(other.draws, execution.round))
+        if (!draws.continueFrom(other.draws, execution.round()))
             notes.add("The draws of earlier rounds are missing, as far as the first run has not kept them.");
         seconds = other.seconds;
         history = new AppendOnlyList<>();
         other.history.copy().forEach(history::add);
         latest = null;
-        loggedSince = execution.round;
+        loggedSince = execution.round();
         return notes;
     }
 
@@ -715,7 +678,7 @@ public final class Simulation<S extends Record & Algorithm.State> implements Aut
     private void endHistoryWith(Measurement now) {
         List<Measurement> rows = history.copy();
         history = new AppendOnlyList<>();
-        rows.stream().filter(row -> row.round() < execution.round).forEach(history::add);
+        rows.stream().filter(row -> row.round() < execution.round()).forEach(history::add);
         history.add(now);
     }
 

@@ -18,7 +18,6 @@ import grapevine.graph.RoundContext;
 import grapevine.graph.Topology;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.rounds.Execution;
 import grapevine.teaching.Bowls;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,7 +45,7 @@ class DeclaredMessagesTest {
         Channel sparse = new Channel().compress(new TopK(0.5));
         try (Simulation<?> run = Simulation.of(plan(algorithm, SERVER, sparse, new Timing()))) {
             run.run(3, t -> {});
-            assertEquals(List.of(), Execution.of(run).usage().usage().guesses());
+            assertEquals(List.of(), run.usage().guesses());
         }
     }
 

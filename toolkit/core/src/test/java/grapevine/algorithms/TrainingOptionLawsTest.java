@@ -19,11 +19,11 @@ import grapevine.graph.MixingMatrix;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
 import grapevine.schedules.ConstantRate;
+import grapevine.simulation.Executions;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.Training;
 import grapevine.simulation.internal.legacy.LocalLayersTrial;
-import grapevine.simulation.internal.rounds.Execution;
 import grapevine.teaching.Bowls;
 import grapevine.training.LocalLayers;
 import grapevine.training.Momentum;
@@ -143,7 +143,7 @@ class TrainingOptionLawsTest {
     @MethodSource("accepting")
     void localLayersOfOneClientReachNoOther(Algorithm<?> algorithm) {
         try (Simulation<?> run = Simulation.of(withLocalColumn(algorithm, SmallTasks.random(N, 1)))) {
-            assertDoesNotThrow(() -> LocalLayersTrial.requireApart(Execution.of(run)));
+            assertDoesNotThrow(() -> LocalLayersTrial.requireApart(Executions.of(run)));
         }
     }
 

@@ -10,7 +10,6 @@ import grapevine.core.internal.ReceivedMessage;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.network.RoundLog;
 import grapevine.simulation.internal.plan.RunPlan;
-import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,10 +35,9 @@ final class InboxSection {
     }
 
     static CardPart of(Simulation<?> loop, int client, VectorColumns columns) {
-        Execution<?> execution = Execution.of(loop);
-        RunPlan plan = execution.plan();
-        InboxSection inbox = new InboxSection(columns, execution.log.details(), loop.round());
-        List<ReceivedMessage> arrived = execution.log.to(client);
+        RunPlan plan = loop.plan();
+        InboxSection inbox = new InboxSection(columns, loop.lastRound().details(), loop.round());
+        List<ReceivedMessage> arrived = loop.lastRound().to(client);
         arrived.forEach(message -> inbox.add(message, plan.pairwise()));
         List<RoundLog.Missing> missing = inbox.log.missingAt(client);
         for (RoundLog.Missing one : missing)
@@ -49,7 +47,7 @@ final class InboxSection {
                             + (plan.lateness() > 0 ? ", sent in round " + one.round() : ""),
                     one.dropped());
         if (!plan.served() && !plan.pairwise()) {
-            IntPredicate available = execution.available(loop.round() - 1);
+            IntPredicate available = loop.available(loop.round() - 1);
             for (int j : plan.mixing().usual().topology().neighbors(client))
                 if (!inbox.bySender.containsKey(j))
                     inbox.addWithout(

@@ -12,7 +12,6 @@ import grapevine.data.Dataset;
 import grapevine.internal.running.RunViews;
 import grapevine.metrics.ClassificationReport;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.rounds.Execution;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +31,7 @@ final class RecallSection {
         if (!(loop.task() instanceof Classifier task)) return CardPart.NONE;
         try {
             return RunViews.measured(loop, now -> {
-                NDArray model = Execution.of(loop).state.personal().get(client).expandDims(0);
+                NDArray model = loop.personalModel(client);
                 return CardPart.section(
                         HEADING,
                         bars(

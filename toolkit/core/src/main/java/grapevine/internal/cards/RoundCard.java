@@ -13,12 +13,10 @@ import grapevine.internal.running.RunViews;
 import grapevine.internal.running.Runner;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.clients.MemoryTables;
 import grapevine.simulation.internal.network.DefenceInput;
 import grapevine.simulation.internal.network.MessageLog;
 import grapevine.simulation.internal.network.RoundLog;
 import grapevine.simulation.internal.plan.RunPlan;
-import grapevine.simulation.internal.rounds.Execution;
 import grapevine.tasks.internal.ModelTask;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -44,8 +42,8 @@ public final class RoundCard {
     private RoundCard(Simulation<?> loop, int client) {
         this.loop = loop;
         this.client = client;
-        plan = Execution.of(loop).plan();
-        log = Execution.of(loop).log;
+        plan = loop.plan();
+        log = loop.lastRound();
     }
 
     /** The card of a run's client, from a simulation that has logged the last round, if there is one. */
@@ -54,7 +52,7 @@ public final class RoundCard {
         return CardPart.card(
                 "Client " + client + (attackers(loop).test(client) ? ", an attacker," : "")
                         + (logged.isPresent() ? " in round " + loop.round() : " before round " + (loop.round() + 1))
-                        + attack(Execution.of(loop).plan()),
+                        + attack(loop.plan()),
                 CardPart.column(List.of(RecallSection.of(loop, run.dataset, client))),
                 logged.isPresent()
                         ? new RoundCard(loop, client).sections()
@@ -69,7 +67,7 @@ public final class RoundCard {
     }
 
     private static IntPredicate attackers(Simulation<?> loop) {
-        RunPlan plan = Execution.of(loop).plan();
+        RunPlan plan = loop.plan();
         if (plan.attackers() == null || !plan.attackers().activeIn(Math.max(0, loop.round() - 1)))
             return client -> false;
         return plan.attackers().among(plan.clients(), plan.streams())::get;
@@ -146,12 +144,10 @@ public final class RoundCard {
                     rows.put(name, Rows.doubles(A.get(Rows.at(client))));
             });
             NDManager scope = ((NDArray) Objects.requireNonNull(parts.get("models"))).getManager();
-            new MemoryTables(Execution.of(loop).clientMemory, new int[] {client}, plan.clients(), scope)
-                    .byClient()
-                    .forEach((name, kept) -> {
-                        double[] row = Rows.doubles(kept.get());
-                        if (!DoubleStream.of(row).allMatch(Double::isNaN)) rows.putIfAbsent(name, row);
-                    });
+            loop.memory(new int[] {client}, scope).byClient().forEach((name, kept) -> {
+                double[] row = Rows.doubles(kept.get());
+                if (!DoubleStream.of(row).allMatch(Double::isNaN)) rows.putIfAbsent(name, row);
+            });
             return rows;
         });
     }

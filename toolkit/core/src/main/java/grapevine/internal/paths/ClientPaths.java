@@ -4,7 +4,6 @@ import grapevine.internal.running.Replay;
 import grapevine.internal.settings.Lineage;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.network.RoundLog;
-import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -63,7 +62,7 @@ record ClientPaths(List<Integer> clients, List<Moves> rounds) {
 
     private void add(Simulation<?> copy) {
         double[][] models = copy.models();
-        RoundLog log = Execution.of(copy).log.details();
+        RoundLog log = copy.lastRound().details();
         List<List<double[]>> steps = clients.stream()
                 .map(log::points)
                 .map(own -> own.size() < 2

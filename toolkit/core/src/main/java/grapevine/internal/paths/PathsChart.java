@@ -21,7 +21,6 @@ import grapevine.internal.running.RunViews;
 import grapevine.internal.running.Runner;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.network.RoundLog;
-import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -90,7 +89,7 @@ public final class PathsChart {
         require(
                 task.clients() <= MOST_CLIENTS,
                 call + " needs at most " + MOST_CLIENTS + " clients, got " + task.clients());
-        int[] honest = Execution.of(run.loop).honest();
+        int[] honest = run.loop.plan().honest();
         ClientPaths paths = ClientPaths.of(call, run.replay(), honest);
         double[] weights = new double[task.clients()];
         MixingMatrix W = run.setup.weights();

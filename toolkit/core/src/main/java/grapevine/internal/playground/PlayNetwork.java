@@ -18,7 +18,6 @@ import grapevine.internal.running.ClientTable;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.Mixing;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -107,7 +106,7 @@ final class PlayNetwork {
                 .mapToObj(i -> new Client(
                         attackers.get(i),
                         cutOff.get(i),
-                        !Execution.of(loop).available(loop.round()).test(i),
+                        !loop.available(loop.round()).test(i),
                         values[i],
                         plane.map(inputs -> inputs.examples(i)).orElse(List.<Example>of()),
                         regions.get(i)))

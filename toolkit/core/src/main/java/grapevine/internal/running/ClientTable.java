@@ -16,8 +16,6 @@ import grapevine.internal.settings.Setup;
 import grapevine.machine.Windows;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.rounds.Execution;
-import grapevine.simulation.internal.rounds.MetricValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -92,9 +90,7 @@ public final class ClientTable {
             clients.table.setName("clients, of whom " + clients.measured.tested().length + " are tested");
         Map<String, double[]> perClient = new LinkedHashMap<>(latest.values());
         loop.measure(now -> {
-            perClient
-                    .keySet()
-                    .removeAll(MetricValues.notPerClient(setup.observation().metric(), Execution.of(loop)));
+            perClient.keySet().removeAll(loop.notPerClient(setup.observation().metric()));
             return Map.of();
         });
         perClient.forEach(clients::addMetric);
@@ -168,7 +164,7 @@ public final class ClientTable {
             table.addColumns(BooleanColumn.create("counted", all().mapToObj(counted::contains)));
         }
         if (setup.centralized() || setup.availability().full()) return;
-        IntPredicate available = Execution.of(loop).available(Math.max(0, latest.round() - 1));
+        IntPredicate available = loop.available(Math.max(0, latest.round() - 1));
         table.addColumns(BooleanColumn.create("available", all().mapToObj(available::test)));
     }
 

@@ -9,7 +9,7 @@ import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.machine.Windows;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.rounds.Execution;
+import grapevine.simulation.internal.rounds.Release;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,15 +27,14 @@ import java.util.stream.Stream;
  * @param rounds the number of rounds that the run has done
  * @param data the checksum of the run's data
  * @param models a summary of its models, by which a repetition is recognised
- * @param earlierRelease whether it follows the rules of release 0.6.0 or before
+ * @param release the one whose rules it follows
  */
-public record Replay(
-        Setup setup, Lineage lineage, int rounds, String data, List<Double> models, boolean earlierRelease) {
+public record Replay(Setup setup, Lineage lineage, int rounds, String data, List<Double> models, Release release) {
 
     private static final long QUIET = 2_000_000_000L; // nanoseconds before progress is shown
 
     Replay(Setup setup, Lineage lineage, Simulation<?> loop, String data) {
-        this(setup, lineage, loop.round(), data, summary(loop), Execution.of(loop).earlierRelease);
+        this(setup, lineage, loop.round(), data, summary(loop), loop.release());
     }
 
     /** The settings of a round, counted from 1. */
@@ -77,7 +76,7 @@ public record Replay(
                     lineage,
                     done,
                     last,
-                    earlierRelease,
+                    release,
                     Replay::advance,
                     (copy, progress) -> {
                         copy.logMessages();
@@ -97,8 +96,8 @@ public record Replay(
      *
      * @throws CancellationException if the thread is interrupted
      */
-    static Simulation<?> upTo(String title, Setup setup, Lineage lineage, int rounds, boolean earlierRelease) {
-        return repeat(title, setup, lineage, rounds, rounds, earlierRelease, Replay::advance, (copy, progress) -> {});
+    static Simulation<?> upTo(String title, Setup setup, Lineage lineage, int rounds, Release release) {
+        return repeat(title, setup, lineage, rounds, rounds, release, Replay::advance, (copy, progress) -> {});
     }
 
     /**
@@ -107,18 +106,13 @@ public record Replay(
      * @throws CancellationException if the thread is interrupted
      */
     static void roundByRound(
-            String title,
-            Setup setup,
-            Lineage lineage,
-            int rounds,
-            boolean earlierRelease,
-            Predicate<Simulation<?>> goesOn) {
+            String title, Setup setup, Lineage lineage, int rounds, Release release, Predicate<Simulation<?>> goesOn) {
         Advance watched = (copy, until, progress) -> {
             while (copy.round() < until)
                 if (!advance(copy, copy.round() + 1, progress) || !goesOn.test(copy)) return false;
             return true;
         };
-        repeat(title, setup, lineage, rounds, rounds, earlierRelease, watched, (copy, progress) -> {})
+        repeat(title, setup, lineage, rounds, rounds, release, watched, (copy, progress) -> {})
                 .close();
     }
 
@@ -133,7 +127,7 @@ public record Replay(
             Lineage lineage,
             int done,
             int last,
-            boolean earlierRelease,
+            Release release,
             Advance advance,
             BiConsumer<Simulation<?>, IntConsumer> then) {
         long start = System.nanoTime();
@@ -149,16 +143,16 @@ public record Replay(
         Simulation<?> copy = Lineage.NONE.start(first, first.initialModel(), done > 0);
         boolean references = Stream.concat(Stream.of(setup), lineage.readable()).anyMatch(Replay::measuresUpdates);
         try {
-            Execution.of(copy).earlierRelease = earlierRelease;
-            if (references && !forks.isEmpty()) Execution.of(copy).history().keepReferences();
+            copy.follow(release);
+            if (references && !forks.isEmpty()) copy.forkHistory().keepReferences();
             for (int k = 0; k < forks.size() && forks.get(k).round() <= done; k++) {
                 if (!advance.to(copy, forks.get(k).round(), progress)) return copy;
                 Setup after = k + 1 < forks.size() ? forks.get(k + 1).before().get() : setup;
                 try (Simulation<?> parent = copy) {
                     copy = new Lineage(forks.subList(0, k + 1)).start(after, null, false);
-                    if (references) Execution.of(copy).history().keepReferences();
+                    if (references) copy.forkHistory().keepReferences();
                     copy.continueFrom(parent);
-                    Execution.of(copy).earlierRelease = earlierRelease;
+                    copy.follow(release);
                     copy.markFork(parent);
                 }
             }
@@ -179,9 +173,9 @@ public record Replay(
 
     /** Gives a new fork the earlier messages from which it measures updates; false if its run cannot be repeated. */
     boolean restoreReferences(Simulation<?> fork) {
-        try (Simulation<?> past = upTo("repeating the run for its fork", setup, lineage, rounds, earlierRelease)) {
+        try (Simulation<?> past = upTo("repeating the run for its fork", setup, lineage, rounds, release)) {
             if (!models.equals(summary(past))) return false;
-            Execution.of(fork).history().copyReferences(Execution.of(past).history());
+            fork.forkHistory().copyReferences(past.forkHistory());
             return true;
         } catch (IllegalArgumentException | NotFinite changed) {
             return false;

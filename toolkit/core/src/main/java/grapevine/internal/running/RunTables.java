@@ -16,7 +16,6 @@ import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.clients.MemoryTables;
-import grapevine.simulation.internal.rounds.Execution;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
@@ -84,8 +83,7 @@ public final class RunTables {
                 .findFirst()
                 .orElseThrow();
         int n = loop.task().clients();
-        return new MemoryTables(
-                Execution.of(loop).clientMemory, IntStream.range(0, n).toArray(), n, any.getManager());
+        return loop.memory(IntStream.range(0, n).toArray(), any.getManager());
     }
 
     private static Table state(Map<String, Object> parts) {

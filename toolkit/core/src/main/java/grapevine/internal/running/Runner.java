@@ -38,7 +38,7 @@ import grapevine.metrics.PersonalAccuracy;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.clients.ClientRun;
-import grapevine.simulation.internal.rounds.Execution;
+import grapevine.simulation.internal.rounds.Release;
 import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.WholeModel;
 import java.util.HashSet;
@@ -129,7 +129,8 @@ public final class Runner implements AutoCloseable {
 
     /** A run that is repeated up to its last fork. */
     public static Runner atLastFork(Setup setup, Lineage lineage) {
-        try (Simulation<?> past = Replay.upTo("before the last fork", setup, lineage, lineage.lastRound(), false)) {
+        try (Simulation<?> past =
+                Replay.upTo("before the last fork", setup, lineage, lineage.lastRound(), Release.CURRENT)) {
             return continuing(past, setup, lineage, false, UserNotes::print);
         }
     }
@@ -173,8 +174,7 @@ public final class Runner implements AutoCloseable {
         try {
             List<String> lost = run.loop.continueFrom(from);
             if (changed) run.loop.markFork(from);
-            if (Execution.of(run.loop).history().lacksReferences
-                    && !run.replay().restoreReferences(run.loop))
+            if (run.loop.forkHistory().lacksReferences && !run.replay().restoreReferences(run.loop))
                 notes.accept("The first updates are measured from the current models instead of the last messages,"
                         + " since the run gave other models when it was repeated for these.");
             run.checkpointer.branch();
@@ -217,12 +217,12 @@ public final class Runner implements AutoCloseable {
         if (optionWarnings == null || Thread.currentThread().isInterrupted()) return;
         AlgorithmUsage usage = ended ? loop.usage() : loop.usage().soFar();
         if (examined.add(usage)) optionWarnings.print(OptionWarnings.find(setup, new ObservedRun(() -> loop, usage)));
-        if (ended) Execution.of(loop).turnout.note(true).ifPresent(optionWarnings::note);
+        if (ended) loop.turnoutNote(true).ifPresent(optionWarnings::note);
     }
 
     /** Says once if clients that do not take part have taken most of the time so far. */
     public void noteAbsentTime() {
-        if (optionWarnings != null) Execution.of(loop).absentTime.note().ifPresent(optionWarnings::note);
+        if (optionWarnings != null) loop.absentTimeNote().ifPresent(optionWarnings::note);
     }
 
     /** A sentence if the loss has exploded or the models are at chance level; only once while that lasts. */
@@ -275,8 +275,7 @@ public final class Runner implements AutoCloseable {
     /** The history with derived metrics, such as {@code accuracy_min}. For the cost of a target, the run may be repeated. */
     public History historyWith(String... metrics) {
         History history = loop.history();
-        if (findsTargets)
-            for (String metric : metrics) targets.repeat(history, metric, lineage, Execution.of(loop).earlierRelease);
+        if (findsTargets) for (String metric : metrics) targets.repeat(history, metric, lineage, loop.release());
         return targets.with(history, metrics);
     }
 

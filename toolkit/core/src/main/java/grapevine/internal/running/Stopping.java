@@ -16,7 +16,6 @@ import grapevine.internal.settings.ExperimentMetrics;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -177,12 +176,7 @@ public final class Stopping implements AutoCloseable {
         if (best.round() == loop.round()) return loop;
         if (copy != null && copy.round() == best.round()) return copy;
         close();
-        copy = Replay.upTo(
-                "repeating the run up to its best round",
-                setup,
-                lineage,
-                best.round(),
-                Execution.of(loop).earlierRelease);
+        copy = Replay.upTo("repeating the run up to its best round", setup, lineage, best.round(), loop.release());
         if (copy.latest().mean(rule.metric()) == best.mean(rule.metric())) return copy;
         close();
         throw new IllegalStateException("best() needs to repeat the run up to round " + best.round()

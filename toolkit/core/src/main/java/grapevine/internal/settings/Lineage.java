@@ -13,7 +13,6 @@ import grapevine.simulation.Mixing;
 import grapevine.simulation.NetworkSettings;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -63,9 +62,9 @@ public record Lineage(List<Fork> forks) {
         if (!isEmpty()) plan = Records.with(plan, "subject", Records.with(plan.subject(), "changes", changes()));
         Simulation<?> loop = rounds ? Simulation.forRounds(plan, initialModel) : Simulation.of(plan, initialModel);
         loop.forked(this::network, 0);
-        Execution.of(loop).history().honestIn(this::honestIn);
+        loop.forkHistory().honestIn(this::honestIn);
         Mixing mixing = plan.mixing();
-        Execution.of(loop).usageCheck = usage -> setup.checkMessages(mixing, usage);
+        loop.checkUsage(usage -> setup.checkMessages(mixing, usage));
         return loop;
     }
 

@@ -26,7 +26,6 @@ import grapevine.metrics.OwnTestScores;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.plan.Timeline;
-import grapevine.simulation.internal.rounds.Execution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -209,8 +208,7 @@ public final class OptionWarnings {
                                 : "The start of " + call("split", List.of(split)) + past
                                         + "only the rest takes place.");
         AvailabilityTrace trace = after.availability().trace();
-        double inTrace =
-                Timeline.timed(after.availability()) ? Execution.of(parent).time() : now;
+        double inTrace = Timeline.timed(after.availability()) ? parent.time() : now;
         if (trace != null
                 && !trace.equals(before.availability().trace())
                 && after.matchedAvailability().trace().changes().stream()

@@ -68,6 +68,13 @@ public final class Rows {
         }
     }
 
+    /** Whether each of so many rows has a property. */
+    public static boolean[] mask(int rows, IntPredicate property) {
+        boolean[] mask = new boolean[rows];
+        for (int row = 0; row < rows; row++) mask[row] = property.test(row);
+        return mask;
+    }
+
     public static boolean all(boolean[] mask) {
         for (boolean one : mask) if (!one) return false;
         return true;

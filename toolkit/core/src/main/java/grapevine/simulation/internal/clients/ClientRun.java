@@ -19,7 +19,6 @@ import grapevine.machine.internal.fusion.LazyCopy;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.local.Batches;
 import grapevine.simulation.internal.local.ClientMemory;
-import grapevine.simulation.internal.local.StepContext;
 import grapevine.simulation.internal.plan.LocalColumns;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.TrainingSettings;
@@ -31,7 +30,6 @@ import java.util.Optional;
 
 /** What all rounds and tests of an algorithm in phases share. */
 public final class ClientRun {
-    final StepContext context;
     final RunPlan plan;
     final ClientAlgorithm algorithm;
     final LocalColumns localColumns;
@@ -43,13 +41,17 @@ public final class ClientRun {
     private final Map<List<?>, Batches> batches = new HashMap<>();
 
     public ClientRun(
-            StepContext context, ClientMemory memory, LocalColumns localColumns, DataType type, NDManager base) {
-        this.context = context;
+            RunPlan plan,
+            Batches usual,
+            ClientMemory memory,
+            LocalColumns localColumns,
+            DataType type,
+            NDManager base) {
+        this.plan = plan;
         this.memory = memory;
         this.localColumns = localColumns;
         this.type = type;
         this.base = base;
-        plan = context.plan();
         algorithm = (ClientAlgorithm) plan.algorithm();
         common = NetworkType.of(plan.task());
         predicts = hasOwnPrediction(algorithm);
@@ -57,7 +59,7 @@ public final class ClientRun {
                 algorithm.stepsItself(),
                 name()
                         + " needs to take its local steps in round(all), got stepsItself() = false; leave that method out");
-        batches.put(drawing(plan.training()), context.batches());
+        batches.put(drawing(plan.training()), usual);
     }
 
     String name() {
@@ -123,15 +125,16 @@ public final class ClientRun {
                         < 2;
     }
 
-    /** The algorithm's rule for tests, if it has its own. */
-    public Optional<TaskNetworks.PredictionRule> predictionRule() {
+    /** The algorithm's rule for tests after t rounds, if it has its own. */
+    public Optional<TaskNetworks.PredictionRule> predictionRule(int t) {
         Thread caller = Thread.currentThread();
-        return predicts ? Optional.of((client, row, inputs) -> predict(client, row, inputs, caller)) : Optional.empty();
+        return predicts
+                ? Optional.of((client, row, inputs) -> predict(t, client, row, inputs, caller))
+                : Optional.empty();
     }
 
-    private NDArray predict(int client, NDArray row, NDArray inputs, Thread caller) {
+    private NDArray predict(int t, int client, NDArray row, NDArray inputs, Thread caller) {
         try (NDManager scope = base.newSubManager()) {
-            int t = context.round();
             RoundScope round = new RoundScope(
                     this, t, memory.changes(scope), scope, true, Optional.empty(), Optional.empty(), caller);
             RoundClient me = new RoundClient(round, client, t, false, () -> Rows.view(row, scope));

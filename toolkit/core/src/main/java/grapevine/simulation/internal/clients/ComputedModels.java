@@ -64,7 +64,7 @@ record ComputedModels(ClientRun run, Exchange exchange, MessageSpec spec, List<O
 
     private void fitsNoNetwork(int part) {
         exchange.guessedNoModel(spec, part);
-        if (run.plan.served() && run.plan.channel().remembers())
+        if (run.plan.feedsBackErrors())
             exchange.usage()
                     .assumed(
                             "uploads an array in " + UsageRecorder.words(spec.name())

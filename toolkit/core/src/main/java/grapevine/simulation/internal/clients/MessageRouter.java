@@ -7,7 +7,6 @@ import ai.djl.ndarray.NDList;
 import grapevine.core.MessageKind;
 import grapevine.core.Messages.Message;
 import grapevine.core.Quoted;
-import grapevine.internal.stored.EarlierRule;
 import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.local.LocalStep;
@@ -53,23 +52,15 @@ final class MessageRouter {
     private record Address(String name, boolean server) {}
 
     /** The one client of {@code centralized()} has a server beside it. */
-    MessageRouter(ClientRun run, LocalStep step, Network network, boolean simulated, boolean served) {
+    MessageRouter(ClientRun run, LocalStep step, Network network, boolean simulated) {
         this.run = run;
         this.step = step;
         this.network = network;
         this.simulated = simulated;
         plan = run.plan;
-        hasServer = served || plan.clients() == 1;
+        hasServer = plan.hasOwnServer() || plan.clients() == 1;
         marks = new RouteMarks(step);
-        findsModels = !plan.follows(EarlierRule.MODELS_AS_UPDATES)
-                && network instanceof Exchange exchange
-                && exchange.tellsModelsApart();
-    }
-
-    static IllegalArgumentException needsServer(String call, RunPlan plan) {
-        return new IllegalArgumentException(call + " needs a server, got "
-                + (plan.served() ? "a sampling protocol" : plan.mixing().usual().topology())
-                + "; Experiment.federated(20, 5) has one");
+        findsModels = plan.findsComputedModels() && network instanceof Exchange exchange && exchange.tellsModelsApart();
     }
 
     int row(int client) {
@@ -138,11 +129,11 @@ final class MessageRouter {
 
     private DeliveredMessages betweenClients(PipelineCall call, MessageSpec spec, List<RoundClient> clients) {
         boolean alike = call.isAlike(clients.size());
+        averagedByServer = plan.served();
         require(
-                alike || !plan.served(),
+                alike || !averagedByServer,
                 "sendToNeighbors through a server needs arrays of the same shapes from all participants, got others as \""
                         + Quoted.of(spec.name()) + "\"; use sendToServer and all.server");
-        averagedByServer |= plan.served();
         call.findModels(spec, findsModels);
         if (marks.choose(spec.name(), alike, call.kinds()) == RouteMarks.Route.MATRIX) return call.mix(spec);
         if (run.localColumns.any())
@@ -180,7 +171,7 @@ final class MessageRouter {
                 .collect(Collectors.joining(", "));
         MessageRules rules = MessageRules.ofInbox(plan, MessageSpec.UNDECLARED.named(name));
         network.usage().sentEnvelopes(rules);
-        if (plan.served())
+        if (plan.hasOwnServer())
             new DeclaredEnvelopes((Exchange) network, rules, Transfer.Leg.FROM_SERVER, drafts, step.scope).send();
     }
 

@@ -15,6 +15,7 @@ import grapevine.core.internal.networks.NetworkTask;
 import grapevine.machine.Parallel;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.Rows;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.LocalStep;
 import grapevine.simulation.internal.network.Network;
@@ -23,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
@@ -45,16 +45,14 @@ public final class Phases implements Federation {
      * Begins a round.
      *
      * @param simulated false for real peers and their rehearsal
-     * @param served whether there is a server that can run phases
      */
-    public Phases(
-            ClientRun run, LocalStep step, Messages messages, Network network, boolean simulated, boolean served) {
+    public Phases(ClientRun run, LocalStep step, Messages messages, Network network, boolean simulated) {
         this.run = run;
         this.step = step;
         this.messages = messages;
         this.network = network;
         plan = run.plan;
-        router = new MessageRouter(run, step, network, simulated, served);
+        router = new MessageRouter(run, step, network, simulated);
         round = new RoundScope(
                 run,
                 step.t,
@@ -74,8 +72,10 @@ public final class Phases implements Federation {
      * @param all those of all clients
      */
     public NDArray run(NDArray X, NDArray all) {
+        RoundOutcome outcome = step.local.outcome();
         for (int row = 0; row < step.clients.length; row++)
-            if (takesPart(step.clients[row])) participants.add(client(row, X));
+            if (outcome.present(step.clients[row]) && outcome.computes(step.clients[row]))
+                participants.add(client(row, X));
         if (participants.isEmpty()) return X;
         if (router.hasServer && !MixedArchitectures.in(plan.task())) server.startAt(all);
         try {
@@ -97,12 +97,6 @@ public final class Phases implements Federation {
         return round.memory().sharesAll() ? X : models(X);
     }
 
-    private boolean takesPart(int client) {
-        OptionalInt peer = run.context.peerClient();
-        if (peer.isPresent()) return peer.getAsInt() == client;
-        return plan.pairwise() || plan.mixing().complete() || run.context.participating()[client];
-    }
-
     private RoundClient client(int row, NDArray X) {
         int client = step.clients[row];
         return new RoundClient(
@@ -121,7 +115,7 @@ public final class Phases implements Federation {
 
     @Override
     public void server(Consumer<Server> work) {
-        if (!router.hasServer) throw MessageRouter.needsServer("all.server", plan);
+        if (!router.hasServer) throw plan.serverRefusal("all.server");
         runPhase("server", List.of(server), work);
         server.deliver();
     }
@@ -173,7 +167,7 @@ public final class Phases implements Federation {
     /** A server that only averages gives its mean also to those who sat out, as it does in the matrix form. */
     private void shareMean() {
         if (!network.reachesServer()
-                || (plan.mixing().complete() && plan.channel().drop() == 0)) return;
+                || (plan.mixing().complete() && plan.channel().reliable())) return;
         MixedArchitectures.refuse(
                 plan.task(),
                 "sendToNeighbors through a server that some clients miss",

@@ -10,7 +10,6 @@ import grapevine.core.MessageReference;
 import grapevine.core.Messages.Message;
 import grapevine.core.Quoted;
 import grapevine.core.internal.MixedArchitectures;
-import grapevine.internal.stored.EarlierRule;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.cost.Transfer;
@@ -92,7 +91,7 @@ final class PipelineCall {
     /** Finds the undeclared parts that are models, if anything asks for that now. A fork may ask later. */
     void findModels(MessageSpec named, boolean now) {
         if (all.stream().noneMatch(one -> IntStream.range(0, one.parts.size()).anyMatch(one::isUndeclared))) return;
-        if (!plan.follows(EarlierRule.MODELS_AS_UPDATES)) network.usage().mayHaveSentModels();
+        if (plan.findsComputedModels()) network.usage().mayHaveSentModels();
         if (now)
             new ComputedModels(run, (Exchange) network, named.of(kinds().toArray(MessageKind[]::new)), all)
                     .mark(step.scope);
@@ -150,7 +149,7 @@ final class PipelineCall {
     private MessageReference reference(int part, NDArray rows) {
         if (all.stream().allMatch(one -> one.isModel(part))) return MessageReference.LAST_EXCHANGE;
         if (all.stream().noneMatch(one -> one.hasReference(part))) return MessageReference.ZERO;
-        boolean read = plan.measuresUpdates() || (plan.served() && plan.consensus() != null);
+        boolean read = plan.measuresUpdates() || plan.defendsAtServer();
         return MessageReference.of(
                 read
                         ? RowCopies.joined(
@@ -213,7 +212,7 @@ final class PipelineCall {
     /** Sends the messages to the server. Those of a centralized run need no network. */
     DeliveredMessages upload(MessageSpec named) {
         MessageRules rules = noted(named.of(kinds().toArray(MessageKind[]::new)));
-        if (!plan.served()) {
+        if (!plan.hasOwnServer()) {
             encoded.put(0, all.get(0)::sharedParts);
             return DeliveredMessages.plain(
                     server -> List.of(new Message(0, all.get(0).sharedParts())));

@@ -1,7 +1,5 @@
 package grapevine.simulation.internal.clients;
 
-import static grapevine.core.Records.require;
-
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import grapevine.core.Client;
@@ -113,10 +111,7 @@ final class RoundClient extends RoundParty implements Client {
     @Override
     public SentMessage sendTo(int neighbor, String name, NDArray... parts) {
         String call = "sendTo(neighbor, name, parts)";
-        require(
-                !plan.served(),
-                call
-                        + " needs clients with neighbours, got a server; call sendToServer, or choose a graph such as Experiment.complete(clients)");
+        plan.requireNeighbours(call, "sendToServer");
         if (!round.router(call).mayLink(id, client(call, neighbor)))
             throw new IllegalArgumentException(
                     call + " needs a neighbour, got client " + neighbor + "; choose among me.neighbors()");
@@ -125,7 +120,7 @@ final class RoundClient extends RoundParty implements Client {
 
     @Override
     public SentMessage sendToServer(String name, NDArray... parts) {
-        if (!round.router("sendToServer").hasServer) throw MessageRouter.needsServer("sendToServer", plan);
+        if (!round.router("sendToServer").hasServer) throw plan.serverRefusal("sendToServer");
         return new OutgoingMessage(this, "sendToServer", OutgoingMessage.TO_SERVER, name, parts).addTo(outbox);
     }
 

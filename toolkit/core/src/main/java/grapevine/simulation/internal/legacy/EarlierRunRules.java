@@ -17,6 +17,7 @@ import grapevine.simulation.internal.network.RelayedEnvelopes;
 import grapevine.simulation.internal.network.RunRules;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.rounds.Execution;
+import grapevine.simulation.internal.rounds.Release;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,11 +34,14 @@ public final class EarlierRunRules implements RunRules {
     private static final float SMALL = 0x1p-10f;
     private static final double LEAST_SLOPE = 0.005; // more than a weight decay puts into an update
 
+    /** A release up to 0.6.0. */
+    public static final Release RELEASE = EarlierRunRules::new;
+
     private final Execution<?> run;
     private final Map<Float, TrialNetwork> trials = new HashMap<>(); // by the value of all weights
     private final Map<TrialNetwork.Part, Optional<Assumption>> found = new HashMap<>();
 
-    public EarlierRunRules(Execution<?> run) {
+    private EarlierRunRules(Execution<?> run) {
         this.run = run;
     }
 
@@ -80,6 +84,36 @@ public final class EarlierRunRules implements RunRules {
         return true;
     }
 
+    @Override
+    public boolean readsMoves() {
+        return false;
+    }
+
+    @Override
+    public boolean requiresOneModel() {
+        return false;
+    }
+
+    @Override
+    public boolean drawsFurtherPasses() {
+        return false;
+    }
+
+    @Override
+    public boolean computesAbsentLosses() {
+        return false;
+    }
+
+    @Override
+    public boolean drawsDropoutAsTask() {
+        return false;
+    }
+
+    @Override
+    public boolean givesServerNoise(boolean fitsClients) {
+        return !fitsClients;
+    }
+
     /** Named messages may be left out or change at any time. */
     @Override
     public Optional<List<MessageShape>> messageShapes() {
@@ -100,16 +134,17 @@ public final class EarlierRunRules implements RunRules {
         RunPlan plan = run.plan();
         int n = plan.clients(), rows = plan.pairwise() || plan.algorithm().separable() ? Math.min(2, n) : n;
         TrialNetwork network = new TrialNetwork(plan, rows);
-        NDManager scope = run.base.newSubManager();
+        NDArray X = run.state().models();
+        NDManager scope = run.newManager();
         try {
             S now = States.changed(
-                    plan.init(run.algorithm, scope.full(run.shape, weight, run.type), run.algorithmStart()),
+                    run.trialState(scope.full(X.getShape(), weight, X.getDataType())),
                     (name, value) ->
                             value instanceof NDArray A && !A.isScalar() && A.size(0) == n ? A.get("0:" + rows) : value);
             for (int t = 0; t < MOST_ROUNDS && !network.sent(); t++) {
-                now = network.step(run, now, run.algorithmStart() + t, 1);
+                now = run.trial(now, run.algorithmStart() + t, 1, network);
                 NDManager used = scope;
-                scope = run.base.newSubManager();
+                scope = run.newManager();
                 States.attach(now, scope);
                 used.close();
             }

@@ -23,22 +23,20 @@ public final class LocalLayersTrial {
     public static <S extends Record & Algorithm.State> void requireApart(Execution<S> run) {
         RunPlan plan = run.plan();
         int n = plan.clients();
-        try (NDManager scope = run.base.newSubManager()) {
+        try (NDManager scope = run.newManager()) {
             float[] marks = new float[n];
             Arrays.fill(marks, 0, n - 1, Float.NaN);
-            NDArray X = Rows.view(run.state.models(), scope),
+            NDArray X = Rows.view(run.state().models(), scope),
                     column = scope.create(marks, new Shape(n, 1)).toType(X.getDataType(), false);
             LocalColumns columns = run.localColumns();
-            S marked = plan.init(
-                    run.algorithm,
-                    columns.joined(columns.shared(X), columns.local(X).add(column)),
-                    run.algorithmStart());
-            Records.components(new TrialNetwork(plan, n).step(run, marked, run.algorithmStart(), 2))
+            S marked = run.trialState(
+                    columns.joined(columns.shared(X), columns.local(X).add(column)));
+            Records.components(run.trial(marked, run.algorithmStart(), 2, new TrialNetwork(plan, n)))
                     .forEach((name, value) -> {
                         Object others = value instanceof NDArray A && !A.isScalar() && A.size(0) == n
                                 ? A.get(Rows.at(n - 1))
                                 : value;
-                        if (run.watched.contains(name) && !DivergenceSearch.finite(others))
+                        if (run.watches(name) && !DivergenceSearch.finite(others))
                             throw plan.localLayersRefusal(
                                     "keeps them apart", "takes one client's for others in its " + name, true);
                     });

@@ -3,14 +3,10 @@ package grapevine.simulation.internal.legacy;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
-import grapevine.core.Algorithm;
 import grapevine.core.Messages.Message;
 import grapevine.core.internal.messages.MessageShape;
-import grapevine.core.internal.shift.Shiftable;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.local.LocalRound;
-import grapevine.simulation.internal.local.StepCounts;
 import grapevine.simulation.internal.network.ChosenLinks;
 import grapevine.simulation.internal.network.Envelope;
 import grapevine.simulation.internal.network.MessageId;
@@ -18,8 +14,6 @@ import grapevine.simulation.internal.network.MessageRules;
 import grapevine.simulation.internal.network.SilentNetwork;
 import grapevine.simulation.internal.network.UsageRecorder;
 import grapevine.simulation.internal.plan.RunPlan;
-import grapevine.simulation.internal.rounds.Execution;
-import grapevine.simulation.internal.rounds.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,36 +37,6 @@ final class TrialNetwork extends SilentNetwork {
     TrialNetwork(RunPlan plan, int rows) {
         super(rows, new UsageRecorder(plan, 0));
         this.plan = plan;
-    }
-
-    /** Calls the step of a round without gradients, and returns its state. */
-    <S extends Record & Algorithm.State> S step(Execution<S> run, S now, int round, int localSteps) {
-        int real = run.round, dataRound = Shiftable.moveTo(plan.task(), round);
-        run.round = round;
-        try {
-            int[] clients = IntStream.range(0, rows).toArray();
-            LocalRound local = run.local(
-                    clients, StepCounts.equal(rows, localSteps), now.models().getManager());
-            Step step = new Step(
-                    run,
-                    now,
-                    run.time(),
-                    local,
-                    plan.calls(localSteps) - 1,
-                    new long[rows],
-                    false,
-                    this,
-                    Optional.empty());
-            try {
-                return step.computed(run.algorithm.step(step.recording(now), step));
-            } finally {
-                step.end();
-            }
-        } finally {
-            run.round = real;
-            Shiftable.moveTo(plan.task(), dataRound);
-            plan.poisonIn(real);
-        }
     }
 
     boolean sent() {

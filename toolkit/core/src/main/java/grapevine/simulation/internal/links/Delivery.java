@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -18,7 +19,7 @@ import java.util.stream.IntStream;
  * own row, or is {@link #missing} if a counter has to scale it. An overtaken model replaces its successor, while an
  * overtaken share is added to it.
  */
-public final class Delivery {
+public sealed class Delivery permits ServerDelivery {
     public final int sent; // how many messages, dropped ones included
     public final int clients;
     public final int[][] senders; // each client and those from which it may receive, in ascending order
@@ -67,10 +68,11 @@ public final class Delivery {
     }
 
     public Delivery(MixingMatrix mixing, FaultDraws faultDraws, Delivery before, Route route) {
-        this(mixing, faultDraws, before, route, mixing.name().equals("server"));
+        this(mixing, faultDraws, before, route, false);
     }
 
-    private Delivery(MixingMatrix mixing, FaultDraws faultDraws, Delivery before, Route route, boolean equalRows) {
+    /** @param equalRows whether all rows of W are a server's mean */
+    Delivery(MixingMatrix mixing, FaultDraws faultDraws, Delivery before, Route route, boolean equalRows) {
         this.mixing = mixing;
         average = route == Route.MODELS && !Route.onlyShares(mixing);
         counted = !average && route != Route.SHARES;
@@ -97,14 +99,14 @@ public final class Delivery {
                 else deliver(i, j, faultDraws, before != null && before.keeps(i, j));
             }
         }
-        if (served && faultDraws != null) uploads(faultDraws);
+        if (faultDraws != null) loseUploads(j -> faultDraws.drops(FaultDraws.SERVER, j));
         if (before != null && !average)
             for (Odd share : before.late)
                 odd.add(new Odd(share.receiver(), share.sender(), share.weight(), Kind.EXTRA));
     }
 
     /** w_ij, without dropped messages. */
-    public double weight(int i, int j) {
+    public final double weight(int i, int j) {
         int at = Arrays.binarySearch(senders[i], j);
         return at < 0 ? 0 : weights[i][at];
     }
@@ -116,6 +118,31 @@ public final class Delivery {
     /** Whether i can receive from j. */
     public boolean links(int i, int j) {
         return i != j && Arrays.binarySearch(senders[i], j) >= 0;
+    }
+
+    /** Whether the client of a row sends a message to all its receivers. */
+    public boolean sends(int row) {
+        return outDegrees()[row] > 0;
+    }
+
+    /** The row that receives for one of the rows' clients; negative if there is none. */
+    public int receiver(int[] clients, int client) {
+        return Arrays.binarySearch(clients, client);
+    }
+
+    /** The rows that send to a {@link #receiver}, whether or not their messages arrive. */
+    public IntStream sendersTo(int receiver) {
+        return IntStream.of(senders[receiver]).filter(j -> j != receiver);
+    }
+
+    /** The rows whose messages reach a {@link #receiver}. */
+    public IntStream arrivalsAt(int receiver) {
+        return heard.get(receiver).stream().mapToInt(j -> j);
+    }
+
+    /** Whether clients can address each other. */
+    public boolean hasNeighbors() {
+        return true;
     }
 
     /** w_ij for a message that arrives. */
@@ -151,11 +178,12 @@ public final class Delivery {
     }
 
     /** Drops participants whose messages to the server are dropped; if all are, clients keep their own models. */
-    private void uploads(FaultDraws faultDraws) {
+    final void loseUploads(IntPredicate lost) {
+        if (!served) return;
         double[] row =
                 IntStream.range(0, clients).mapToDouble(j -> weight(0, j)).toArray();
         for (int j = 0; j < clients; j++)
-            if (row[j] > 0 && faultDraws.nextIsDropped()) {
+            if (row[j] > 0 && lost.test(j)) {
                 row[j] = 0;
                 droppedUploads.set(j);
             }
@@ -172,7 +200,7 @@ public final class Delivery {
     /** @param earlier whether a message of the previous exchange arrives last */
     private void deliver(int i, int j, FaultDraws faultDraws, boolean earlier) {
         Channel channel = faultDraws.channel;
-        boolean lost = faultDraws.nextIsDropped(),
+        boolean lost = faultDraws.drops(i, j),
                 flipped = faultDraws.happens("bitFlips", channel.flipBits(), i, j),
                 corrupted = faultDraws.happens("garbled", channel.corrupt(), i, j);
         boolean dropped = lost || channel.checksums() && (flipped || corrupted);
@@ -195,7 +223,7 @@ public final class Delivery {
             drop(i, j);
         } else {
             heard.get(i).add(j);
-            if (counted && faultDraws.happens("duplicates", channel.duplicate(), i, j)) set(i, j, 2 * w);
+            if (counted && faultDraws.duplicates(i, j)) set(i, j, 2 * w);
             if (flipped) odd.add(new Odd(i, j, weight(i, j), Kind.FLIPPED));
             if (corrupted) odd.add(new Odd(i, j, weight(i, j), Kind.CORRUPTED));
         }

@@ -2,13 +2,17 @@ package grapevine.simulation.internal.links;
 
 import grapevine.channel.Channel;
 import grapevine.core.RandomStreams;
+import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
-/** What happens to each message of one exchange. */
+/** Draws the faults of the messages of one exchange. */
 public final class FaultDraws {
-    public final Channel channel;
+    /** The receiver of an upload. */
+    static final int SERVER = -1;
+
+    final Channel channel;
     private final RandomStreams streams;
     private final long[] path;
     private final RandomGenerator drops;
@@ -26,13 +30,27 @@ public final class FaultDraws {
         return new FaultDraws(channel, streams, path);
     }
 
-    /** Whether the next message is dropped; asked once for each, receiver by receiver. */
-    boolean nextIsDropped() {
+    /**
+     * Whether a message never arrives. Every fault that loses messages is drawn here, for links, pairs and uploads alike.
+     * It is asked once for each message, receiver by receiver.
+     */
+    boolean drops(int receiver, int sender) {
         return channel.drop() > 0 && drops.nextDouble() < channel.drop();
     }
 
+    /** Whether the k-th message of a sampling protocol never arrives. */
+    public static boolean dropsInProtocol(RunPlan plan, long k) {
+        return plan.streams().of("protocol drop", k).nextDouble()
+                < plan.channel().drop();
+    }
+
+    /** Whether a message arrives twice. */
+    public boolean duplicates(int receiver, int sender) {
+        return happens("duplicates", channel.duplicate(), receiver, sender);
+    }
+
     /** Whether a fault of this probability happens to a message. */
-    public boolean happens(String fault, double q, int receiver, int sender) {
+    boolean happens(String fault, double q, int receiver, int sender) {
         return q > 0 && random(fault, receiver, sender).nextDouble() < q;
     }
 
@@ -41,13 +59,5 @@ public final class FaultDraws {
         return streams.of(
                 fault,
                 LongStream.concat(Arrays.stream(path), Arrays.stream(message)).toArray());
-    }
-
-    /** Those of a server's participants whose uploads are not dropped, as {@link Delivery} draws it. */
-    public boolean[] uploaded(boolean[] taking) {
-        FaultDraws faults = again();
-        boolean[] arrived = new boolean[taking.length];
-        for (int i = 0; i < taking.length; i++) arrived[i] = taking[i] && !faults.nextIsDropped();
-        return arrived;
     }
 }

@@ -2,95 +2,95 @@ package grapevine.simulation.internal.links;
 
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
-import grapevine.channel.Channel;
 import grapevine.graph.MixingMatrix;
-import grapevine.simulation.internal.plan.RoundNetwork;
 import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
-import java.util.Objects;
-import java.util.function.Function;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
-/** The links and faults of synchronous exchanges, also of those before a fork. */
+/** Turns the outcome of a round into the {@link Post} of an exchange. Links that never change are made only once. */
 public final class RoundLinks {
+    private static final int MOST_PAIRS = 100_000; // whose links are looked up without their weights
+
     private final RunPlan plan;
     private final NDManager manager;
     private final DataType type;
-    private final Links always; // null if they change from round to round
-    private final RoundNetwork present;
-    private final IntFunction<RoundNetwork> earlier;
+    private final IntFunction<RoundOutcome> outcomes;
+    private final Map<Long, Links> byPair = new HashMap<>();
+    private final Map<String, Links> byWeights = new HashMap<>(); // of pairs
+    private Links always; // of all clients; null until they are needed
 
-    /** @param earlier the network of a round before a fork; null for later rounds */
-    public RoundLinks(RunPlan plan, NDManager base, DataType type, IntFunction<RoundNetwork> earlier) {
-        this.earlier = earlier;
+    /** @param outcomes decides a round under its own network, which may lie before a fork */
+    public RoundLinks(RunPlan plan, NDManager base, DataType type, IntFunction<RoundOutcome> outcomes) {
         this.plan = plan;
         this.type = type;
-        present = new RoundNetwork(plan.mixing(), plan.channel(), plan.rules());
+        this.outcomes = outcomes;
         manager = base.newSubManager();
-        boolean constant = plan.channel().reliable() && plan.mixing().constant();
-        always = constant ? new Links(new Delivery(plan.mixing().usual(), null, null), manager, type) : null;
     }
 
     /** The same exchange for another name, which may keep it longer, and was last sent in the round {@code previous}. */
     public Post copy(Post post, int previous) {
         if (plan.channel().patience() > 0 && previous != post.round() - 1)
-            return post(post.round(), (int) post.path()[1], previous);
+            return ofAll(post.round(), (int) post.path()[1], previous);
         NDManager own = manager.newSubManager();
         return post.links() == always ? new Post(always, null, own, post.path()) : post.fresh(own);
     }
 
+    /** An exchange of all clients in any round. Messages travel over the links of the round in which they are sent. */
+    public Post ofAll(int round, int exchange, int previous) {
+        return of(outcomes.apply(round), IntStream.range(0, plan.clients()).toArray(), exchange, previous);
+    }
+
     /**
-     * The exchange of some clients alone.
+     * A synchronous exchange of all clients, or of a cohort.
      *
-     * @param weights W among them
-     * @param taking whether each of all clients takes part
+     * @param previous the round whose overtaken messages arrive with these; -1 if there is none
      */
-    public Post post(int round, int[] clients, MixingMatrix weights, boolean[] taking) {
-        Channel channel = plan.channel();
+    public Post of(RoundOutcome outcome, int[] clients, int exchange, int previous) {
         NDManager own = manager.newSubManager();
-        FaultDraws faults = channel.reliable() ? null : new FaultDraws(channel, plan.streams(), round, 0);
-        Function<Route, MixingMatrix> W = route ->
-                route == Route.MODELS ? weights : plan.mixing().among(clients, taking, plan.streams(), round, route);
+        boolean all = clients.length == plan.clients(),
+                reliable = outcome.network.channel().reliable();
+        if (all && reliable && plan.mixing().constant() && outcome.network.equals(plan.network())) {
+            if (always == null) always = new Links(outcome.delivery(), manager, type);
+            return new Post(always, null, own, outcome.path(exchange));
+        }
+        return post(outcome, clients, exchange, all || !reliable, previous, own);
+    }
+
+    /** The exchange of two clients, in ascending order, who last missed a message in the round {@code previous}, or -1. */
+    public Post ofPair(RoundOutcome outcome, int[] pair, int previous, NDManager owner) {
+        boolean reliable = plan.channel().reliable();
+        if (!reliable || plan.mixing().byRound()) return post(outcome, pair, 0, !reliable, previous, owner);
+        long key = (long) pair[0] * plan.clients() + pair[1];
+        Links links = byPair.get(key);
+        if (links == null) {
+            MixingMatrix W = outcome.weights(pair, 0, Route.MODELS);
+            links = byWeights.computeIfAbsent(
+                    Arrays.deepToString(W.weights()), same -> new Links(new Delivery(W, null, null), manager, type));
+            if (byPair.size() < MOST_PAIRS) byPair.put(key, links);
+        }
+        return new Post(links, null, owner, outcome.path(0));
+    }
+
+    private Post post(RoundOutcome outcome, int[] clients, int exchange, boolean drawn, int previous, NDManager owner) {
+        Optional<RoundOutcome> before = outcome.network.channel().patience() > 0 && previous >= 0
+                ? Optional.of(outcomes.apply(previous))
+                : Optional.empty();
+        Optional<FaultDraws> faults = drawn ? Optional.of(outcome.faults(exchange)) : Optional.empty();
         return Post.of(
-                route -> new Delivery(W.apply(route), faults == null ? null : faults.again(), null, route),
+                route -> outcome.delivery(
+                        clients,
+                        outcome.weights(clients, exchange, route),
+                        faults.map(FaultDraws::again),
+                        route,
+                        before),
                 type,
-                faults,
-                own,
-                round,
-                0);
-    }
-
-    /** Messages travel over the links, and with the faults, of the round in which they are sent. */
-    public Post post(int round, int exchange) {
-        return post(round, exchange, round - 1);
-    }
-
-    /** The same after a round whose overtaken messages arrive with these; -1 if there is none. */
-    public Post post(int round, int exchange, int previous) {
-        RoundNetwork network = network(round);
-        NDManager own = manager.newSubManager();
-        if (always != null && earlier.apply(round) == null) return new Post(always, null, own, round, exchange);
-        FaultDraws faults = new FaultDraws(network.channel(), plan.streams(), round, exchange);
-        Delivery before = network.channel().patience() > 0 && previous >= 0 ? delivery(previous) : null;
-        return Post.of(
-                route -> new Delivery(
-                        network.mixing().at(plan.streams(), round, exchange, route), faults.again(), before, route),
-                type,
-                faults,
-                own,
-                round,
-                exchange);
-    }
-
-    private Delivery delivery(int round) {
-        RoundNetwork then = network(round);
-        return new Delivery(
-                then.mixing().at(plan.streams(), round, 0),
-                new FaultDraws(then.channel(), plan.streams(), round, 0),
-                null);
-    }
-
-    RoundNetwork network(int round) {
-        return Objects.requireNonNullElse(earlier.apply(round), present);
+                faults.orElse(null),
+                owner,
+                outcome.path(exchange));
     }
 }

@@ -33,6 +33,7 @@ import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -82,7 +83,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
         fusion = new Fusion(models);
         plan = run.plan();
         batches = run.batches();
-        t = run.round();
+        t = local.outcome().round();
         Shiftable.moveTo(plan.task(), t);
         this.time = time;
         this.local = local;
@@ -94,10 +95,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
         this.search = search;
         scope = models.getManager();
         type = models.getDataType();
-        boolean absentRest = plan.served() || (local.privacy() != null && !plan.pairwise());
-        computing = run.peerClient().isPresent()
-                ? new int[] {run.peerClient().getAsInt()}
-                : absentRest ? participants() : every();
+        computing = rows(local.outcome()::computes);
         span = plan.algorithm().stepsItself() ? counts.most() : 1;
     }
 
@@ -111,7 +109,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
      * steps again, on mini-batches that no other round has. Outside a loop, a single step may look ahead to the next.
      */
     private int pass(int k) {
-        if (k < span || run.earlierRelease() || plan.algorithm() instanceof LooksAhead) return 0;
+        if (k < span || !run.rules().drawsFurtherPasses() || plan.algorithm() instanceof LooksAhead) return 0;
         return loops > 0 || plan.algorithm().stepsItself() ? k / span : 0;
     }
 
@@ -142,17 +140,14 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     }
 
     private int[] every() {
-        int[] rows = new int[clients.length];
-        for (int row = 0; row < rows.length; row++) rows[row] = row;
-        return rows;
+        return rows(client -> true);
     }
 
-    private int[] participants() {
-        boolean[] taking = run.participating();
+    private int[] rows(IntPredicate ofClient) {
         int[] rows = new int[clients.length];
         int count = 0;
-        for (int row = 0; row < rows.length; row++) if (taking[clients[row]]) rows[count++] = row;
-        return Arrays.copyOf(rows, count);
+        for (int row = 0; row < rows.length; row++) if (ofClient.test(clients[row])) rows[count++] = row;
+        return count == rows.length ? rows : Arrays.copyOf(rows, count);
     }
 
     @Override
@@ -167,7 +162,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
 
     @Override
     public Activity activity() {
-        return learning ? run.activity() : Activity.EQUAL;
+        return learning ? run.activity(t) : Activity.EQUAL;
     }
 
     @Override
@@ -244,14 +239,9 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
 
     /** Counts the gradients of mini-batches that are about to be used. */
     public final Batch counted(Batch drawn) {
-        for (int[] samples : drawn.samples()) count(samples.length);
-        run.learned(drawn);
+        for (int[] samples : drawn.samples()) local.requests().count(samples.length);
+        local.watcher().learned(drawn);
         return drawn;
-    }
-
-    /** Counts one client's step: a gradient for each of its examples, and at least one. */
-    private void count(long examples) {
-        run.countGradients(Math.max(1, examples));
     }
 
     /** The packed gradients at the models Y of these rows, with the training options; in Y's manager. */
@@ -284,7 +274,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
         if (nobodyLearns(k)) return X.zerosLike();
         int[] rows = working(k);
         long[] seeds = batch(k, rows).seeds();
-        for (int row = 0; row < rows.length; row++) count(inputs.size(1));
+        for (int row = 0; row < rows.length; row++) local.requests().count(inputs.size(1));
         try (NDManager scratch = scope.newSubManager()) {
             NDArray given = Rows.selected(Fusion.read(inputs), rows, scratch);
             NDArray wanted = Rows.selected(Fusion.read(targets), rows, scratch);
@@ -349,7 +339,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     }
 
     private NDArray taskGradients(NDArray Y, Batch drawn) {
-        run.differentiated(drawn.clients(), visited(drawn.clients(), Y));
+        local.watcher().differentiated(drawn.clients(), visited(drawn.clients(), Y));
         return local.privacy() == null
                 ? exactGradients(Y, drawn)
                 : local.privacy().of(Y, drawn, plan.training().loss() != null, this::exactGradients);
@@ -419,7 +409,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
                         && local.privacy() == null
                         && plan.training().loss() == null);
         int[] some = Arrays.stream(rows).map(row -> clients[row]).toArray();
-        run.differentiated(some, Y);
+        local.watcher().differentiated(some, Y);
         NDArray last = owned(
                 descent.from(
                         visited(some, Y),
@@ -437,12 +427,12 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
         local.requests().countsSteps();
         int mark = fusion.mark();
         NDArray last = inLoop(() -> Local.super.iterate(X, steps, (Y, k) -> {
-            int calls = local.requests().calls();
+            int calls = local.requests().gradientCalls();
             boolean[] working = counts.mask(h + place(k));
             NDArray next;
             try (NDArray before = working == null ? null : Fusion.duplicate(Y)) { // the step may change Y in place
                 next = step.apply(Y, k);
-                if (working != null && local.requests().calls() > calls)
+                if (working != null && local.requests().gradientCalls() > calls)
                     next = withIdleRows(next, Fusion.read(before), working, next == Y);
             }
             if (steps > 1) fusion.freeSince(mark, next);
@@ -516,8 +506,9 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     public NDArray losses(NDArray X) {
         local.requests().losses();
         NDArray L = nobodyLearns() ? scope.zeros(new Shape(clients.length, 1), type) : losses(X, computing);
-        boolean unused =
-                run.peerClient().isPresent() || run.earlierRelease() || plan.algorithm() instanceof NoAbsentLosses;
+        boolean unused = run.peerClient().isPresent()
+                || !run.rules().computesAbsentLosses()
+                || plan.algorithm() instanceof NoAbsentLosses;
         if (computing.length == clients.length || !learning || unused) return L;
         return L.add(losses(
                 X,
@@ -653,7 +644,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
         boolean ofServer = plan.served()
                 && clients.length > 1
                 && (A.isScalar() || A.size(0) == 1)
-                && !(run.earlierRelease() && divides);
+                && run.rules().givesServerNoise(divides);
         Records.require(
                 ofServer || divides,
                 "gaussian(A) needs a row for each of the " + clients.length + " clients"
@@ -746,12 +737,12 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
 
     /** Notes for pictures of paths that these clients are at the models Y, and returns Y. */
     private NDArray visited(int[] some, NDArray Y) {
-        run.visited(some, () -> Rows.doubles(Fusion.read(Y)));
+        local.watcher().visited(some, () -> Rows.doubles(Fusion.read(Y)));
         return Y;
     }
 
     /** Notes for pictures of paths that a client was at a point. */
     public final void visited(int client, double[] point) {
-        run.visited(new int[] {client}, () -> point);
+        local.watcher().visited(new int[] {client}, () -> point);
     }
 }

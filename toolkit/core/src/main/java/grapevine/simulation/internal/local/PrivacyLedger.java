@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -30,7 +29,7 @@ public final class PrivacyLedger implements Metric {
     private final int sampled;
     private final RenyiAccountant accountant;
     private List<PrivacyUse> uses; // the last is that of this plan
-    public RealPeer peer; // null in a simulation
+    private RealPeer peer; // null in a simulation
 
     private PrivacyLedger(RunPlan plan, boolean wholeClients, double noiseMultiplier, int sampled, double delta) {
         this.plan = plan;
@@ -65,11 +64,18 @@ public final class PrivacyLedger implements Metric {
                 && !mixing.timeline().selects();
     }
 
+    /** From now on, a real peer's own ledger counts too. */
+    public void keptBy(RealPeer real) {
+        peer = real;
+    }
+
     /** Called once a round has succeeded. If it credits the sampling, a round counts for those who were not drawn, too. */
-    public void charge(LocalRound round, IntPredicate taking) {
+    public void charge(LocalRound round) {
         long[] times = uses.get(uses.size() - 1).times();
         if (!wholeClients) round.privacy().taken().forEach((client, gradients) -> times[client] += gradients);
-        else for (int i = 0; i < times.length; i++) if (sampled < times.length || taking.test(i)) times[i]++;
+        else
+            for (int i = 0; i < times.length; i++)
+                if (sampled < times.length || round.outcome().present(i)) times[i]++;
     }
 
     /** For real peers, whose messages of a round that was not kept have been sent all the same. */

@@ -18,6 +18,7 @@ public final class Requests {
     private int gradients; // calls
     private long next; // the first step whose gradient was not asked for yet
     private final Map<Integer, Integer> computed = new HashMap<>(); // gradients by row, if they take time
+    private long examples; // behind the gradients
     private boolean losses;
     private boolean ownLoop = true, shortcut;
 
@@ -104,9 +105,14 @@ public final class Requests {
         return more;
     }
 
-    /** The number of calls for gradients so far. */
-    int calls() {
-        return gradients;
+    /** Counts one client's step: a gradient for each of its examples, and at least one. */
+    void count(long ofStep) {
+        examples += Math.max(1, ofStep);
+    }
+
+    /** The gradients of the round so far, one for each example. */
+    public long examples() {
+        return examples;
     }
 
     /** The algorithm leaves its loop to {@code descend} or {@code iterate}, or asks for each client's steps. */

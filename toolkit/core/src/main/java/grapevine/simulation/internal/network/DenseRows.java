@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
 
 /**
  * The payload of a message to all neighbours: arrays with a row for each sender. A late message arrives over the links
@@ -51,9 +52,11 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         exchange.sending(id, this::look);
         List<PartReference> references = exchange.references.ofRows(id, parts, rules);
         MessageEncoder encoder = new MessageEncoder(exchange, rules);
-        MessageEncoder.Encoded[] blocks = new MessageEncoder.Encoded[plan().served() ? 1 : way.known.size()];
-        for (int k = 0; k < blocks.length; k++)
-            blocks[k] = plan().served() ? encoder.upload(id, parts, references, clients) : encode(encoder, id, k);
+        MessageEncoder.Encoded[] blocks = plan().served()
+                ? new MessageEncoder.Encoded[] {encoder.upload(id, parts, references, clients)}
+                : IntStream.range(0, way.known.size())
+                        .mapToObj(k -> encode(encoder, id, k))
+                        .toArray(MessageEncoder.Encoded[]::new);
         NDList sent = blocks[0].rows();
         if (blocks.length > 1)
             sent = ClientByClient.concat(
@@ -63,8 +66,7 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         for (int part = 0; part < parts.size() && plan().forgesUpdates(); part++)
             from.add(references.get(part).rows().orElseGet(Fusion.read(parts.get(part))::zerosLike));
         KeptMessage message = new KeptMessage(sent, from, exchange.startForAttack());
-        if (plan().keepsMessages() && !plan().served())
-            way.now.sent().add(Rows.copies(message.joined(), way.now.manager()));
+        if (plan().keepsBroadcasts()) way.now.sent().add(Rows.copies(message.joined(), way.now.manager()));
         long[] bytes = new long[blocks.length];
         Arrays.setAll(bytes, k -> blocks[k].bytes());
         return new Encoded(id, message, references, bytes);
@@ -153,7 +155,7 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         Delivery links = exchange.now.links().delivery();
         exchange.log.ifPresent(log -> log.details.sent(way.name, exchange.clients, encoded.message.parts(), way.now));
         long[] bytes = encoded.bytes;
-        boolean inFull = plan().served() && !plan().rules().countsAllAsCompressed();
+        boolean inFull = !links.hasNeighbors() && !plan().rules().countsAllAsCompressed();
         if (bytes.length == 1) exchange.traffic.toAll(links, bytes[0], inFull ? Traffic.bytes(parts) : bytes[0]);
         else
             exchange.traffic.between(

@@ -13,9 +13,9 @@ import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.links.Links;
 import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,14 +25,15 @@ import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** One exchange, of all clients or of two. It sends each call's messages through the {@link Pipeline}. */
 public final class Exchange implements Network {
     final ExchangeContext run;
     final RunPlan plan;
     final int[] clients;
+    final RoundOutcome outcome;
     final Post now;
     final Traffic traffic;
     final MessageStore.Changes store;
@@ -60,12 +61,14 @@ public final class Exchange implements Network {
     public Exchange(
             ExchangeContext run,
             NetworkMemory<?> memory,
+            RoundOutcome outcome,
             Post now,
             Traffic traffic,
             Start start,
             Optional<MessageLog.Page> log) {
         this.run = run;
         this.memory = memory;
+        this.outcome = outcome;
         this.now = now;
         this.traffic = traffic;
         this.log = log;
@@ -73,7 +76,9 @@ public final class Exchange implements Network {
         clients = traffic.clients;
         store = memory.store.new Changes(now.manager());
         roundStart = start.ofRound();
-        byName.put(MessageId.UNNAMED, memory.of(MessageId.UNNAMED).begin(now, clients)); // its memory frees the post
+        byName.put(
+                MessageId.UNNAMED,
+                memory.of(MessageId.UNNAMED).begin(outcome, now, clients)); // its memory frees the post
         traffic.beginExchange();
         references = new ModelReferences(this, start.ofExchange());
     }
@@ -137,10 +142,9 @@ public final class Exchange implements Network {
     private Envelopes ofParticipants(
             Transfer.Leg leg, IntFunction<NDList> message, MessageRules rules, NDManager scope) {
         MessageId id = id(rules);
-        boolean[] taking = run.participating();
         List<Envelope> all = new ArrayList<>();
         for (int row = 0; row < clients.length; row++)
-            if (taking[clients[row]])
+            if (outcome.present(clients[row]))
                 Envelope.of(id, row, row, message.apply(row), scope).ifPresent(all::add);
         return new Envelopes(this, rules, id, leg, all, scope);
     }
@@ -178,7 +182,7 @@ public final class Exchange implements Network {
 
     @Override
     public List<Integer> neighbors(int row, boolean outgoing) {
-        if (plan.served()) return List.of();
+        if (!now.links().delivery().hasNeighbors()) return List.of();
         return outgoing
                 ? Collections.unmodifiableList(now.links().receivers().get(row))
                 : now.links().delivery().graph().neighbors(row);
@@ -200,7 +204,7 @@ public final class Exchange implements Network {
     }
 
     Broadcast toAll(String name) {
-        return byName.computeIfAbsent(name, first -> memory.of(name).begin(now, clients));
+        return byName.computeIfAbsent(name, first -> memory.of(name).begin(outcome, now, clients));
     }
 
     /** The exchange under each name under which something went to all neighbours. */
@@ -220,7 +224,7 @@ public final class Exchange implements Network {
                     DefenceInput.rows(rows, senders, weights),
                     centre.map(Rows::doubles));
             page.details.defended(
-                    client -> plan.served() || client == senders[0] ? Optional.of(input) : Optional.empty());
+                    client -> plan.defendsAtServer() || client == senders[0] ? Optional.of(input) : Optional.empty());
         });
         return Links.mergeOnce(new NDList(rows.expandDims(0)), weights, how, centre.orElse(null))
                 .singletonOrThrow();
@@ -231,20 +235,14 @@ public final class Exchange implements Network {
         return plan.attackSeesModels() ? Optional.of(roundStart.get()) : Optional.empty();
     }
 
-    /** Whether each of all clients took part in a round. */
-    IntPredicate senders(int round) {
-        if (plan.pairwise()) return client -> true;
-        boolean[] there = plan.mixing().participating(plan.streams(), round);
-        return client -> there[client];
+    /** What happened in the round of a message, which may be late. */
+    RoundOutcome outcome(Post post) {
+        return post.round() == outcome.round() ? outcome : RoundOutcome.of(plan, post.round());
     }
 
-    /** Whether each of all clients takes part in this round, and its upload arrives if there is a server. */
-    boolean[] present() {
-        boolean[] taking = plan.pairwise()
-                ? new boolean[plan.clients()]
-                : plan.mixing().participating(plan.streams(), now.round());
-        if (plan.pairwise()) Arrays.fill(taking, true);
-        return plan.served() && now.faults() != null ? now.faults().uploaded(taking) : taking;
+    /** The rows whose clients take part in this round, and whose uploads arrive if there is a server. */
+    IntStream contributing() {
+        return IntStream.range(0, clients.length).filter(row -> outcome.contributes(clients[row]));
     }
 
     /** Notes what a message looks like, in case it could be taken for another. */
@@ -269,9 +267,7 @@ public final class Exchange implements Network {
     @Override
     public boolean judgesMessages() {
         return usage().mayGuess()
-                && (memory.history.keepsReferences()
-                        || plan.attackers() != null
-                        || (plan.served() && plan.consensus() != null));
+                && (memory.history.keepsReferences() || plan.attackers() != null || plan.defendsAtServer());
     }
 
     @Override
@@ -281,7 +277,7 @@ public final class Exchange implements Network {
 
     /** Whether an option acts differently on models than on other arrays in this exchange. */
     public boolean tellsModelsApart() {
-        return references.areRead() || (!plan.served() && plan.channel().compress() != null);
+        return references.areRead() || plan.compressesBetweenClients();
     }
 
     /** What the rows A of an undeclared part of a named message are taken for, if their senders began at X. */

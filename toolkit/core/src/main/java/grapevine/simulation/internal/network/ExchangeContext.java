@@ -18,9 +18,6 @@ public interface ExchangeContext {
 
     LocalColumns localColumns();
 
-    /** Whether each of all clients takes part in the next round. */
-    boolean[] participating();
-
     /** The model that a server sent last, shape (1, d); before that, the mean of the clients' models. */
     NDArray serverModel(NDManager owner);
 

@@ -12,6 +12,7 @@ import grapevine.machine.internal.fusion.Fusion;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,12 +62,9 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
 
     /** Whether an attack sees a row. A client whose upload is dropped counts as absent, so its row may hold anything. */
     private IntPredicate seen() {
-        if (!plan().served() || plan().follows(EarlierRule.ATTACKS_SEE_DROPPED_UPLOADS)) {
-            IntPredicate sends = exchange.senders(post.round());
-            return row -> sends.test(exchange.clients[row]);
-        }
-        boolean[] present = exchange.present();
-        return row -> present[exchange.clients[row]];
+        RoundOutcome then = exchange.outcome(post);
+        IntPredicate seen = plan().follows(EarlierRule.ATTACKS_SEE_DROPPED_UPLOADS) ? then::present : then::contributes;
+        return row -> seen.test(exchange.clients[row]);
     }
 
     /** The parts of a message to all neighbours. */
@@ -102,7 +100,7 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
         IntPredicate attacks = attacks();
         List<Envelope> forged =
                 sent.stream().map(one -> one.with(new NDList(one.rows()))).toList();
-        IntPredicate seen = plan().served() ? seen() : row -> true;
+        IntPredicate seen = seen();
         groups(forged.stream().filter(one -> seen.test(one.sender())).toList(), attacks)
                 .forEach((group, messages) -> {
                     int part = group.part();

@@ -33,7 +33,6 @@ final class MessageEncoder {
     private final Exchange exchange;
     private final RunPlan plan;
     private final MessageRules rules;
-    private final Optional<boolean[]> arrives; // by client; only for error feedback
 
     /** What receivers make of a message, and the bytes of one sender's. */
     record Encoded(NDList rows, long bytes) {}
@@ -42,7 +41,6 @@ final class MessageEncoder {
         this.exchange = exchange;
         this.rules = rules;
         plan = exchange.plan;
-        arrives = plan.served() && plan.channel().remembers() ? Optional.of(exchange.present()) : Optional.empty();
     }
 
     /**
@@ -108,7 +106,7 @@ final class MessageEncoder {
                 bytes += Traffic.bytes(new NDList(A));
                 continue;
             }
-            boolean feedsBack = arrives.isPresent() && rules.compresses(part, A, true);
+            boolean feedsBack = plan.feedsBackErrors() && rules.compresses(part, A, true);
             Optional<NDArray> x = plan.compressesUpdates() ? reference.rows() : Optional.empty();
             NDArray U = x.map(A::sub).orElse(A);
             IntFunction<RandomGenerator> random = random(id, part, senders, MessageId.ALL);
@@ -126,7 +124,7 @@ final class MessageEncoder {
             MessageId id, int part, NDArray update, int[] senders, IntFunction<RandomGenerator> random) {
         NDArray U = Fusion.read(update).duplicate();
         int[] rows = IntStream.range(0, senders.length)
-                .filter(row -> arrives.orElseThrow()[senders[row]])
+                .filter(row -> exchange.outcome.contributes(senders[row]))
                 .toArray();
         for (int row : rows)
             exchange.store

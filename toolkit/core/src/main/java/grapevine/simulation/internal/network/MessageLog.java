@@ -63,13 +63,7 @@ public final class MessageLog {
     public final class Page implements AutoCloseable {
         private final NDManager copying = base.newSubManager();
         private final List<IntFunction<List<ReceivedMessage>>> arriving = new ArrayList<>();
-        private final List<Batch> learning = new ArrayList<>();
         public final RoundLog details = new RoundLog(plan, copying);
-
-        /** Clients take gradients on these mini-batches. */
-        public void learned(Batch batch) {
-            learning.add(batch);
-        }
 
         void add(Call call) {
             DamagedMessages damaged = call.damaged();
@@ -154,14 +148,14 @@ public final class MessageLog {
 
     /** The first mini-batch of the last round in which a client has a row. */
     public Optional<Batch> firstBatch(int client) {
-        return last.learning.stream()
+        return last.details.learning.stream()
                 .filter(batch -> IntStream.of(batch.clients()).anyMatch(one -> one == client))
                 .findFirst();
     }
 
     /** The positions of the examples behind each gradient that a client took in the last round. */
     public List<int[]> batchesOf(int client) {
-        return last.learning.stream()
+        return last.details.learning.stream()
                 .flatMap(batch -> IntStream.range(0, batch.clients().length)
                         .filter(row -> batch.clients()[row] == client)
                         .mapToObj(row -> batch.samples()[row].clone()))
@@ -237,20 +231,15 @@ public final class MessageLog {
 
     private List<Arrival> arrivals(Call call, int client) {
         Delivery delivery = call.delivery();
-        if (plan.served())
-            return IntStream.range(0, delivery.clients)
-                    .filter(j -> delivery.served && delivery.weight(0, j) > 0)
-                    .mapToObj(j -> new Arrival(j, delivery.weight(0, j), null))
-                    .toList();
-        int i = Arrays.binarySearch(call.clients(), client);
+        int i = delivery.receiver(call.clients(), client);
         if (i < 0) return List.of();
         List<Delivery.Odd> odd =
                 delivery.odd.stream().filter(message -> message.receiver() == i).toList();
         Stream<Arrival> extra = odd.stream()
                 .filter(message -> message.kind() == Delivery.Kind.EXTRA)
                 .map(message -> new Arrival(message.sender(), message.weight(), message));
-        Stream<Arrival> usual = delivery.heard.get(i).stream()
-                .map(j -> new Arrival(
+        Stream<Arrival> usual = delivery.arrivalsAt(i)
+                .mapToObj(j -> new Arrival(
                         j,
                         delivery.weight(i, j),
                         odd.stream()
@@ -261,7 +250,7 @@ public final class MessageLog {
     }
 
     static boolean duplicated(FaultDraws draws, int receiver, int sender) {
-        return draws != null && draws.happens("duplicates", draws.channel.duplicate(), receiver, sender);
+        return draws != null && draws.duplicates(receiver, sender);
     }
 
     static String fault(Delivery.Odd odd, boolean duplicated) {

@@ -80,11 +80,10 @@ public final class MessageQueue {
     Collection<Kept> delivered(MessageId id, List<Kept> posted, Predicate<Kept> wanted) {
         StoreKey key = id.key(Use.IN_TRANSIT, pair ? clients[0] : MessageId.ALL, pair ? clients[1] : MessageId.ALL);
         boolean shares = rules.kinds().contains(MessageKind.SHARES);
-        boolean[] present = shares ? exchange.present() : new boolean[0];
         List<Kept> waiting = new ArrayList<>(), due = new ArrayList<>();
         for (Kept one : exchange.store.queue(key))
             if ((pair || isDue(one))
-                    && (!shares || present[one.receiver()])
+                    && (!shares || exchange.outcome.present(one.receiver()))
                     && row(one.sender()) >= 0
                     && row(one.receiver()) >= 0) due.add(one.with(Rows.copies(one.parts(), scope)));
             else waiting.add(one);

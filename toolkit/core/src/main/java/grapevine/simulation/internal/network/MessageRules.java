@@ -80,9 +80,7 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
 
     /** Whether a defence needs a centre from the server, which has no row of its own. */
     boolean needsCentre() {
-        return plan.served()
-                && plan.consensus() != null
-                && !how.orElseThrow().promises().contains(Promise.OWN_LIKE_OTHERS);
+        return plan.defendsAtServer() && !how.orElseThrow().promises().contains(Promise.OWN_LIKE_OTHERS);
     }
 
     /**
@@ -152,7 +150,7 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
 
     /** Whether a merge takes CHOCO's step. A server merges what arrives, and has no model of its own to correct. */
     boolean correctsCompression() {
-        return channel().compress() != null && plan.rules().correctsMerges() && !plan.served();
+        return plan.compressesBetweenClients() && plan.rules().correctsMerges();
     }
 
     /** Whether an array as wide as the models lacks CHOCO's step only because nothing is declared about it. */

@@ -131,7 +131,7 @@ public final class Mixer {
         if (plan.consensus() != null && exchange.log.isPresent()) {
             MessageLog.Page log = exchange.log.get();
             String name = encoded.id().name();
-            if (plan.served() && how.promises().contains(Promise.OWN_LIKE_OTHERS))
+            if (plan.defendsAtServer() && how.promises().contains(Promise.OWN_LIKE_OTHERS))
                 log.defendedAtServer(how, name, 0, own.size(), Optional.empty());
             else log.defended(how, name, exchange.clients, own, arrival.links().delivery());
         }
@@ -237,7 +237,11 @@ public final class Mixer {
         return payload.way()
                 .shares
                 .orElseThrow()
-                .added(rows, encoded.id().call(), exchange.now.round(), exchange.present());
+                .added(
+                        rows,
+                        encoded.id().call(),
+                        exchange.now.round(),
+                        Rows.mask(plan.clients(), exchange.outcome::present));
     }
 
     /** Each client merges only its own rows. */

@@ -16,7 +16,6 @@ import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.network.RunRules.Assumption;
 import grapevine.simulation.internal.plan.RunPlan;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
@@ -93,7 +92,7 @@ final class ModelReferences {
 
     /** Whether anything in this exchange asks what a message is relative to. */
     boolean areRead() {
-        return measured || looks() || (plan.served() && plan.consensus() != null);
+        return measured || looks() || plan.defendsAtServer();
     }
 
     /** A warning tells whether an attack forges models or updates. A look in rounds 1, 2, 4, ... is enough for that. */
@@ -163,11 +162,8 @@ final class ModelReferences {
     private boolean knows(MessageId id, int part) {
         IntPredicate kept = client ->
                 !exchange.store.queue(id.key(Use.REFERENCE, client, part)).isEmpty();
-        boolean[] present = exchange.present();
         return kept.test(MessageId.ALL)
-                || Arrays.stream(exchange.clients)
-                        .filter(client -> present[client])
-                        .allMatch(kept);
+                || exchange.contributing().map(row -> exchange.clients[row]).allMatch(kept);
     }
 
     private boolean beganWithLastResult(NDArray A, NDArray X, boolean mixed) {
@@ -223,11 +219,7 @@ final class ModelReferences {
 
     /** A server answers also those who sent nothing, unless nobody did. One answer for all may be left from before a fork. */
     private void keep(MessageId id, int part, NDArray rows, boolean answered, boolean oneAnswer) {
-        boolean[] present = exchange.present();
-        int[] clients = exchange.clients;
-        int[] senders = IntStream.range(0, clients.length)
-                .filter(row -> present[clients[row]])
-                .toArray();
+        int[] clients = exchange.clients, senders = exchange.contributing().toArray();
         if (senders.length == 0) return;
         StoreKey ofAll = id.key(Use.REFERENCE, MessageId.ALL, part);
         if (answered && oneAnswer) {

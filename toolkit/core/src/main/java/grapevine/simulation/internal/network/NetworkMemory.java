@@ -8,6 +8,7 @@ import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.Algorithm;
 import grapevine.simulation.internal.SavedRunChecks;
 import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Collection;
@@ -34,7 +35,7 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
     /** The memory for one name. */
     interface OfName<M> {
         /** Takes part in the exchange of these clients, over the links and with the faults of this post. */
-        Broadcast begin(Post post, int[] clients);
+        Broadcast begin(RoundOutcome outcome, Post post, int[] clients);
 
         SavedNetwork.Broadcasts save();
 

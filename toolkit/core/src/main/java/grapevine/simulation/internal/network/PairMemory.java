@@ -3,23 +3,18 @@ package grapevine.simulation.internal.network;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
-import ai.djl.ndarray.types.DataType;
 import grapevine.channel.Channel;
 import grapevine.checkpoint.internal.SavedNetwork;
 import grapevine.checkpoint.internal.SavedNetwork.Met;
-import grapevine.graph.MixingMatrix;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.SavedRunChecks;
-import grapevine.simulation.internal.links.Delivery;
-import grapevine.simulation.internal.links.FaultDraws;
-import grapevine.simulation.internal.links.Links;
 import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.links.RoundLinks;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.plan.LocalColumns;
-import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,16 +28,12 @@ import java.util.stream.Stream;
  * <p>As in synchronous rounds, all neighbours share one copy, even those that did not receive it.
  */
 public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
-    private static final int MOST_PAIRS = 100_000; // whose links are looked up without their weights
-
     private final RunPlan plan;
     private final String name;
     private final Channel channel;
     private final NDManager base;
-    private final DataType type;
     private final int clients;
-    private final Map<String, Links> links = new HashMap<>(); // by their weights, if messages have no faults
-    private final Map<Long, Links> byPair = new HashMap<>();
+    private final RoundLinks links;
     private final List<List<NDList>> known = new ArrayList<>(); // client by client, call by call, its row of each part
     private final Map<Long, Post> late = new TreeMap<>(); // of each pair that did not receive everything
     private NDArray stood; // the models as they were last sent; null if every pair exchanges
@@ -51,16 +42,17 @@ public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
      * @param name of the messages; the models as they were last sent are kept with the unnamed ones
      * @param models those of all clients, shape (n, d)
      */
-    public PairMemory(RunPlan plan, String name, NDManager base, NDArray models) {
+    public PairMemory(RunPlan plan, String name, NDManager base, RoundLinks links, NDArray models) {
+        this.links = links;
         this.plan = plan;
         this.name = name;
         this.channel = plan.channel();
         this.base = base;
-        type = models.getDataType();
         clients = plan.clients();
         if (channel.remembers()) for (int i = 0; i < clients; i++) known.add(List.of());
         if (plan.timing().trigger() == 0 || !name.isEmpty()) return;
-        stood = base.full(models.getShape(), Float.POSITIVE_INFINITY, type); // nobody has sent anything yet
+        stood = base.full(
+                models.getShape(), Float.POSITIVE_INFINITY, models.getDataType()); // nobody has sent anything yet
     }
 
     /** Whether one of two clients has moved far enough in what it shares since it last sent that. */
@@ -75,45 +67,18 @@ public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
     }
 
     /** The exchange of two clients, in ascending order; it is remembered only by {@link #met}. */
-    public Post post(int[] pair, int round, NDManager scope) {
-        if (channel.reliable() && plan.mixing().byRound())
-            return new Post(new Links(new Delivery(weights(pair, round), null, null), scope, type), null, scope, round);
-        return channel.reliable()
-                ? new Post(reliable(pair), null, scope, round)
-                : Post.of(route -> delivery(pair, round, route), type, faults(round), scope, round);
+    public Post post(RoundOutcome outcome, int[] pair, NDManager scope) {
+        Post last = late.get(key(pair));
+        return links.ofPair(outcome, pair, last == null ? -1 : last.round(), scope);
     }
 
     @Override
-    public Broadcast begin(Post post, int[] pair) {
-        Post now = name.isEmpty() ? post : post(pair, post.round(), post.manager());
+    public Broadcast begin(RoundOutcome outcome, Post post, int[] pair) {
+        Post now = name.isEmpty() ? post : post(outcome, pair, post.manager());
         List<List<NDList>> theirs =
                 channel.remembers() ? List.of(known.get(pair[0]), known.get(pair[1])) : List.of(List.of());
         return new Broadcast(
                 name, now, Optional.of(now), Optional.ofNullable(late.get(key(pair))), theirs, Optional.empty());
-    }
-
-    private Links reliable(int... pair) {
-        Links found = byPair.get(key(pair));
-        if (found != null) return found;
-        MixingMatrix W = weights(pair, 0);
-        Links shared = links.computeIfAbsent(
-                Arrays.deepToString(W.weights()), same -> new Links(new Delivery(W, null, null), base, type));
-        if (byPair.size() < MOST_PAIRS) byPair.put(key(pair), shared);
-        return shared;
-    }
-
-    private MixingMatrix weights(int[] pair, int round) {
-        return plan.mixing().pair(pair[0], pair[1], plan.streams(), round);
-    }
-
-    private FaultDraws faults(long round) {
-        return new FaultDraws(channel, plan.streams(), round);
-    }
-
-    private Delivery delivery(int[] pair, int round, Route route) {
-        Post last = late.get(key(pair));
-        Delivery before = last == null ? null : new Delivery(weights(pair, round), faults(last.path()[0]), null);
-        return new Delivery(weights(pair, round), faults(round), before, route);
     }
 
     private long key(int... pair) {
@@ -126,7 +91,6 @@ public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
      * @param models the two rows before it
      */
     public void met(int[] pair, Post post, NDArray models) {
-        int round = post.round();
         if (stood != null) Rows.write(stood, models, pair);
         List<NDList> sent = post.sent();
         if (channel.remembers() && (!sent.isEmpty() || !plan.rules().keepsUnsentCopies()))
@@ -135,10 +99,9 @@ public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
                 know(pair[k], sent.stream().map(parts -> row(parts, sender)).toList());
             }
         if (channel.patience() == 0) return;
-        boolean overtaken = delivery(pair, round, Route.MODELS).overtaking();
         Post arrived = late.remove(key(pair));
         if (arrived != null) arrived.manager().close();
-        if (overtaken) keep(pair, round, sent);
+        if (post.links().delivery().overtaking()) keep(pair, post.round(), sent);
     }
 
     private static NDList row(NDList parts, int sender) {

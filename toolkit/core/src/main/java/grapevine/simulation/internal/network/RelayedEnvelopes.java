@@ -12,6 +12,7 @@ import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.links.Delivery;
 import grapevine.simulation.internal.links.Links;
 import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.plan.RoundNetwork;
 import grapevine.simulation.internal.plan.Route;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -45,7 +45,7 @@ public final class RelayedEnvelopes extends Envelopes {
         int most = receivers.stream().mapToInt(List::size).max().orElseThrow();
         MessageId first = exchange.toAll(MessageId.UNNAMED).next(most);
         exchange.sending(first, () -> "relayed");
-        for (int k = 0; k < most && exchange.plan.keepsMessages() && !exchange.plan.served(); k++)
+        for (int k = 0; k < most && exchange.plan.keepsBroadcasts(); k++)
             now.sent().add(new NDList());
         Delivery links = now.links().delivery();
         boolean missing = !receivers.equals(now.links().receivers());
@@ -120,7 +120,6 @@ public final class RelayedEnvelopes extends Envelopes {
     @Override
     public List<Envelope> forged(List<Envelope> sent, Post post) {
         if (exchange.plan.attackers() == null) return sent;
-        IntPredicate sends = exchange.senders(post.round());
         List<Envelope> all = new ArrayList<>(sent);
         if (!exchange.plan.forgesUpdates())
             for (List<Envelope> position :
@@ -132,7 +131,8 @@ public final class RelayedEnvelopes extends Envelopes {
                 for (int i = 0; i < exchange.clients.length; i++)
                     if (!senders.contains(i)) all.add(new Envelope(some.id(), i, i, zeros, some.shapes(), 0));
             }
-        all.removeIf(one -> !sends.test(exchange.clients[one.sender()]));
+        RoundOutcome then = exchange.outcome(post);
+        all.removeIf(one -> !then.present(exchange.clients[one.sender()]));
         return super.forged(all, post).stream()
                 .filter(one -> one.sender() != one.receiver())
                 .toList();

@@ -3,9 +3,11 @@ package grapevine.simulation.internal.network;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
+import grapevine.core.Batch;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.links.Delivery;
 import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.local.StepWatcher;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,13 +28,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What a {@link MessageLog} keeps of a round besides the arrivals: where clients were, what they sent, and what defences got. */
-public final class RoundLog {
+public final class RoundLog implements StepWatcher {
 
     /** The number of parameters of the models whose local steps are kept. */
     public static final int PLANE = 2;
 
     private final RunPlan plan;
     private final NDManager copying;
+    final List<Batch> learning = new ArrayList<>();
     private final BitSet participants = new BitSet();
     private final Map<Integer, List<double[]>> points = new HashMap<>();
     private final List<IntFunction<Optional<Sent>>> sent = new ArrayList<>();
@@ -80,6 +83,7 @@ public final class RoundLog {
     }
 
     /** These clients take gradients at these models, of which each client's first is kept. */
+    @Override
     public void differentiated(int[] clients, NDArray models) {
         if (IntStream.of(clients).allMatch(firstGradients::containsKey)) return;
         IntFunction<Optional<List<double[]>>> rows = rows(clients.clone(), new NDList(models));
@@ -91,7 +95,12 @@ public final class RoundLog {
         return firstGradients.getOrDefault(client, start).apply(client).map(rows -> rows.get(0));
     }
 
-    /** Local steps have brought these clients to these models. */
+    @Override
+    public void learned(Batch batch) {
+        learning.add(batch);
+    }
+
+    @Override
     public void visited(int[] clients, Supplier<double[]> models) {
         if (plan.task().layout().size() != PLANE) return;
         double[] flat = models.get();
@@ -106,11 +115,8 @@ public final class RoundLog {
     void sent(String name, int[] clients, NDList parts, Post post) {
         IntFunction<Optional<List<double[]>>> rows = rows(clients, parts);
         Delivery links = post.links().delivery();
-        IntPredicate sends = row -> plan.served()
-                ? links.graph().participants() > 0 && links.graph().participates(row)
-                : links.outDegrees()[row] > 0;
         sent.add(client -> rows.apply(client)
-                .filter(any -> sends.test(Arrays.binarySearch(clients, client)))
+                .filter(any -> links.sends(Arrays.binarySearch(clients, client)))
                 .map(own -> new Sent(name, own)));
         travelled(clients, post, plan.lateness() > 0, (receiver, sender) -> true);
     }
@@ -118,25 +124,26 @@ public final class RoundLog {
     /** Clients send messages to single neighbours, or to the server. */
     void sent(String name, int[] clients, List<Envelope> envelopes, Post post) {
         Set<List<Integer>> used = new HashSet<>();
+        Delivery links = post.links().delivery();
         for (Envelope one : envelopes) {
-            if (!plan.served() && !post.links().delivery().links(one.receiver(), one.sender())) continue;
-            used.add(List.of(one.receiver(), one.sender()));
+            if (links.hasNeighbors() && !links.links(one.receiver(), one.sender())) continue;
+            used.add(List.of(links.receiver(clients, clients[one.receiver()]), one.sender()));
             IntFunction<Optional<List<double[]>>> row = rows(new int[] {clients[one.sender()]}, one.rows());
-            String label = plan.served() ? name : (name + " to client " + clients[one.receiver()]).strip();
+            String label = links.hasNeighbors() ? (name + " to client " + clients[one.receiver()]).strip() : name;
             sent.add(client -> row.apply(client).map(own -> new Sent(label, own)));
         }
         travelled(clients, post, plan.lateness() > 0, (receiver, sender) -> used.contains(List.of(receiver, sender)));
     }
 
-    /** Notes which messages of an exchange do not arrive now. An upload has its sender's row as its receiver. */
+    /** Notes which messages of an exchange do not arrive now. */
     void travelled(int[] clients, Post post, boolean late, BiPredicate<Integer, Integer> used) {
         Delivery links = post.links().delivery();
         int round = post.round() + 1;
         missing.add(client -> {
-            int i = plan.served() ? 0 : Arrays.binarySearch(clients, client);
+            int i = links.receiver(clients, client);
             if (i < 0) return Stream.empty();
-            return IntStream.of(links.senders[i])
-                    .filter(j -> plan.served() ? used.test(j, j) : j != i && used.test(i, j))
+            return links.sendersTo(i)
+                    .filter(j -> used.test(i, j))
                     .filter(j -> late || links.dropped(i, j) || links.keeps(i, j))
                     .mapToObj(j -> new Missing(clients[j], round, links.dropped(i, j)));
         });

@@ -8,6 +8,7 @@ import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.SavedRunChecks;
 import grapevine.simulation.internal.links.Post;
 import grapevine.simulation.internal.links.RoundLinks;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class RoundMemory implements NetworkMemory.OfName<RoundMemory> {
 
     /** The exchange must then be {@link #end}ed or {@link #cancel}led. */
     @Override
-    public Broadcast begin(Post post, int[] clients) {
+    public Broadcast begin(RoundOutcome outcome, Post post, int[] clients) {
         today = named ? links.copy(post, (int) previous(post.round())) : post;
         long due = (long) today.round() - plan.lateness();
         if (channel.staleness() > 0) due = Objects.requireNonNullElse(kept.floorKey(due), due);
@@ -170,7 +171,7 @@ public final class RoundMemory implements NetworkMemory.OfName<RoundMemory> {
         forget(kept);
         for (int k = 0; k < late; k++) {
             if (sent.get(k).isEmpty()) continue;
-            Post post = links.post(round - late + k, 0, (int) previous((long) round - late + k));
+            Post post = links.ofAll(round - late + k, 0, (int) previous((long) round - late + k));
             sent.get(k).forEach(parts -> post.sent().add(Rows.copies(parts, post.manager())));
             kept.put((long) post.round(), post);
         }

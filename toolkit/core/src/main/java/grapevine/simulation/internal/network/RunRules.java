@@ -4,11 +4,12 @@ import ai.djl.ndarray.NDArray;
 import grapevine.checkpoint.internal.SavedNetwork.Kept;
 import grapevine.core.internal.messages.MessageShape;
 import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.local.StepRules;
 import java.util.List;
 import java.util.Optional;
 
 /** The rules in which a new run differs from one that an earlier release has begun. The defaults are today's. */
-public interface RunRules {
+public interface RunRules extends StepRules {
     /** What an undeclared part of a message is taken for. */
     enum Assumption {
         /** Something that is relative to 0, such as an update. */
@@ -37,6 +38,16 @@ public interface RunRules {
     /** The messages of every pairwise exchange, if the algorithm does not declare them and they are known all the same. */
     default Optional<List<MessageShape>> messageShapes() {
         return Optional.empty();
+    }
+
+    /** Whether the direction of a step's local work helps to judge its undeclared messages. */
+    default boolean readsMoves() {
+        return true;
+    }
+
+    /** Whether a separable algorithm is held to leaving a server's cohort with one model. */
+    default boolean requiresOneModel() {
+        return true;
     }
 
     /** Whether an algorithm that does not declare it is known to send nothing. */

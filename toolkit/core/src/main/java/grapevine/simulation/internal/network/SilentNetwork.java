@@ -27,9 +27,8 @@ public class SilentNetwork implements Network {
 
     /** A server's defence gets each part by itself, as it does when something is sent. */
     private static NDList alone(NDList parts, MessageRules rules, Consensus how) {
-        boolean defended =
-                rules.merge() == MessageRules.Merge.OPERATOR && rules.plan().consensus() != null;
-        if (!defended || !rules.plan().served()) return Mixer.alone(parts, how);
+        if (rules.merge() != MessageRules.Merge.OPERATOR || !rules.plan().defendsAtServer())
+            return Mixer.alone(parts, how);
         NDList merged = new NDList(parts);
         for (int part = 0; part < parts.size(); part++)
             if (rules.kind(part) != MessageKind.COUNTER)

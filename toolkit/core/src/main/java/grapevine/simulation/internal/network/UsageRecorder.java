@@ -115,7 +115,7 @@ public final class UsageRecorder {
 
     /** The participants' share is 1 under all weights if nobody is ever missing. */
     public void readShare() {
-        weighted |= !plan.mixing().complete() || plan.channel().drop() > 0;
+        weighted |= !plan.mixing().complete() || !plan.channel().reliable();
     }
 
     /** The step sends arrays with a row for each client. */

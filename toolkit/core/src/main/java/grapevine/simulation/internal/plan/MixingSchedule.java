@@ -97,29 +97,29 @@ public record MixingSchedule(
         return W;
     }
 
-    private MixingMatrix whole(RandomStreams streams, int round, int exchange) {
-        return graphs == null && !byRound() ? usual : on(graph(streams, round, exchange), streams, round, exchange);
-    }
-
     /**
      * W in one exchange, before messages are dropped.
      *
      * @param exchange its number within the round, 0 unless there are several
      */
     public MixingMatrix at(RandomStreams streams, int round, int exchange) {
-        if (usual.topology().participants() > 0 && !constant()) return around(streams, round, exchange);
-        MixingMatrix W = whole(streams, round, exchange);
-        if (availability.full()) return W;
-        boolean[] there = participating(streams, round);
-        return W.keeping((i, j) -> there[i] && there[j] && availability.joined(i, j, round));
+        boolean[] present = participating(streams, round, exchange);
+        return at(streams, round, exchange, i -> present[i], Route.MODELS);
     }
 
-    /** W on a route. For shares, the weight of a missing link stays with the sender, so that columns keep their sums. */
-    public MixingMatrix at(RandomStreams streams, int round, int exchange, Route route) {
-        MixingMatrix rest = at(streams, round, exchange);
-        if (route == Route.MODELS || availability.full()) return rest;
-        MixingMatrix whole = whole(streams, round, exchange);
-        return ShareWeights.of(whole, rest);
+    /**
+     * W on a route, if these clients take part. A server leaves the others out of its mean. For shares, the weight of a
+     * missing link stays with the sender, so that columns keep their sums.
+     */
+    public MixingMatrix at(RandomStreams streams, int round, int exchange, IntPredicate present, Route route) {
+        int n = usual.topology().clients();
+        if (usual.topology().participants() > 0 && !constant())
+            return on(Topology.served(n, IntStream.range(0, n).filter(present).toArray()), streams, round, exchange);
+        MixingMatrix W =
+                graphs == null && !byRound() ? usual : on(graph(streams, round, exchange), streams, round, exchange);
+        if (availability.full()) return W;
+        MixingMatrix rest = W.keeping((i, j) -> present.test(i) && present.test(j) && availability.joined(i, j, round));
+        return route == Route.MODELS ? rest : ShareWeights.of(W, rest);
     }
 
     /**
@@ -127,17 +127,17 @@ public record MixingSchedule(
      *
      * @param taking whether each of all clients takes part
      */
-    public MixingMatrix among(int[] clients, boolean[] taking, RandomStreams streams, int round, Route route) {
+    public MixingMatrix among(int[] clients, IntPredicate taking, RandomStreams streams, int round, Route route) {
         if (usual.topology().participants() > 0) {
             int[] rows = IntStream.range(0, clients.length)
-                    .filter(row -> taking[clients[row]])
+                    .filter(row -> taking.test(clients[row]))
                     .toArray();
             return serverRule(clients, taking, streams, round).on(Topology.served(clients.length, rows), () -> {
                 double[] all = samples.get();
                 return Arrays.stream(clients).mapToDouble(i -> all[i]).toArray();
             });
         }
-        MixingMatrix W = at(streams, round, 0, route);
+        MixingMatrix W = at(streams, round, 0, taking, route);
         double[][] weights = W.nearWeights();
         List<List<Integer>> neighbors = Arrays.stream(clients)
                 .mapToObj(i -> W.topology().neighbors(i).stream()
@@ -151,28 +151,18 @@ public record MixingSchedule(
     }
 
     /** The server's rule for some clients, numbered in their order. A user's rule knows them by their own numbers. */
-    private Weights serverRule(int[] clients, boolean[] taking, RandomStreams streams, int round) {
+    private Weights serverRule(int[] clients, IntPredicate taking, RandomStreams streams, int round) {
         if (rule instanceof ServerWeights server)
             return server.weights().isEmpty()
                     ? server
                     : new ServerWeights(Arrays.stream(clients)
                             .mapToDouble(server.weights()::get)
                             .toArray());
-        int[] participants = Arrays.stream(clients).filter(i -> taking[i]).toArray();
-        MixingMatrix W = on(Topology.served(taking.length, participants), streams, round, 0);
+        int[] participants = Arrays.stream(clients).filter(taking).toArray();
+        MixingMatrix W = on(Topology.served(usual.topology().clients(), participants), streams, round, 0);
         return new ServerWeights(Arrays.stream(clients)
-                .mapToDouble(i -> taking[i] ? W.weight(0, i) : 1)
+                .mapToDouble(i -> taking.test(i) ? W.weight(0, i) : 1)
                 .toArray());
-    }
-
-    /** With a server, absent participants are left out of the mean. */
-    private MixingMatrix around(RandomStreams streams, int round, int exchange) {
-        Topology graph = graph(streams, round, exchange);
-        int[] taking = IntStream.range(0, graph.clients())
-                .filter(i -> graph.participants() > 0 && graph.participates(i))
-                .filter(there(streams, round))
-                .toArray();
-        return on(Topology.served(graph.clients(), taking), streams, round, exchange);
     }
 
     /** The graph of an exchange, with the links of absent clients. */
@@ -223,9 +213,9 @@ public record MixingSchedule(
                 && (graphs == null || usual.topology().participants() == 0);
     }
 
-    /** The clients that take part in a round: all available ones or, with a server, the participants among them. */
-    public boolean[] participating(RandomStreams streams, int round) {
-        Topology all = usual.topology(), graph = all.participants() > 0 ? graph(streams, round, 0) : all;
+    /** The clients that take part in an exchange: all available ones or, with a server, the participants among them. */
+    public boolean[] participating(RandomStreams streams, int round, int exchange) {
+        Topology all = usual.topology(), graph = all.participants() > 0 ? graph(streams, round, exchange) : all;
         boolean[] taking = new boolean[all.clients()];
         if (all.participants() > 0 && graph.participants() == 0) return taking; // a round without clients
         IntPredicate there = there(streams, round);

@@ -13,8 +13,11 @@ import grapevine.core.Task;
 import grapevine.core.internal.Contexts;
 import grapevine.core.internal.TimedPoisoning;
 import grapevine.core.internal.networks.ModelPart;
+import grapevine.graph.GraphSchedule;
 import grapevine.internal.stored.EarlierRule;
+import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The settings of a run, and what follows from them. The components are those of the public record {@code Plan}.
@@ -36,6 +39,9 @@ public record RunPlan(
         String engine,
         ChannelRules rules,
         List<EarlierRule> earlierRules) {
+
+    /** A sampling protocol at work in a run, where it stands in for the server. */
+    public interface RunningProtocol extends GraphSchedule {}
 
     public boolean follows(EarlierRule rule) {
         return earlierRules.contains(rule);
@@ -93,6 +99,60 @@ public record RunPlan(
         return mixing.usual().topology().participants() > 0;
     }
 
+    /** The links of the rounds since the last fork. */
+    public RoundNetwork network() {
+        return new RoundNetwork(mixing, channel, rules);
+    }
+
+    /** Whether there is a server that an algorithm can address, which a sampling protocol is not. */
+    public boolean hasOwnServer() {
+        return served() && !(mixing.graphs() instanceof RunningProtocol);
+    }
+
+    /** The error for a call that needs {@linkplain #hasOwnServer such a server}. */
+    public IllegalArgumentException serverRefusal(String call) {
+        return new IllegalArgumentException(call + " needs a server, got "
+                + (served() ? "a sampling protocol" : mixing.usual().topology())
+                + "; Experiment.federated(20, 5) has one");
+    }
+
+    /** Refuses a call that needs clients with neighbours; the remedy begins with the call to make instead. */
+    public void requireNeighbours(String call, String instead) {
+        if (served())
+            throw new IllegalArgumentException(call + " needs clients with neighbours, got a server; call " + instead
+                    + ", or choose a graph such as Experiment.complete(clients)");
+    }
+
+    /** Whether a server merges the uploads by the experiment's defence. */
+    public boolean defendsAtServer() {
+        return served() && consensus != null;
+    }
+
+    /** Whether clients add what compression has left out of an upload to their next one. */
+    public boolean feedsBackErrors() {
+        return served() && channel.remembers();
+    }
+
+    /** Whether messages between neighbours are compressed. */
+    public boolean compressesBetweenClients() {
+        return !served() && channel.compress() != null;
+    }
+
+    /** How many of a round's local steps share one exchange, for algorithms that spread a correction over them. */
+    public int stepsPerExchange(int localSteps) {
+        return follows(EarlierRule.CORRECTION_IN_EVERY_STEP) ? 1 : localSteps;
+    }
+
+    /** Whether an undeclared message may be a model that a client has computed by hand. */
+    public boolean findsComputedModels() {
+        return !follows(EarlierRule.MODELS_AS_UPDATES);
+    }
+
+    /** Whether an algorithm's rule for predicting also gives the loss on a client's own examples. */
+    public boolean predictsOwnExamples() {
+        return !follows(EarlierRule.TRAINING_LOSS_WITHOUT_PREDICT);
+    }
+
     /** How many rounds late messages arrive, under either rule. */
     public int lateness() {
         return channel.delay() + channel.staleness();
@@ -112,9 +172,20 @@ public record RunPlan(
         return task.clients();
     }
 
+    /** The clients that never attack, in ascending order. */
+    public int[] honest() {
+        BitSet attacking = attackers == null ? new BitSet() : attackers.among(clients(), streams);
+        return IntStream.range(0, clients()).filter(i -> !attacking.get(i)).toArray();
+    }
+
     /** Whether messages are needed after their round. */
     public boolean keepsMessages() {
         return channel.remembers() || lateness() > 0 || channel.patience() > 0;
+    }
+
+    /** Whether what clients send to their neighbours is needed after its round. */
+    public boolean keepsBroadcasts() {
+        return keepsMessages() && !served();
     }
 
     /** Whether uploaded models are compressed as their difference from the server's. */

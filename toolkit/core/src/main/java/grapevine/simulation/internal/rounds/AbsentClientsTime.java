@@ -1,15 +1,15 @@
 package grapevine.simulation.internal.rounds;
 
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Finds out whether a user's algorithm spends most of its time on absent clients, which {@code separable()} would spare. */
-public final class AbsentClientsTime {
+final class AbsentClientsTime {
     private static final double LONG = 2e9; // nanoseconds; in shorter runs, Java is still compiling
 
     private final RunPlan plan;
-    final boolean avoidable;
+    private final boolean avoidable;
     private double total, absent; // nanoseconds
     private long own; // of this round, spent on the participants alone
 
@@ -22,16 +22,17 @@ public final class AbsentClientsTime {
         own += nanoseconds;
     }
 
-    /** Counts a round in which these clients took part. All but the participants' own work is shared by all rows alike. */
-    void countRound(long nanoseconds, boolean[] taking) {
-        long missing = IntStream.range(0, taking.length).filter(i -> !taking[i]).count();
+    /** Counts a round in which all rows were computed. All but the participants' own work is shared by all rows alike. */
+    void countRound(long nanoseconds, RoundOutcome outcome) {
+        if (!avoidable) return;
+        long missing = plan.clients() - (long) outcome.present().length;
         total += (double) nanoseconds;
-        absent += (double) (nanoseconds - own) * missing / taking.length;
+        absent += (double) (nanoseconds - own) * missing / plan.clients();
         own = 0;
     }
 
     /** What the user should know; empty as long as that is nothing. */
-    public Optional<String> note() {
+    Optional<String> note() {
         if (total < LONG || 2 * absent <= total) return Optional.empty();
         return Optional.of(plan.algorithm().getClass().getSimpleName()
                 + " spends most of its time on clients that do not take part. If a client's new state depends on the"

@@ -8,16 +8,15 @@ import grapevine.core.Promise;
 import grapevine.core.Records;
 import grapevine.core.internal.CommonStart;
 import grapevine.core.internal.MixedArchitectures;
-import grapevine.graph.MixingMatrix;
 import grapevine.machine.Windows;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.SharedWeights;
-import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Arrays;
 import java.util.Collections;
@@ -27,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
+import java.util.function.IntPredicate;
 
 /**
  * The clients that take part in a round, if those are not all. A {@linkplain grapevine.core.Algorithm#separable
@@ -37,30 +36,27 @@ import java.util.stream.IntStream;
  * for all rows.
  *
  * @param clients in ascending order
- * @param weights W among them
- * @param taking whether each of all clients takes part
+ * @param all the number of all clients
  * @param served whether a server's model stands for all rows
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean served) {
+record Cohort(int[] clients, int all, boolean served) {
     private static final int MANY = 50; // clients; with a server and so many, W is dense and a cohort always pays
     private static final int MOST = 10_000; // rows of a round with a server
 
     /**
      * The cohort of a round; empty if the round needs the rows of all clients.
      *
-     * @param taking whether each client takes part
      * @param equalModels whether all clients have the same model
      */
-    static Optional<Cohort> of(RunPlan plan, int round, boolean[] taking, BooleanSupplier equalModels) {
-        int[] clients = IntStream.range(0, taking.length).filter(i -> taking[i]).toArray();
-        if (clients.length == 0 && !plan.served()) return Optional.empty();
+    static Optional<Cohort> of(RunPlan plan, RoundOutcome outcome, BooleanSupplier equalModels) {
+        int[] clients = outcome.present();
+        if (clients.length == 0 && !outcome.unanswered()) return Optional.empty();
         // An array of one row would be the server's, so clients that do not take part come along.
         if (clients.length < 2) clients = new int[] {0, clients.length == 0 ? 1 : Math.max(1, clients[0])};
-        if (clients.length >= taking.length || !allowed(plan) || (oneModel(plan) && !equalModels.getAsBoolean()))
+        if (clients.length >= plan.clients() || !allowed(plan) || (oneModel(plan) && !equalModels.getAsBoolean()))
             return Optional.empty();
-        MixingMatrix W = plan.mixing().among(clients, taking, plan.streams(), round, Route.MODELS);
-        return Optional.of(new Cohort(clients, W, taking, oneModel(plan)));
+        return Optional.of(new Cohort(clients, plan.clients(), oneModel(plan)));
     }
 
     /** Whether a server's model stands for all rows. An algorithm in phases says itself what its server shares. */
@@ -76,7 +72,7 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
     /** Messages that are remembered, or whose faults depend on the numbers of their clients, need all rows. */
     static boolean allowedIfSeparable(RunPlan plan) {
         Channel channel = plan.channel();
-        boolean plain = channel.drop(0).reliable() && plan.lateness() == 0 && (plan.served() || !channel.remembers());
+        boolean plain = channel.drop(0).reliable() && plan.lateness() == 0 && !plan.keepsBroadcasts();
         return plain
                 && !plan.pairwise()
                 && !plan.mixing().complete()
@@ -89,7 +85,7 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
     /** Refuses a run whose rounds would need a server's W for more clients than it can have. */
     static void requireFewEnough(RunPlan plan) {
         int participants = plan.mixing().usual().topology().participants();
-        if (!plan.served() || plan.clients() <= MOST || (participants <= MOST && allowed(plan))) return;
+        if (participants == 0 || plan.clients() <= MOST || (participants <= MOST && allowed(plan))) return;
         throw new IllegalArgumentException(String.format(
                 Locale.ROOT,
                 "a server needs at most %,d clients in a round, got %,d; %s",
@@ -122,8 +118,8 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
      *
      * @param writable as in {@link #merged}; other arrays may be views that are costly to read directly
      */
-    <S extends Record> S rows(S all, NDManager scope, Set<NDArray> writable) {
-        return States.changed(all, (name, value) -> {
+    <S extends Record> S rows(S whole, NDManager scope, Set<NDArray> writable) {
+        return States.changed(whole, (name, value) -> {
             if (!perClient(value)) return value;
             NDArray A = (NDArray) value;
             if (fromServer(name) || (name.equals("models") && SparseRows.isOneRow(A))) return serverModels(A, scope);
@@ -134,11 +130,11 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
     }
 
     /** They share one row if the step will read them through lazy arrays. */
-    private NDArray serverModels(NDArray all, NDManager scope) {
-        Shape shape = new Shape(clients.length, all.size(1));
-        return SparseRows.isOneRow(all) && Fusion.pays(shape)
-                ? ((SparseRows) all).select(clients, scope)
-                : Rows.window(all, 0, scope).broadcast(shape).duplicate();
+    private NDArray serverModels(NDArray X, NDManager scope) {
+        Shape shape = new Shape(clients.length, X.size(1));
+        return SparseRows.isOneRow(X) && Fusion.pays(shape)
+                ? ((SparseRows) X).select(clients, scope)
+                : Rows.window(X, 0, scope).broadcast(shape).duplicate();
     }
 
     private boolean fromServer(String component) {
@@ -148,17 +144,12 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
     private boolean perClient(Object value) {
         return value instanceof NDArray array
                 && array.getShape().dimension() > 0
-                && array.getShape().get(0) == taking.length;
-    }
-
-    /** The same clients, of which only these keep what they computed. */
-    Cohort keeping(boolean[] some) {
-        return new Cohort(clients, weights, some, served);
+                && array.getShape().get(0) == all;
     }
 
     /** Rejects a state that cannot be written back, before any of it is. */
-    void requireRows(Record all, Record after, String algorithm) {
-        Map<String, Object> before = Records.components(all);
+    void requireRows(Record whole, Record after, String algorithm) {
+        Map<String, Object> before = Records.components(whole);
         Records.components(after).forEach((name, value) -> {
             if (!(before.get(name) instanceof NDArray was) || !perClient(was)) return;
             NDArray is = (NDArray) value;
@@ -177,8 +168,8 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
      *
      * @param repeated whether the round has called {@code step} several times
      */
-    void requireOneModel(NDArray models, String algorithm, boolean repeated) {
-        if (!answered() || SparseRows.isOneRow(models) || Windows.equalRows(models)) return;
+    void requireOneModel(NDArray models, IntPredicate keeping, String algorithm, boolean repeated) {
+        if (!answered(keeping) || SparseRows.isOneRow(models) || Windows.equalRows(models)) return;
         if (DivergenceSearch.nearlyEqual(models, models.get(Rows.at(0)))) return;
         throw new IllegalArgumentException(algorithm
                 + ".step needs to leave all clients with the server's model if it is separable(), got different models; "
@@ -186,38 +177,35 @@ record Cohort(int[] clients, MixingMatrix weights, boolean[] taking, boolean ser
                 + "end each round with the mix, or leave out separable()");
     }
 
-    private boolean answered() {
-        return served && Arrays.stream(clients).anyMatch(i -> taking[i]);
+    private boolean answered(IntPredicate keeping) {
+        return served && Arrays.stream(clients).anyMatch(keeping);
     }
 
     /**
      * The state of all clients after the round.
      *
-     * @param all the state before, some of whose arrays are changed
+     * @param whole the state before, some of whose arrays are changed
      * @param after the cohort's state
-     * @param writable the arrays of {@code all} that share their memory with no other; updated for the new state
+     * @param keeping whether a client keeps what it has computed
+     * @param writable the arrays of {@code whole} that share their memory with no other; updated for the new state
      */
-    <S extends Record> S merged(S all, S after, Set<NDArray> writable) {
-        Map<String, Object> before = Records.components(all);
+    <S extends Record> S merged(S whole, S after, IntPredicate keeping, Set<NDArray> writable) {
+        Map<String, Object> before = Records.components(whole);
         Set<NDArray> written = Collections.newSetFromMap(new IdentityHashMap<>());
         S merged = States.changed(after, (name, value) -> {
             if (!(before.get(name) instanceof NDArray was) || !perClient(was)) return value;
-            if (fromServer(name)) return answered() ? forAll((NDArray) value) : was;
+            if (fromServer(name))
+                return answered(keeping) ? SharedWeights.forAll(((NDArray) value).get(Rows.at(0)), all) : was;
             boolean alone = writable.contains(was)
                     || (SparseRows.of(was).isPresent()
                             && before.values().stream().filter(A -> A == was).count() == 1);
             NDArray is = alone ? was : SparseRows.copy(was, was.getManager());
-            Rows.write(is, (NDArray) value, clients, client -> taking[client]);
+            Rows.write(is, (NDArray) value, clients, keeping);
             written.add(is);
             return is;
         });
         writable.clear();
         writable.addAll(written);
         return merged;
-    }
-
-    /** The first of the cohort's models for all clients. */
-    private NDArray forAll(NDArray models) {
-        return SharedWeights.forAll(models.get(Rows.at(0)), taking.length);
     }
 }

@@ -35,26 +35,25 @@ public final class Handover<S extends Record & Algorithm.State> {
 
     private void run() {
         boolean kept = stateFits();
-        NDManager fresh = to.base.newSubManager();
+        NDManager fresh = to.here().newSubManager();
         to.replace(
-                kept ? copy(fresh) : to.init(SparseRows.copy(from.state.models(), fresh), from.round),
-                fresh,
-                from.round);
-        to.algorithmStart = kept ? from.algorithmStart : from.round;
+                kept ? copy(fresh) : to.calls.init(SparseRows.copy(from.state().models(), fresh), from.round()),
+                from.round());
+        to.startAlgorithmAt(kept ? from.algorithmStart() : from.round());
         to.traffic.replace(from.traffic.messages, from.traffic.bytes, from.traffic.ofClients());
         if (!kept) notes.add(restart());
         carryBuffers(kept);
         if (kept) to.clientMemory.restore(from.clientMemory.save());
         else if (from.clientMemory.entries().keySet().stream().anyMatch(key -> key.kind() != ClientMemory.Kind.MARK))
             notes.add("The earlier algorithm's memory and further networks are left behind.");
-        if (to.ledger != null) to.ledger.restore(from.ledger.save());
+        to.ledger.ifPresent(spent -> spent.restore(from.ledger.orElseThrow().save()));
         boolean messages = kept && sameMessages();
-        to.earlierRelease = kept && from.earlierRelease;
-        to.optionsChecked =
-                messages && from.optionsChecked && from.plan.training().equals(to.plan.training());
+        to.follow(kept ? from.release() : Release.CURRENT);
+        to.options.continueAfter(
+                messages && from.options.passed() && from.plan.training().equals(to.plan.training()));
         to.continueFrom(from, messages, notes::add);
         to.history().lacksReferences = messages
-                && to.round > to.algorithmStart
+                && to.round() > to.algorithmStart()
                 && to.plan.measuresUpdates()
                 && !from.history().keepsReferences()
                 && from.usage().mayNeedEarlierMessages();
@@ -74,18 +73,18 @@ public final class Handover<S extends Record & Algorithm.State> {
         return before != null
                 && !before.equals(to.plan.attackers())
                 && IntStream.range(
-                                Math.max(0, from.round - Math.min(from.plan.lateness(), to.plan.lateness())),
-                                from.round)
+                                Math.max(0, from.round() - Math.min(from.plan.lateness(), to.plan.lateness())),
+                                from.round())
                         .anyMatch(before::activeIn);
     }
 
     /** Whether the algorithm and the local layers are the same, and the hyperparameters give the state the same shape. */
     private boolean stateFits() {
         if (from.plan.algorithm().getClass() != to.plan.algorithm().getClass()) return false;
-        if (from.state.getClass() != to.state.getClass()) return false;
-        if (!from.localColumns.equals(to.localColumns)) return false;
-        Map<String, Object> wanted = Records.components(to.state);
-        return Records.components(from.state).entrySet().stream()
+        if (from.state().getClass() != to.state().getClass()) return false;
+        if (!from.localColumns().equals(to.localColumns())) return false;
+        Map<String, Object> wanted = Records.components(to.state());
+        return Records.components(from.state()).entrySet().stream()
                 .allMatch(part -> !(part.getValue() instanceof NDArray is)
                         || (wanted.get(part.getKey()) instanceof NDArray like
                                 && is.getShape().equals(like.getShape())
@@ -103,11 +102,11 @@ public final class Handover<S extends Record & Algorithm.State> {
     @SuppressWarnings("unchecked") // the states have the same class
     private S copy(NDManager owner) {
         return (S) States.changed(
-                from.state, (name, value) -> value instanceof NDArray A ? SparseRows.copy(A, owner) : value);
+                from.state(), (name, value) -> value instanceof NDArray A ? SparseRows.copy(A, owner) : value);
     }
 
     private String restart() {
-        List<String> others = Records.components(to.state).keySet().stream()
+        List<String> others = Records.components(to.state()).keySet().stream()
                 .filter(name -> !name.equals("models"))
                 .toList();
         String algorithm = to.plan.algorithm().getClass().getSimpleName();

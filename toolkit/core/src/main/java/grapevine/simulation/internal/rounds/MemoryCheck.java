@@ -148,14 +148,14 @@ public final class MemoryCheck {
     }
 
     private void measure(Execution<?> run) {
-        List<NDArray> all = new ArrayList<>(arrays(run.state).keySet());
+        List<NDArray> all = new ArrayList<>(arrays(run.state()).keySet());
         if (shared && run.buffers.save() != null) all.add(run.buffers.save());
         if (shared) // the participants' new models, and their rows of each array that is kept for single clients
         cohort = all.stream()
                 .filter(A -> SparseRows.of(A).isPresent())
                 .mapToDouble(A -> (double) participants() * A.size(1) * Float.BYTES)
                 .sum();
-        else models = (double) run.state.models().size() * (heap ? Double.BYTES : run.type.getNumOfBytes());
+        else models = (double) run.state().models().size() * (heap ? Double.BYTES : run.type.getNumOfBytes());
         state = all.stream().mapToDouble(this::bytes).sum() + (double) run.clientMemory.bytes();
         held = state + buffers();
     }

@@ -44,11 +44,11 @@ public final class MetricValues {
     }
 
     /** The names of the values that keep their length without the last honest client. Call it during a measurement. */
-    public static Set<String> notPerClient(List<Metric> metrics, Execution<?> execution) {
-        int[] honest = execution.honest();
+    static Set<String> notPerClient(List<Metric> metrics, Execution<?> execution) {
+        int[] honest = execution.plan.honest();
         List<Metric> own = metrics.stream().filter(metric -> !shipped(metric)).toList();
-        if (own.isEmpty() || honest.length < 2 || execution.peer != null) return Set.of();
-        Snapshot fewer = execution.snapshot(List.of(), Arrays.copyOf(honest, honest.length - 1));
+        if (own.isEmpty() || honest.length < 2 || execution.peerClient().isPresent()) return Set.of();
+        Snapshot fewer = new Snapshots<>(execution).of(List.of(), Arrays.copyOf(honest, honest.length - 1));
         Set<String> names = new HashSet<>();
         for (Metric metric : own)
             ofSome(metric, fewer).orElse(Map.of()).forEach((name, numbers) -> {

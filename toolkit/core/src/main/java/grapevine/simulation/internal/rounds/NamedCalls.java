@@ -9,7 +9,6 @@ import grapevine.core.Messages.Message;
 import grapevine.core.NamedMessage;
 import grapevine.simulation.internal.network.ChosenLinks;
 import grapevine.simulation.internal.network.MessageRules;
-import grapevine.simulation.internal.plan.RunPlan;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
@@ -66,10 +65,7 @@ record NamedCalls(StepMessages view) implements NamedMessage {
             boolean push, IntFunction<List<Integer>> choice, BiFunction<Integer, Integer, NDList> message) {
         MessageRules rules = once().addressing(view.spec);
         ChosenLinks links = new ChosenLinks(push, choice, (i, j) -> view.checked(i, message.apply(i, j), rules));
-        if (rules.plan().served())
-            throw new IllegalArgumentException(
-                    links.call() + " needs clients with neighbours, got a server; call toServer(upload)"
-                            + " and fromServer(answer), or choose a graph such as Experiment.complete(clients)");
+        rules.plan().requireNeighbours(links.call(), "toServer(upload) and fromServer(answer)");
         return view.reading.ofChosen(view.spec, push, view.step.network.send(links, rules, view.step.scope));
     }
 
@@ -89,13 +85,7 @@ record NamedCalls(StepMessages view) implements NamedMessage {
     }
 
     private static MessageRules withServer(String call, MessageRules rules) {
-        RunPlan plan = rules.plan();
-        if (!plan.served() || plan.mixing().graphs() instanceof ProtocolRounds)
-            throw new IllegalArgumentException(call + " needs a server, got "
-                    + (plan.served()
-                            ? "a sampling protocol"
-                            : plan.mixing().usual().topology())
-                    + "; Experiment.federated(20, 5) has one");
+        if (!rules.plan().hasOwnServer()) throw rules.plan().serverRefusal(call);
         return rules;
     }
 }

@@ -15,6 +15,8 @@ import grapevine.simulation.internal.cost.Durations;
 import grapevine.simulation.internal.cost.LinkSpeeds;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.links.Post;
+import grapevine.simulation.internal.links.RoundLinks;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.LocalRound;
 import grapevine.simulation.internal.local.StepCounts;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -53,12 +56,18 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
     private Optional<List<MessageShape>> shapes; // null: not looked up yet
 
     /** With separate clocks for computing, exchanges involve no computation, and clients compute alone. */
-    public PairwiseRounds(RunPlan plan, Algorithm<S> algorithm, NDManager base, float[] initialModel, Legacy legacy) {
-        super(plan, algorithm, base, initialModel, legacy);
-        Records.components(state).forEach((name, value) -> requireRows(algorithm, name, value));
+    public PairwiseRounds(
+            RunPlan plan,
+            Algorithm<S> algorithm,
+            NDManager base,
+            float[] initialModel,
+            Consumer<Execution<?>> localLayersTrial) {
+        super(plan, algorithm, base, initialModel, localLayersTrial);
+        Records.components(state()).forEach((name, value) -> requireRows(algorithm, name, value));
         requireApart(algorithm);
         own();
-        memory = new NetworkMemory<>(plan, base, name -> new PairMemory(plan, name, base, state.models()));
+        RoundLinks links = new RoundLinks(plan, base, type, t -> RoundOutcome.of(plan, t));
+        memory = new NetworkMemory<>(plan, base, name -> new PairMemory(plan, name, base, links, state().models()));
         events = new Events(plan.mixing().usual().topology(), plan.timing(), plan.streams(), new Pairs());
     }
 
@@ -81,8 +90,8 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
 
         @Override
         public boolean talk(int one, int other, double time) {
-            return plan.mixing().availability().joined(one, other, round(time))
-                    && memory.of(MessageId.UNNAMED).moved(state.models(), localColumns, one, other);
+            return plan.mixing().availability().joined(one, other, (int) Math.min(Integer.MAX_VALUE, time))
+                    && memory.of(MessageId.UNNAMED).moved(state().models(), localColumns(), one, other);
         }
 
         @Override
@@ -107,7 +116,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
 
         @Override
         public int done() {
-            return round;
+            return round();
         }
 
         @Override
@@ -147,16 +156,26 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
     private Traffic expectedTraffic(int[] pair) {
         try (NDManager scope = base.newSubManager()) {
             Traffic coming = new Traffic(plan, pair);
-            exchange(coming, () -> Rows.some(state.models(), pair, scope), scope, Optional.empty())
+            exchange(
+                            RoundOutcome.of(plan, round()),
+                            coming,
+                            () -> Rows.some(state().models(), pair, scope),
+                            scope,
+                            Optional.empty())
                     .count(expected(), type);
             return coming;
         }
     }
 
-    private Exchange exchange(Traffic sent, Supplier<NDArray> models, NDManager scope, Optional<MessageLog.Page> log) {
-        Post post = memory.of(MessageId.UNNAMED).post(sent.clients, round, scope);
+    private Exchange exchange(
+            RoundOutcome outcome,
+            Traffic sent,
+            Supplier<NDArray> models,
+            NDManager scope,
+            Optional<MessageLog.Page> log) {
+        Post post = memory.of(MessageId.UNNAMED).post(outcome, sent.clients, scope);
         Supplier<NDArray> start = () -> shared(models.get(), scope);
-        return new Exchange(this, memory, post, sent, new Exchange.Start(start, start), log);
+        return new Exchange(this, memory, outcome, post, sent, new Exchange.Start(start, start), log);
     }
 
     /** @param undeclared how many more gradients each client has computed than the algorithm declares */
@@ -181,7 +200,6 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         LocalRound local;
         S after;
         boolean finite;
-        long examples; // behind its gradients
 
         Meeting(Events.Event event) {
             this.event = event;
@@ -192,34 +210,32 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         /** Does the steps, in the round and at the time that the event has. */
         Meeting compute(DivergenceSearch search) {
             boolean early = event.start() != null && event.start().tried();
-            int done = round;
-            long counted = gradients;
-            if (early) round = Math.max(algorithmStart, event.start().number());
-            if (algorithm instanceof FixedMessages) ahead = round - done;
             try {
-                steps(early ? event.start().time() : event.time(), search);
-                examples = gradients - counted;
+                if (early)
+                    steps(
+                            Math.max(algorithmStart(), event.start().number()),
+                            event.start().time(),
+                            search);
+                else steps(round(), event.time(), search);
                 return this;
             } catch (RuntimeException | Error failed) {
                 close();
                 throw failed;
-            } finally {
-                round = done;
-                ahead = 0;
-                gradients = counted;
             }
         }
 
-        private void steps(double time, DivergenceSearch search) {
+        private void steps(int t, double time, DivergenceSearch search) {
+            RoundOutcome outcome = RoundOutcome.of(plan, t);
             int[] clients = event.clients();
             logged.ifPresent(
                     log -> log.details.began(clients, before.models(), new int[clients.length], client -> true));
-            if (event.talk()) exchange = Optional.of(exchange(sent, before::models, scope, logged));
+            if (event.talk()) exchange = Optional.of(exchange(outcome, sent, before::models, scope, logged));
             boolean learning = learns(event);
             StepCounts counts = learning
                     ? StepCounts.of(plan, clients, client -> true)
                     : StepCounts.equal(clients.length, plan.training().localSteps());
-            local = local(clients, counts, scope);
+            plan.poisonIn(t);
+            local = local(outcome, clients, counts, scope, logged);
             int last = learning ? plan.calls(counts.most()) - 1 : 0;
             after = before;
             for (int h = 0; h <= last; h++) {
@@ -239,11 +255,12 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
                         Optional.ofNullable(search));
                 step.initiator =
                         event.start() == null ? clients[0] : event.start().initiator();
-                after = step(after, step);
+                after = calls.step(after, step);
+                if (h < last) continue;
+                options.check(step, local, event.talk() || plan.clients() == 1, state());
+                finite = calls.finite(after, step);
             }
-            checkRound(local, event.talk() || plan.clients() == 1);
             if (event.talk() || plan.clients() == 1) usage().endRound();
-            finite = finite(after);
         }
 
         double duration(Durations durations) {
@@ -298,13 +315,19 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         return PairwiseActivity.of(plan, new Pairs());
     }
 
-    /** The synchronous round that corresponds to a virtual time. */
-    private static int round(double time) {
-        return (int) Math.min(Integer.MAX_VALUE, time);
+    /** An exchange whose messages are fixed is computed when it ends, and sees the activity of that moment. */
+    @Override
+    public Activity activity(int t) {
+        return super.activity(algorithm instanceof FixedMessages ? round() : t);
+    }
+
+    @Override
+    IntPredicate available(int t) {
+        return i -> plan.mixing().availability().there(plan.streams(), i, time());
     }
 
     private void requireRows(Algorithm<S> algorithm, String name, Object value) {
-        long n = state.models().getShape().get(0);
+        long n = state().models().getShape().get(0);
         if (value instanceof NDArray array && array.getShape().get(0) == n) return;
         throw new IllegalArgumentException(
                 "asynchronous() needs an algorithm whose state has a row for each client, got " + algorithm + " with "
@@ -315,35 +338,31 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
     private void requireApart(Algorithm<S> algorithm) {
         if (plan.timing().clocks().computing() > 0
                 && !algorithm.computesApart()
-                && Records.components(state).size() > 1)
+                && Records.components(state()).size() > 1)
             throw new IllegalArgumentException("Clocks.computing(rate) needs an algorithm that can exchange without"
                     + " computing, such as gossipSgd() or new Dadao(...), got " + algorithm);
     }
 
     /** Rows are written in place, so no two components may be the same array. */
     private void own() {
-        NDManager fresh = base.newSubManager();
-        S copy = States.changed(state, (name, value) -> ((NDArray) value).duplicate());
-        States.attach(copy, fresh);
-        replace(copy, fresh, round);
+        replace(States.changed(state(), (name, value) -> ((NDArray) value).duplicate()), round());
     }
 
     @Override
-    public boolean advance() {
+    public boolean advance(long budget) {
         if (forgotten && !(algorithm instanceof FixedMessages))
             for (Events.Event event : events.begun()) if (!begun.containsKey(event.clients()[0])) begun(event);
         forgotten = false;
         Events.Event event = events.next();
         int[] clients = event.clients();
         Meeting early = begun.get(clients[0]);
-        if (early != null && early.finite && !affordable(early.sent)) return false;
+        if (early != null && early.finite && early.sent.bytes > budget - traffic.bytes) return false;
         try (Meeting meeting = early != null ? begun.remove(clients[0]) : new Meeting(event).compute(null)) {
-            gradients += meeting.examples;
+            countGradients(meeting.local);
             if (!meeting.finite) throw diverged(event);
             requireAlike(meeting.before, meeting.after);
-            if (!affordable(meeting.sent)) return false;
+            if (meeting.sent.bytes > budget - traffic.bytes) return false;
             write(meeting.after, clients);
-            succeeded(meeting.local, client -> true, client -> true);
             Durations durations = new Durations(plan, clients);
             if (Durations.chosen(plan)) {
                 meeting.duration(durations);
@@ -355,7 +374,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
             });
             meeting.logged.ifPresent(MessageLog.Page::end);
             events.happened();
-            round++;
+            commit(state(), meeting.local, client -> true);
             traffic.add(meeting.sent, durations.busy);
             return true;
         }
@@ -385,16 +404,16 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
 
     /** These clients' rows of each component, copied. */
     private S rows(int[] clients, NDManager scope) {
-        return States.changed(state, (name, value) -> Rows.some((NDArray) value, clients, scope));
+        return States.changed(state(), (name, value) -> Rows.some((NDArray) value, clients, scope));
     }
 
     private void write(S after, int[] clients) {
-        Map<String, Object> all = Records.components(state), rows = Records.components(after);
+        Map<String, Object> all = Records.components(state()), rows = Records.components(after);
         all.forEach((name, value) -> Rows.write((NDArray) value, (NDArray) rows.get(name), clients));
     }
 
     @Override
-    public ForkHistory history() {
+    ForkHistory history() {
         return memory.history;
     }
 
@@ -409,16 +428,16 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
     }
 
     @Override
-    public void check(RunState<S> saved) {
+    void check(RunState<S> saved) {
         events.check(saved.upcoming());
         memory.check(saved);
     }
 
     @Override
-    public void restore(RunState<S> saved) {
+    void restoreNetwork(RunState<S> saved) {
         own();
         forgetBegun();
-        memory.restore(round, saved);
+        memory.restore(round(), saved);
         irregular = saved.network().irregular();
         events.restore(saved.upcoming());
     }
@@ -429,7 +448,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         own();
         forgetBegun();
         irregular = before.irregular;
-        if (memory.continueFrom(before.memory, round, messages) > 0)
+        if (memory.continueFrom(before.memory, round(), messages) > 0)
             notes.accept("Messages that were overtaken are lost.");
         if (events.continueFrom(before.events)) notes.accept("Exchanges that had begun are abandoned.");
     }

@@ -2,6 +2,7 @@ package grapevine.simulation.internal.rounds;
 
 import grapevine.graph.SamplingProtocol;
 import grapevine.graph.Topology;
+import grapevine.simulation.internal.links.FaultDraws;
 import grapevine.simulation.internal.plan.OnlineTimes;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.random.RandomGenerator;
@@ -71,7 +72,7 @@ final class ProtocolNetwork implements SamplingProtocol.Network {
             models++;
             largest = Math.max(largest, size);
         }
-        if (random("protocol drop", number).nextDouble() < plan.channel().drop()) return Double.POSITIVE_INFINITY;
+        if (FaultDraws.dropsInProtocol(plan, number)) return Double.POSITIVE_INFINITY;
         return plan.timing().exchanging(plan.streams(), from, to, number);
     }
 

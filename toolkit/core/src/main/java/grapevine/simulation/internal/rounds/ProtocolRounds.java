@@ -1,7 +1,6 @@
 package grapevine.simulation.internal.rounds;
 
 import grapevine.core.Records;
-import grapevine.graph.GraphSchedule;
 import grapevine.graph.SamplingProtocol;
 import grapevine.graph.SamplingProtocol.Outcome;
 import grapevine.graph.Topology;
@@ -20,7 +19,7 @@ import java.util.stream.IntStream;
  * A {@link SamplingProtocol} in one run: the participants of each round, and what it costs. Nothing of it is saved; a
  * resumed run repeats the protocol, without the training.
  */
-public final class ProtocolRounds implements GraphSchedule {
+public final class ProtocolRounds implements RunPlan.RunningProtocol {
     private final RunPlan plan;
     private final SamplingProtocol protocol;
     private ProtocolNetwork network;

@@ -200,7 +200,7 @@ public final class RoundClock {
      * @param sameMessages whether the algorithms send the same
      */
     Optional<String> continueFrom(Execution<?> other, boolean sameMessages) {
-        restore(other.clock.save(other.round));
+        restore(other.clock.save(other.round()));
         if (unfinished.isEmpty()
                 || (sameMessages
                         && plan.timing().buffer() > 0

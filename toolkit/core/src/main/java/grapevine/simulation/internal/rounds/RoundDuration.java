@@ -22,16 +22,15 @@ record RoundDuration(RunPlan plan, int round, Durations durations, TraceLimits t
     /**
      * Without durations that concern the algorithm, a round takes one unit.
      *
-     * @param taking whether each client computes
      * @param local what the clients computed
      * @param sends false if the algorithm is known never to send
      */
-    double of(boolean[] taking, LocalRound local, Traffic sent, BooleanSupplier sends) {
+    double of(LocalRound local, Traffic sent, BooleanSupplier sends) {
         Timing timing = plan.timing();
         OptionalDouble scheduled = plan.mixing().graphs() == null
                 ? OptionalDouble.empty()
                 : plan.mixing().graphs().duration(round, plan.mixing().usual().topology());
-        double duration = scheduled.orElseGet(() -> timing.compute() == null ? 0 : slowestClient(taking, local));
+        double duration = scheduled.orElseGet(() -> timing.compute() == null ? 0 : slowestClient(local));
         for (int exchange = 0; exchange < sent.exchanges.size(); exchange++)
             for (double call :
                     durations.links(sent.exchanges.get(exchange), SynchronousRounds.exchange(round, exchange)))
@@ -60,11 +59,11 @@ record RoundDuration(RunPlan plan, int round, Durations durations, TraceLimits t
                                 .anyMatch(alive::test));
     }
 
-    private double slowestClient(boolean[] taking, LocalRound local) {
+    private double slowestClient(LocalRound local) {
         int[] undeclared = local.requests().undeclared(local.clients());
         double slowest = 0;
         for (int row = 0; row < undeclared.length; row++)
-            if (taking[local.clients()[row]])
+            if (local.outcome().present(local.clients()[row]))
                 slowest = Math.max(slowest, durations.computing(row, round, undeclared[row]));
         return slowest;
     }

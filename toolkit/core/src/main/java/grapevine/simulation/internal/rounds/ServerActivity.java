@@ -3,7 +3,7 @@ package grapevine.simulation.internal.rounds;
 import grapevine.core.internal.Activity;
 import grapevine.graph.MixingMatrix;
 import grapevine.simulation.internal.links.Delivery;
-import grapevine.simulation.internal.links.FaultDraws;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -34,7 +34,7 @@ final class ServerActivity implements IntFunction<Activity> {
     static IntFunction<Activity> of(RunPlan plan) {
         if (!plan.mixing().availability().full()
                 || plan.mixing().timeline().selects()
-                || plan.channel().drop() > 0
+                || !plan.channel().reliable()
                 || plan.mixing().byRound()) return new ServerActivity(plan);
         MixingMatrix W = plan.mixing().usual();
         int n = plan.clients();
@@ -45,7 +45,7 @@ final class ServerActivity implements IntFunction<Activity> {
 
     @Override
     public Activity apply(int round) {
-        for (; rounds <= round; rounds++) count(plan.mixing().at(plan.streams(), rounds, 0));
+        for (; rounds <= round; rounds++) count(RoundOutcome.of(plan, rounds).delivery());
         double spread = 0;
         for (int i = 0; i < sums.length; i++) if (sums[i] > 0) spread += squares[i] / sums[i];
         return new Activity(
@@ -57,12 +57,10 @@ final class ServerActivity implements IntFunction<Activity> {
         return meanWeight == 0 ? 1 : clients * meanWeight;
     }
 
-    private void count(MixingMatrix W) {
-        Delivery uploads = new Delivery(
-                W, plan.channel().drop() > 0 ? new FaultDraws(plan.channel(), plan.streams(), rounds, 0) : null, null);
+    private void count(Delivery uploads) {
         partial |= !uploads.served || IntStream.range(0, sums.length).anyMatch(i -> uploads.weight(0, i) == 0);
         if (!uploads.served) return;
-        for (int i : W.topology().participating()) {
+        for (int i : uploads.graph().participating()) {
             double v = uploads.weight(0, i);
             sums[i] += v;
             squares[i] += v * v;

@@ -9,7 +9,6 @@ import grapevine.core.Round;
 import grapevine.core.internal.PhasedRound;
 import grapevine.core.internal.RepeatedSteps;
 import grapevine.core.internal.UploadEffects;
-import grapevine.internal.stored.EarlierRule;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
@@ -39,7 +38,7 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
     private double rate = Double.NaN; // the last that the algorithm has asked for
 
     /** @param state the state before the step, which must not be changed; the others are those of {@link LocalStep} */
-    public Step(
+    Step(
             Execution<?> run,
             Algorithm.State state,
             double time,
@@ -53,15 +52,13 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
         this.state = (Record) state;
         this.network = network;
         execution = run;
-        stepsPerExchange = plan.follows(EarlierRule.CORRECTION_IN_EVERY_STEP)
-                ? 1
-                : local.counts().most();
+        stepsPerExchange = plan.stepsPerExchange(local.counts().most());
         messages = new StepMessages(this);
         network.usage().beginStep();
     }
 
     /** The state for the algorithm: element-wise operations on its arrays are recorded, see {@link Fusion}. */
-    public <S extends Record> S recording(S now) {
+    <S extends Record> S recording(S now) {
         if (!fusion.records()) return now;
         S lazy = States.changed(now, (name, value) -> value instanceof NDArray A ? fusion.constant(A) : value);
         state = lazy;
@@ -69,7 +66,7 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
     }
 
     /** The algorithm's new state, with all that was recorded computed. */
-    public <S extends Record> S computed(S made) {
+    <S extends Record> S computed(S made) {
         NDArray models = ((Algorithm.State) made).models();
 
         messages.endedWith(models);
@@ -88,7 +85,7 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
     }
 
     /** Called once the algorithm has returned or failed. */
-    public void end() {
+    void end() {
         fusion.close();
     }
 
@@ -98,14 +95,8 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
                 "a ClientAlgorithm needs to be the experiment's algorithm, got a call of its step from "
                         + plan.algorithm().getClass().getSimpleName()
                         + "; call its round(all) from another ClientAlgorithm"));
-        return new Phases(
-                        run,
-                        this,
-                        messages,
-                        network,
-                        execution.transport.simulated(),
-                        plan.served() && !(plan.mixing().graphs() instanceof ProtocolRounds))
-                .run(Fusion.read(models), execution.state.models());
+        return new Phases(run, this, messages, network, execution.transport().simulated())
+                .run(Fusion.read(models), execution.state().models());
     }
 
     @Override
@@ -151,7 +142,7 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
 
     /** Tells the network the direction that follows from a result of local work, in a new array. */
     private NDArray moving(NDArray result, UnaryOperator<NDArray> direction, DoubleSupplier length) {
-        if (!network.judgesMessages() || execution.earlierRelease()) return result;
+        if (!network.judgesMessages() || !execution.rules().readsMoves()) return result;
         NDArray X = Fusion.read(((Algorithm.State) state).models());
         if (X.getShape().equals(result.getShape()) && X.getDataType() == result.getDataType()) {
             LocalColumns columns = execution.localColumns();
@@ -159,7 +150,7 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
             network.moved(new LocalMove(
                     columns.shared(Rows.view(X, D.getManager())),
                     columns.shared(D),
-                    plan.follows(EarlierRule.MODELS_AS_UPDATES) ? () -> Double.NaN : length));
+                    plan.findsComputedModels() ? length : () -> Double.NaN));
         }
         return result;
     }

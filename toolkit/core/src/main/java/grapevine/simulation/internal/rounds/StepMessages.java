@@ -391,8 +391,8 @@ public final class StepMessages implements Messages {
     @Override
     public NDArray participating() {
         double[] there = new double[step.clients.length];
-        boolean[] counted = step.execution.contributing();
-        for (int row = 0; step.learning && row < there.length; row++) if (counted[step.clients[row]]) there[row] = 1;
+        for (int row = 0; step.learning && row < there.length; row++)
+            if (step.local.outcome().participates(step.clients[row])) there[row] = 1;
         return step.column(there);
     }
 
@@ -414,11 +414,13 @@ public final class StepMessages implements Messages {
     @Override
     public NDArray staleModels(NDArray X) {
         if (plan.timing().buffer() == 0) return X;
-        Shape models = new Shape(step.clients.length, step.execution.shape.get(1));
+        Shape models =
+                new Shape(step.clients.length, step.execution.state().models().size(1));
         Records.require(
                 X != null && X.getShape().equals(models),
                 "staleModels(X) needs models of the shape " + models + ", got " + (X == null ? null : X.getShape()));
-        NDArray S = step.execution.clock.staleModels(step.clients, step.execution.state.models(), step.scope);
+        NDArray S = step.execution.clock.staleModels(
+                step.clients, step.execution.state().models(), step.scope);
         return localColumns.any()
                 ? joined(localColumns.shared(S), localColumns.local(Fusion.read(X)))
                 : step.fusion.adopt(S);

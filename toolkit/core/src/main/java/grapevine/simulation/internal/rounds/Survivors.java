@@ -20,8 +20,7 @@ public final class Survivors {
     private Survivors() {}
 
     /** The honest clients that do not count after the last of so many rounds, which ended at this time; null if none. */
-    public static CrashedClients crashed(Execution<?> execution, int rounds, double time) {
-        RunPlan plan = execution.plan;
+    public static CrashedClients crashed(RunPlan plan, int rounds, double time) {
         int round = Math.max(0, rounds - 1);
         MixingSchedule mixing = rounds == 0 ? plan.mixing().with(Timeline.NONE) : plan.mixing();
         double now = plan.pairwise() ? time : mixing.inTrace(round);
@@ -29,7 +28,7 @@ public final class Survivors {
         boolean traced = availability.trace() != null;
         if (!traced && availability.crash().isEmpty()) return null;
         OnlineTimes online = new OnlineTimes(availability, mixing.usual().topology(), mixing.timeline(), round);
-        int[] honest = execution.honest();
+        int[] honest = plan.honest();
         double last = Arrays.stream(honest)
                 .mapToDouble(i -> leftAt(online.client(i), now))
                 .max()

@@ -7,6 +7,7 @@ import grapevine.checkpoint.RunState;
 import grapevine.core.Algorithm;
 import grapevine.core.NotFinite;
 import grapevine.core.Records;
+import grapevine.core.internal.Activity;
 import grapevine.core.internal.messages.SendsNothing;
 import grapevine.machine.Parallel;
 import grapevine.machine.Windows;
@@ -18,6 +19,7 @@ import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.links.Post;
 import grapevine.simulation.internal.links.RoundLinks;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.LocalRound;
 import grapevine.simulation.internal.local.StepCounts;
@@ -28,8 +30,10 @@ import grapevine.simulation.internal.network.Network;
 import grapevine.simulation.internal.network.NetworkMemory;
 import grapevine.simulation.internal.network.RoundMemory;
 import grapevine.simulation.internal.network.SilentNetwork;
+import grapevine.simulation.internal.plan.LocalColumns;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -37,6 +41,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -48,273 +54,289 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
 
     private final RoundLinks links;
     private final NetworkMemory<RoundMemory> memory;
-    private final ProtocolRounds protocol; // null: none replaces the server
+    private final Optional<ProtocolRounds> protocol; // if one replaces the server
 
     private final int[] clients;
     private final Set<NDArray> writable = Collections.newSetFromMap(new IdentityHashMap<>()); // see Cohort
     private Optional<NDArray> fromServer = Optional.empty(); // the models that the last cohort gave to all
     private double time;
-    private Exchange exchange; // the last one
-    private boolean[] taken = {}; // whether each client took part in the last round
-    private Traffic sent; // in the last round
-    private LocalRound local; // of the last round
 
     public SynchronousRounds(
-            RunPlan plan, Algorithm<S> algorithm, NDManager base, float[] initialModel, Legacy legacy) {
-        super(plan, algorithm, base, initialModel, legacy);
+            RunPlan plan,
+            Algorithm<S> algorithm,
+            NDManager base,
+            float[] initialModel,
+            Consumer<Execution<?>> localLayersTrial) {
+        super(plan, algorithm, base, initialModel, localLayersTrial);
         requireMemoryless();
         clients = IntStream.range(0, plan.clients()).toArray();
-        links = new RoundLinks(plan, base, type, before -> earlier.apply(before));
+        links = new RoundLinks(plan, base, type, this::decide);
         memory = new NetworkMemory<>(plan, base, name -> new RoundMemory(plan, name, base, links));
-
-        protocol = plan.mixing().graphs() instanceof ProtocolRounds rounds ? rounds : null;
-        if (protocol != null) traffic.forgetClients();
+        protocol = plan.mixing().graphs() instanceof ProtocolRounds rounds ? Optional.of(rounds) : Optional.empty();
+        if (protocol.isPresent()) traffic.forgetClients();
     }
 
     /** A step without gradients is a pure exchange only if the state consists of the models alone. */
     private void requireMemoryless() {
-        if (plan.training().gossipsOn() && Records.components(state).size() > 1)
+        if (plan.training().gossipsOn() && Records.components(state()).size() > 1)
             throw new IllegalArgumentException("gossipUntil(V) needs an algorithm whose state is the models alone,"
                     + " such as gossipSgd(), got " + plan.algorithm());
     }
 
     @Override
-    public boolean advance() {
-        if (clock.begin(round, time)) participantsChanged();
-        while (true) {
-            long counted = gradients;
-            Outcome outcome = attempt();
-            if (outcome != Outcome.OTHER_CLIENTS) return outcome == Outcome.DONE;
-            gradients = counted;
-            participantsChanged();
-        }
+    public boolean advance(long budget) {
+        if (clock.begin(round(), time)) forgetActivity();
+        Ending ending;
+        while ((ending = attempt(decide(round()), budget)) == Ending.OTHER_CLIENTS) forgetActivity();
+        return ending == Ending.DONE;
     }
 
-    private enum Outcome {
+    private enum Ending {
         DONE,
         OVER_BUDGET,
+        /** The time that the clients have taken shows that others take part, so the round is decided again. */
         OTHER_CLIENTS
     }
 
-    private Outcome attempt() {
-        Cohort cohort = plan.mixing().complete() || sharesInTransit() || (!plan.served() && memory.store.inTransit())
-                ? null
-                : Cohort.of(plan, round, participating(), this::equalModels).orElse(null);
-        if (cohort == null) {
-            long start = System.nanoTime();
-            Outcome done = advance(null);
-            if (done == Outcome.DONE && absentTime.avoidable) absentTime.countRound(System.nanoTime() - start, taken);
-            return done;
-        }
-        Outcome[] done = new Outcome[1];
-        long numbers = cohort.clients().length * state.models().getShape().get(1);
-        Parallel.alone(plan.engine(), numbers, () -> done[0] = advance(cohort));
-        return done[0];
+    private Ending attempt(RoundOutcome outcome, long budget) {
+        Optional<Cohort> cohort =
+                plan.mixing().complete() || sharesInTransit() || (!plan.served() && memory.store.inTransit())
+                        ? Optional.empty()
+                        : Cohort.of(plan, outcome, this::equalModels);
+        Ending[] ending = new Ending[1];
+        Runnable work = () -> ending[0] = advance(outcome, cohort, budget);
+        long start = System.nanoTime();
+        if (cohort.isEmpty()) work.run();
+        else
+            Parallel.alone(
+                    plan.engine(),
+                    cohort.get().clients().length * state().models().size(1),
+                    work);
+        if (cohort.isEmpty() && ending[0] == Ending.DONE) absentTime.countRound(System.nanoTime() - start, outcome);
+        return ending[0];
     }
 
     private boolean equalModels() {
-        return (fromServer.isPresent() && fromServer.get() == state.models()) || Windows.equalRows(state.models());
+        return (fromServer.isPresent() && fromServer.get() == state().models()) || Windows.equalRows(state().models());
     }
 
-    /** @param cohort the clients whose rows the algorithm gets; null: all */
-    private Outcome advance(Cohort cohort) {
+    /** @param cohort the clients whose rows the algorithm gets, unless it gets all */
+    private Ending advance(RoundOutcome outcome, Optional<Cohort> cohort, long budget) {
+        Optional<MessageLog.Page> page = newPage();
         try {
-            S next = steps(cohort, null);
-            if (!clock.confirms(sent, local)) return Outcome.OTHER_CLIENTS;
-            checkRound(local, !plan.served() || exchange.reachesServer());
-            if (!finite(next))
-                throw peer == null ? diverged(active(cohort), search -> steps(cohort, search)) : peerDiverged();
-            if (protocol != null) protocol.recount(round, sent);
-            clock.addMissed(sent);
-            if (!affordable(sent)) return Outcome.OVER_BUDGET;
-            Durations durations = new Durations(plan, sent.clients);
-            double duration = protocol == null
-                    ? new RoundDuration(plan, round, durations, trace)
-                            .of(
-                                    participating(),
-                                    local,
-                                    sent,
-                                    () -> !(algorithm instanceof SendsNothing) && !rules().foundSilent())
-                    : protocol.duration(round, sent);
-            if (protocol != null) protocol.warnIfStopped(round);
-            if (cohort == null) writable.clear();
-            else next = local.memory().sharesAll() ? state : merged(cohort, next);
-            next = withShared(next);
-            taken = participating();
-            boolean[] counted = counted();
-            succeeded(local, client -> participating()[client], client -> counted[client]);
-            exchange.commit();
-            page.ifPresent(MessageLog.Page::end);
-            usage().endRound();
-            for (RoundMemory each : memory.all()) each.end(round);
-            time = clock.end(duration);
-            clock.commit(state.models(), traffic);
-            turnout.count(round, taken);
-            state = next;
-            round++;
-            traffic.add(sent, plan.mixing().timeline().selects() ? new double[0] : durations.busy);
-            if (peer != null) traffic.replace(peer.messagesSent(), peer.bytesSent(), null);
-            return Outcome.DONE;
+            Work work = new Work(outcome, cohort, page, Optional.empty());
+            if (!clock.confirms(work.sent, work.local)) return Ending.OTHER_CLIENTS;
+            countGradients(work.local);
+            options.check(work.last, work.local, !outcome.unanswered(), state());
+            if (!calls.finite(work.after, work.last)) throw diverged(outcome, cohort, work.local.clients());
+            protocol.ifPresent(own -> own.recount(round(), work.sent));
+            clock.addMissed(work.sent);
+            if (work.sent.bytes > budget - traffic.bytes) return Ending.OVER_BUDGET;
+            end(work, cohort, page);
+            return Ending.DONE;
         } finally {
             memory.all().forEach(RoundMemory::cancel);
             page.ifPresent(MessageLog.Page::close);
-            keep(state);
+            freeRound();
         }
     }
 
-    /** A real peer cannot repeat the round to find the cause, since that would send its messages again. */
-    private NotFinite peerDiverged() {
-        return new NotFinite("round " + (round + 1) + ": the state of client " + peer.client()
-                + " is not finite; choose a smaller learning rate, or simulate the experiment to find the cause");
-    }
-
-    /** The state after the server of an algorithm in phases has given all clients the weights that it shares. */
-    private S withShared(S all) {
-        return local.memory()
+    /** Lets a round take effect. */
+    private void end(Work work, Optional<Cohort> cohort, Optional<MessageLog.Page> page) {
+        int t = round();
+        LocalRound local = work.local;
+        Durations durations = new Durations(plan, local.clients());
+        double duration = protocol.isPresent()
+                ? protocol.get().duration(t, work.sent)
+                : new RoundDuration(plan, t, durations, trace)
+                        .of(local, work.sent, () -> !(algorithm instanceof SendsNothing) && !rules().foundSilent());
+        protocol.ifPresent(own -> own.warnIfStopped(t));
+        if (cohort.isEmpty()) writable.clear();
+        S all = cohort.map(some -> local.memory().sharesAll() ? state() : merged(some, work))
+                .orElse(work.after);
+        // The server of an algorithm in phases gives all clients the weights that it shares.
+        S next = local.memory()
                 .shared()
                 .map(weights -> States.changed(all, (name, X) -> weights.in((NDArray) X)))
                 .orElse(all);
+        NDArray before = state().models();
+        commit(next, local, work.keeping);
+        work.exchange.commit();
+        page.ifPresent(MessageLog.Page::end);
+        usage().endRound();
+        for (RoundMemory each : memory.all()) each.end(t);
+        time = clock.end(duration);
+        clock.commit(before, traffic);
+        turnout.count(local.outcome());
+        traffic.add(work.sent, plan.mixing().timeline().selects() ? new double[0] : durations.busy);
+        peer().ifPresent(real -> traffic.replace(real.messagesSent(), real.bytesSent(), null));
     }
 
-    private int[] active(Cohort cohort) {
-        return cohort == null ? clients : cohort.clients();
+    /** A real peer cannot repeat the round to find the cause, since that would send its messages again. */
+    private IllegalStateException diverged(RoundOutcome outcome, Optional<Cohort> cohort, int[] active) {
+        if (peerClient().isEmpty())
+            return diverged(active, search -> new Work(outcome, cohort, Optional.empty(), Optional.of(search)).after);
+        return new NotFinite("round " + (round() + 1) + ": the state of client "
+                + peerClient().getAsInt()
+                + " is not finite; choose a smaller learning rate, or simulate the experiment to find the cause");
     }
 
-    private S merged(Cohort cohort, S after) {
-        String name = plan.algorithm().getClass().getSimpleName();
-        Cohort kept = cohort.keeping(counted());
-        kept.requireRows(state, after, name);
+    private S merged(Cohort cohort, Work work) {
+        String name = algorithm.getClass().getSimpleName();
+        cohort.requireRows(state(), work.after, name);
         // Some defences give each client a result of its own, of which the server takes the first.
-        if (!plan.shipped() && !earlierRelease && plan.consensus() == null)
-            kept.requireOneModel(after.models(), name, plan.calls(local.counts().most()) > 1);
-        S merged = kept.merged(state, after, writable);
+        if (!plan.shipped() && rules().requiresOneModel() && plan.consensus() == null)
+            cohort.requireOneModel(
+                    work.after.models(),
+                    work.keeping,
+                    name,
+                    plan.calls(work.local.counts().most()) > 1);
+        S merged = cohort.merged(state(), work.after, work.keeping, writable);
         if (cohort.served()) fromServer = Optional.of(merged.models());
         return merged;
     }
 
-    /** The local steps of one round; the state before the round stays alive until {@link #keep}. */
-    private S steps(Cohort cohort, DivergenceSearch search) {
-        page.ifPresent(MessageLog.Page::close);
-        newPage();
-        int[] active = active(cohort);
-        sent = new Traffic(plan, active);
-        S start = cohort == null ? state : cohort.rows(state, here.newSubManager(), writable);
-        local = local(active, StepCounts.of(plan, active, client -> participating()[client]), here);
-        int last = plan.calls(local.counts().most()) - 1;
-        NDArray first =
-                cohort == null ? state.models() : Rows.view(start.models(), here); // it outlives the local steps
-        page.ifPresent(log ->
-                log.details.began(active, start.models(), clock.staleness(active), client -> participating()[client]));
-        S now = last == 0 ? start : localSteps(start, last, search);
-        beginExchange(
-                cohort == null ? links.post(round, 0) : links.post(round, active, cohort.weights(), cohort.taking()),
-                first,
-                first,
-                now);
-        now = ended(now, step(now, begin(now, last, exchange, search)));
-        double V = spread(now);
-        for (int gossip = 1; plan.training().gossipUntil() < V; gossip++) {
-            if (V == Double.POSITIVE_INFINITY) throw search(clients).apart();
-            if (gossip > MOST_GOSSIPS) throw endless(now);
-            beginExchange(links.post(round, gossip), now.models(), first, now);
-            now = ended(now, step(now, beginGossip(now, gossip, exchange, search)));
-            V = spread(now);
-        }
-        return cohort == null ? withAbsent(now) : now;
-    }
+    /** The steps of one round, with all that they leave behind. Nothing of it has taken effect yet. */
+    private final class Work {
+        final Traffic sent;
+        final LocalRound local;
+        final IntPredicate keeping; // the clients that keep what they have computed
+        final S after;
+        Exchange exchange; // the last one
+        Step last;
+        private final Optional<MessageLog.Page> page;
+        private final Optional<DivergenceSearch> search;
+        private final NDArray first; // the models before the round
 
-    /** Forgets an exchange that has not ended. The clients had these models before their steps to this state, and before the round. */
-    private void beginExchange(Post post, NDArray before, NDArray first, S now) {
-        memory.all().forEach(RoundMemory::cancel);
-        NDManager scope = now.models().getManager();
-        var start = new Exchange.Start(() -> shared(before, scope), () -> shared(first, scope));
-        exchange = new Exchange(this, memory, post, sent, start, page);
+        Work(
+                RoundOutcome outcome,
+                Optional<Cohort> cohort,
+                Optional<MessageLog.Page> page,
+                Optional<DivergenceSearch> search) {
+            this.page = page;
+            this.search = search;
+            int[] active = cohort.map(Cohort::clients).orElse(clients);
+            sent = new Traffic(plan, active);
+            S start = cohort.map(some -> some.rows(state(), here().newSubManager(), writable))
+                    .orElse(state());
+            plan.poisonIn(outcome.round());
+            local = local(outcome, active, StepCounts.of(plan, active, outcome::present), here(), page);
+            first = cohort.isEmpty()
+                    ? start.models()
+                    : Rows.view(start.models(), here()); // it outlives the local steps
+            page.ifPresent(log -> log.details.began(active, start.models(), clock.staleness(active), outcome::present));
+            int steps = plan.calls(local.counts().most()) - 1;
+            S now = steps == 0 ? start : localSteps(start, steps);
+            exchange = beginExchange(0, first, now);
+            last = begin(now, steps, exchange);
+            now = gossiped(ended(now, calls.step(now, last)));
+            keeping = keeping(outcome);
+            after = cohort.isEmpty() ? withAbsent(now) : now;
+        }
+
+        private S localSteps(S start, int steps) {
+            Network silent = new SilentNetwork(local.clients().length, usage());
+            Optional<S> atOnce = calls.localSteps(start, begin(start, 0, silent), steps);
+            if (atOnce.isPresent()) {
+                local.requests().tookShortcut();
+                return ended(start, atOnce.get());
+            }
+            S now = start;
+            for (int h = 0; h < steps; h++) now = ended(now, calls.step(now, begin(now, h, silent)));
+            return now;
+        }
+
+        /** The local step h of this round. */
+        private Step begin(S now, int h, Network network) {
+            long[] steps = new long[local.clients().length];
+            Arrays.setAll(steps, row -> local.counts().done(row, round(), h));
+            return new Step(SynchronousRounds.this, now, time, local, h, steps, true, network, search);
+        }
+
+        /** Forgets an exchange that has not ended. The clients had some models before their steps to this state. */
+        private Exchange beginExchange(int number, NDArray before, S now) {
+            memory.all().forEach(RoundMemory::cancel);
+            NDManager scope = now.models().getManager();
+            var start = new Exchange.Start(() -> shared(before, scope), () -> shared(first, scope));
+            Post post = links.of(local.outcome(), local.clients(), number, round() - 1);
+            return new Exchange(SynchronousRounds.this, memory, local.outcome(), post, sent, start, page);
+        }
+
+        /** The state after the further exchanges of {@code gossipUntil}. Their steps have their own numbers, below the others. */
+        private S gossiped(S start) {
+            S now = start;
+            double V = spread(now);
+            for (int gossip = 1; plan.training().gossipUntil() < V; gossip++, V = spread(now)) {
+                if (V == Double.POSITIVE_INFINITY) throw search(clients).apart();
+                if (gossip > MOST_GOSSIPS) throw endless(now);
+                exchange = beginExchange(gossip, now.models(), now);
+                long[] steps = new long[clients.length];
+                Arrays.fill(steps, -exchange(round(), gossip));
+                LocalRound idle = local(
+                        local.outcome(),
+                        clients,
+                        StepCounts.equal(clients.length, plan.training().localSteps()),
+                        here(),
+                        page);
+                last = new Step(SynchronousRounds.this, now, time, idle, 0, steps, false, exchange, search);
+                now = ended(now, calls.step(now, last));
+            }
+            return now;
+        }
+
+        /** A client that has sent no upload has lost none. */
+        private IntPredicate keeping(RoundOutcome outcome) {
+            BitSet uploading = new BitSet();
+            for (Transfer call : sent.calls())
+                if (call.leg() == Transfer.Leg.TO_SERVER)
+                    call.forEach((row, same, bytes) -> uploading.set(sent.clients[row]));
+            return client -> uploading.get(client) ? outcome.contributes(client) : outcome.present(client);
+        }
+
+        /** The state in which clients that keep nothing have their earlier rows; with a server, they get its shared layers. */
+        private S withAbsent(S now) {
+            if (peerClient().isPresent())
+                return States.where(Rows.mask(clients.length, local.outcome()::computes), now, name -> true, state());
+            boolean[] there = Rows.mask(clients.length, keeping);
+            if (Rows.all(there) || local.memory().sharesAll()) return now;
+            boolean answered = Cohort.oneModel(plan) && IntStream.of(clients).anyMatch(keeping);
+            S kept = States.where(there, now, name -> !(answered && name.equals("models")), state());
+            LocalColumns columns = localColumns();
+            if (!answered || !columns.any()) return kept;
+            NDArray own = Rows.where(there, columns.local(now.models()), columns.local(state().models()));
+            return States.changed(
+                    kept,
+                    (name, value) -> name.equals("models") ? columns.joined(columns.shared(now.models()), own) : value);
+        }
     }
 
     private boolean sharesInTransit() {
         return memory.all().stream().anyMatch(each -> !each.shares.isEmpty());
     }
 
-    private S localSteps(S start, int steps, DivergenceSearch search) {
-        Network silent = new SilentNetwork(local.clients().length, usage());
-        Optional<S> atOnce = localSteps(start, begin(start, 0, silent, search), steps);
-        if (atOnce.isPresent()) {
-            local.requests().tookShortcut();
-            return ended(start, atOnce.get());
-        }
-        S now = start;
-        for (int h = 0; h < steps; h++) now = ended(now, step(now, begin(now, h, silent, search)));
-        return now;
-    }
-
-    /** The clients that keep what they computed in this round. One that sends no upload has none dropped. */
-    private boolean[] counted() {
-        if (!plan.served() || plan.channel().drop() == 0) return participating();
-        boolean[] counted = participating().clone(), arrives = contributing();
-        for (Transfer call : sent.calls())
-            if (call.leg() == Transfer.Leg.TO_SERVER)
-                call.forEach((row, same, bytes) -> counted[sent.clients[row]] = arrives[sent.clients[row]]);
-        return counted;
+    @Override
+    public NDArray serverModel(NDManager owner) {
+        return equalModels() ? Rows.window(state().models(), 0, owner) : super.serverModel(owner);
     }
 
     @Override
-    public NDArray serverModel(NDManager owner) {
-        return equalModels() ? Rows.window(state.models(), 0, owner) : super.serverModel(owner);
+    IntFunction<Activity> activityByRound() {
+        return plan.served() ? ServerActivity.of(plan) : t -> Activity.EQUAL;
     }
 
-    /** The same, but clients that did not take part keep their state; with a server, they get its shared layers. */
-    private S withAbsent(S after) {
-        if (peer != null) {
-            boolean[] own = new boolean[clients.length];
-            own[peer.client()] = true;
-            return States.where(own, after, name -> true, state);
-        }
-        if ((plan.mixing().complete() && !plan.served()) || local.memory().sharesAll()) return after;
-        boolean[] there = counted();
-        if (Rows.all(there)) return after;
-        boolean answered =
-                Cohort.oneModel(plan) && IntStream.range(0, there.length).anyMatch(i -> there[i]);
-        S kept = States.where(there, after, name -> !(answered && name.equals("models")), state);
-        if (!answered || !localColumns.any()) return kept;
-        NDArray own = Rows.where(there, localColumns.local(after.models()), localColumns.local(state.models()));
-        return States.changed(
-                kept,
-                (name, value) ->
-                        name.equals("models") ? localColumns.joined(localColumns.shared(after.models()), own) : value);
-    }
-
-    /** The local step h of this round. */
-    private Step begin(S now, int h, Network network, DivergenceSearch search) {
-        long[] steps = new long[local.clients().length];
-        for (int row = 0; row < steps.length; row++) steps[row] = local.counts().done(row, round, h);
-        return new Step(this, now, time, local, h, steps, true, network, Optional.ofNullable(search));
-    }
-
-    /** A further exchange of this round. Steps without gradients have their own numbers, below the others. */
-    private Step beginGossip(S now, int gossip, Exchange exchange, DivergenceSearch search) {
-        long[] steps = new long[clients.length];
-        Arrays.fill(steps, -exchange(round, gossip));
-        LocalRound idle =
-                local(clients, StepCounts.equal(clients.length, plan.training().localSteps()), here);
-        return new Step(this, now, time, idle, 0, steps, false, exchange, Optional.ofNullable(search));
+    @Override
+    IntPredicate available(int t) {
+        return plan.mixing()
+                .available(plan.streams(), t, t < round() ? plan.mixing().inTrace(t) : time);
     }
 
     /** Frees all of a step but its result. */
     private S ended(S before, S after) {
         NDManager scratch = before.models().getManager();
-        NDManager fresh = here.newSubManager();
-        States.attach(after, fresh);
-        States.attach(state, here);
-        if (scratch != here) scratch.close();
+        States.attach(after, here().newSubManager());
+        States.attach(state(), here());
+        if (scratch != here()) scratch.close();
         return after;
-    }
-
-    /** Moves this state to its own manager, and frees everything else from the round. */
-    private void keep(S kept) {
-        NDManager fresh = base.newSubManager();
-        States.attach(kept, fresh);
-        here.close();
-        here = fresh;
     }
 
     static long exchange(int round, int number) {
@@ -327,7 +349,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         try (NDManager scope = base.newSubManager()) {
             NDArray X = now.models().duplicate();
             X.attach(scope);
-            NDArray shared = localColumns.shared(X);
+            NDArray shared = localColumns().shared(X);
             return shared.sub(shared.mean(new int[] {0}, true))
                     .square()
                     .sum()
@@ -341,7 +363,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
                 Locale.ROOT,
                 "round %d: gossipUntil(%s) needs at most %d exchanges to get there, got V = %.3g after them;"
                         + " choose a larger V",
-                round + 1,
+                round() + 1,
                 plan.training().gossipUntil(),
                 MOST_GOSSIPS,
                 spread(now)));
@@ -349,12 +371,12 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
 
     /** Passes rounds that others have done. Each takes one unit of virtual time, as it does for real peers. */
     public void skipTo(int later) {
-        round = Math.max(round, later);
-        time = round;
+        replace(state(), Math.max(round(), later));
+        time = round();
     }
 
     @Override
-    public ForkHistory history() {
+    ForkHistory history() {
         return memory.history;
     }
 
@@ -369,17 +391,18 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
     }
 
     @Override
-    public void check(RunState<S> saved) {
+    void check(RunState<S> saved) {
         SavedRunChecks.requireFit(saved.time() >= 0 && Double.isFinite(saved.time()), "the time " + saved.time());
         memory.check(saved);
-        if (saved.network().timeline() != null) clock.check(saved.network().timeline(), shape);
+        if (saved.network().timeline() != null)
+            clock.check(saved.network().timeline(), state().models().getShape());
     }
 
     @Override
-    public void restore(RunState<S> saved) {
+    void restoreNetwork(RunState<S> saved) {
         time = saved.time();
         clock.restore(Optional.ofNullable(saved.network().timeline()));
-        memory.restore(round, saved);
+        memory.restore(round(), saved);
     }
 
     @Override
@@ -387,7 +410,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         writable.clear();
         time = other.time();
         clock.continueFrom(other, messages).ifPresent(notes);
-        int lost = memory.continueFrom(((SynchronousRounds<?>) other).memory, round, messages);
+        int lost = memory.continueFrom(((SynchronousRounds<?>) other).memory, round(), messages);
         if (lost > 0)
             notes.accept("The messages of " + (lost == 1 ? "one round" : lost + " rounds") + " are lost in transit"
                     + (sharesInTransit() ? ", except for their shares." : "."));

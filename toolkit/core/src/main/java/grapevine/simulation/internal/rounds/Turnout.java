@@ -2,6 +2,7 @@ package grapevine.simulation.internal.rounds;
 
 import grapevine.channel.Availability;
 import grapevine.graph.internal.DrawsOnline;
+import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.plan.MixingSchedule;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.Timeline;
@@ -9,10 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Finds out whether most of the clients that a server has drawn have not taken part. */
-public final class Turnout {
+final class Turnout {
     private static final int ENOUGH = 10; // expected clients, below which it may be chance
 
     private final RunPlan plan;
@@ -23,15 +23,13 @@ public final class Turnout {
         this.plan = plan;
     }
 
-    /** Counts a round in which these clients took part. */
-    void count(int round, boolean[] taking) {
+    /** Counts a round that has taken place. */
+    void count(RoundOutcome outcome) {
+        int round = outcome.round();
         MixingSchedule mixing = plan.mixing();
         boolean selects = mixing.timeline().selects();
-        if (told
-                || !plan.served()
-                || mixing.graphs() instanceof ProtocolRounds
-                || (mixing.availability().full() && !selects)) return;
-        long there = IntStream.range(0, taking.length).filter(i -> taking[i]).count();
+        if (told || !plan.hasOwnServer() || (mixing.availability().full() && !selects)) return;
+        long there = outcome.present().length;
         long drawn = selects
                 ? there
                         + Objects.requireNonNull(mixing.timeline().rounds().get(round))
@@ -42,7 +40,7 @@ public final class Turnout {
     }
 
     /** What the user should know, once; empty as long as that is nothing. Without the counts, it holds for many runs. */
-    public Optional<String> note(boolean withCounts) {
+    Optional<String> note(boolean withCounts) {
         if (told || expected < ENOUGH || 2 * came >= expected) return Optional.empty();
         told = true;
         Availability away = plan.mixing().availability();

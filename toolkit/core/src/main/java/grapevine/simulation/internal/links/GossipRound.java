@@ -1,0 +1,39 @@
+package grapevine.simulation.internal.links;
+
+import grapevine.graph.MixingMatrix;
+import grapevine.simulation.internal.plan.RoundNetwork;
+import grapevine.simulation.internal.plan.Route;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** A synchronous round on a graph. All available clients take part, and each link has faults of its own. */
+final class GossipRound extends RoundOutcome {
+    private final boolean[] present;
+    private final OptionalInt peer;
+
+    GossipRound(RunPlan plan, RoundNetwork network, int round, OptionalInt peer) {
+        super(plan, network, round);
+        this.peer = peer;
+        present = network.mixing().participating(plan.streams(), round, 0);
+    }
+
+    @Override
+    public boolean present(int client) {
+        return present[client];
+    }
+
+    /** All rows are computed at once and those of absent clients discarded, unless each gradient costs privacy. */
+    @Override
+    public boolean computes(int client) {
+        if (peer.isPresent()) return client == peer.getAsInt();
+        return present[client] || plan.training().privacy() == null;
+    }
+
+    @Override
+    Delivery delivery(
+            int[] clients, MixingMatrix W, Optional<FaultDraws> faults, Route route, Optional<RoundOutcome> previous) {
+        return new Delivery(
+                W, faults.orElse(null), previous.map(RoundOutcome::delivery).orElse(null), route);
+    }
+}

@@ -1,0 +1,87 @@
+package grapevine.simulation.internal.rounds;
+
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
+import grapevine.core.Metric;
+import grapevine.simulation.internal.AlgorithmUsage;
+import grapevine.simulation.internal.clients.MemoryTables;
+import grapevine.simulation.internal.network.ForkHistory;
+import grapevine.simulation.internal.network.MessageLog;
+import grapevine.simulation.internal.plan.RunPlan;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+
+/** What the toolkit's cards, tables, forks and repetitions ask of a {@code Simulation}, beyond its released methods. */
+public abstract class RunDetails {
+
+    /** The rounds behind the simulation. */
+    protected abstract Execution<?> execution();
+
+    /** The settings as the machinery reads them. */
+    public final RunPlan plan() {
+        return execution().plan;
+    }
+
+    /** The virtual time at which the last round ended. */
+    public final double time() {
+        return execution().time();
+    }
+
+    /** Whether each client is available at the start of the last or the next round; in pairwise exchanges, now. */
+    public final IntPredicate available(int round) {
+        return execution().available(round);
+    }
+
+    /** The messages and steps of the last round, which has to have been logged. */
+    public final MessageLog lastRound() {
+        return execution().log().orElseThrow();
+    }
+
+    /** The model that a client uses itself, shape (1, d). Call it during a measurement. */
+    public final NDArray personalModel(int client) {
+        return execution().state().personal().get(client).expandDims(0);
+    }
+
+    /** What some clients and the server keep by name. */
+    public final MemoryTables memory(int[] clients, NDManager owner) {
+        return execution().memory(clients, owner);
+    }
+
+    /** The names of those values of some metrics that have no number for each client. Call it during a measurement. */
+    public final Set<String> notPerClient(List<Metric> metrics) {
+        return MetricValues.notPerClient(metrics, execution());
+    }
+
+    /** A sentence, once, if a server has got few of the uploads that it asked for. Without the counts, it suits many runs. */
+    public final Optional<String> turnoutNote(boolean withCounts) {
+        return execution().turnout.note(withCounts);
+    }
+
+    /** A sentence if clients that do not take part have taken most of the time so far. */
+    public final Optional<String> absentTimeNote() {
+        return execution().absentTime.note();
+    }
+
+    /** Lets a function refuse a round, by what the algorithm has used, before the round takes effect. */
+    public final void checkUsage(Consumer<AlgorithmUsage> check) {
+        execution().options.add(check);
+    }
+
+    /** The release whose rules the run follows. */
+    public final Release release() {
+        return execution().release();
+    }
+
+    /** Takes the rules of another run, of which this is a repetition. */
+    public final void follow(Release begun) {
+        execution().follow(begun);
+    }
+
+    /** What the network knows of the rounds before the run's forks. */
+    public final ForkHistory forkHistory() {
+        return execution().history();
+    }
+}

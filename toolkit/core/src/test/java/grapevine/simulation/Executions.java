@@ -1,0 +1,12 @@
+package grapevine.simulation;
+
+import grapevine.simulation.internal.rounds.Execution;
+
+/** Lets tests in other packages reach the rounds of a simulation. */
+public final class Executions {
+    private Executions() {}
+
+    public static Execution<?> of(Simulation<?> simulation) {
+        return simulation.execution();
+    }
+}
