@@ -34,7 +34,6 @@ import grapevine.internal.sweeps.SeedRuns;
 import grapevine.internal.sweeps.Tuning;
 import grapevine.internal.tensorboard.EventWriter;
 import grapevine.internal.tensorboard.RunFolder;
-import grapevine.internal.verify.Verification;
 import grapevine.internal.warnings.OptionWarnings;
 import grapevine.internal.warnings.WarningLog;
 import grapevine.simulation.internal.AlgorithmUsage;
@@ -56,7 +55,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** One cell of a {@link Sweep}: an experiment with its learning rate tuned, run once per seed. */
-final class Cell {
+final class Cell implements RunQueue.Group<Job> {
     private static final String FAILED = "failed", DIVERGED = "diverged";
 
     private final Sweep sweep;
@@ -78,8 +77,6 @@ final class Cell {
     final SeedRuns scores;
     private final List<Experiment> variants; // for each combination of the tuned factors
     private final List<Experiment> candidates; // those of them that differ
-    final Map<String, SavedRuns.Whole> arrived =
-            new HashMap<>(); // from other machines, by the name of the job, until its turn comes
     double seconds; // taken by all its runs, including measurements
     private String otherData; // those of a published run of its own code, if they differ from the data here
     private boolean warned;
@@ -247,11 +244,14 @@ final class Cell {
         return List.of(Records.with(last, "values", values));
     }
 
-    /**
-     * Takes the missing runs from a source, in order, until all are there or the source returns null, and returns whether
-     * all are there. Other runs continue if one fails.
-     */
-    boolean fill(Function<Job, SavedRuns.Whole> source) {
+    @Override
+    public List<Job> waiting() {
+        return ready().stream().map(Ready::job).toList();
+    }
+
+    /** It takes its runs in order, and stops at the first that is lacking. Other runs continue if one fails. */
+    @Override
+    public boolean fill(Function<Job, SavedRuns.Whole> source) {
         for (List<Ready> ready = ready(); !ready.isEmpty(); ready = ready())
             for (Ready run : ready) if (!take(run, source)) return false;
         return true;
@@ -425,19 +425,18 @@ final class Cell {
                                 Stream.ofNullable(sweep.parts.goal()).map(Goal::metric),
                                 PublishedRuns.triesRate(job.name()) ? Stream.empty() : sweep.parts.kept().stream())
                         .allMatch(metric -> implies(entry, job, metric)));
-        return file.confirmed(found, entry -> objection(job, key, entry), notes::add)
+        return file.take(
+                        found,
+                        entry -> objection(job, key, entry),
+                        notes::add,
+                        entry -> new PublishedRunCheck(
+                                file.fileName(entry),
+                                job,
+                                entry,
+                                experiment.setup().learning()))
                 .map(entry -> {
                     if (data == null) data = entry.data();
                     reused++;
-                    file.outdated(entry).ifPresent(notes::add);
-                    Verification.current()
-                            .ifPresent(verification -> verification.offer(
-                                    entry.key(),
-                                    new PublishedRunCheck(
-                                            file.fileName(entry),
-                                            job,
-                                            entry,
-                                            experiment.setup().learning())));
                     return entry.whole(job.experiment().setup().subject());
                 });
     }

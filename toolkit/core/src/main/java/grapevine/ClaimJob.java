@@ -12,7 +12,6 @@ import grapevine.core.internal.TargetCost;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.CodePieces;
 import grapevine.internal.report.Tolerance;
-import grapevine.internal.running.TargetSearch;
 import grapevine.internal.saving.FirstRounds;
 import grapevine.internal.saving.JobParcel;
 import grapevine.internal.saving.RunIdentity;
@@ -21,16 +20,13 @@ import grapevine.internal.saving.StoredKey;
 import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
-import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
-import grapevine.simulation.internal.AlgorithmUsage;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
-import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -118,69 +114,47 @@ record ClaimJob(
     @Override
     public SavedRuns.Whole run() {
         long begun = System.nanoTime();
-        String[] warning = {""};
-        AlgorithmUsage[] usage = {null};
-        var recorder = setup == null || hasOwnFunction() ? null : new FirstRounds.Recorder(setup);
-        Outcome outcome = outcome(
-                run -> {
-                    String sample = ClientSample.words(setup, run.history().last(), metric);
-                    warning[0] =
-                            run.warning().orElse(sample.isEmpty() ? "" : metric + " is approximate: " + sample + ".");
-                    usage[0] = run.simulation().usage();
-                },
-                run -> {
-                    if (recorder != null) recorder.afterRound(run.simulation());
-                });
-        Map<String, double[]> values =
-                new TreeMap<>(Map.of("value", new double[] {outcome.value()}, "cost", new double[] {outcome.cost()}));
-        History history = new History(List.of(new Measurement(0, 0, 0, 0, values)));
-        FirstRounds first = recorder != null
-                ? recorder.result(history)
-                : hasOwnFunction() ? FirstRounds.of(history.last(), setup) : null;
-        return new SavedRuns.Whole(
-                code,
-                (System.nanoTime() - begun) / 1e9,
-                history,
-                null,
-                null,
-                Corrections.REVISION,
-                warning[0],
-                first,
-                usage[0],
-                null);
-    }
-
-    private Outcome outcome(Consumer<Run> ended, Consumer<Run> afterRound) {
+        SavedRuns.Whole result = new SavedRuns.Whole(code, 0, null, null, null);
         try {
-            Outcome outcome = trial != null ? trial.run(value, seed, heldOut) : train(ended, afterRound);
-            requireNoInterrupt();
-            require(outcome != null, "the trial " + Quoted.of(name) + " needs to return an outcome, got null");
-            return outcome;
+            result =
+                    trial == null ? train() : Records.with(result, "history", history(trial.run(value, seed, heldOut)));
         } catch (NotFinite | Divergence diverged) {
-            return new Outcome(Double.NaN, Double.NaN);
+            result = Records.with(result, "diverged", diverged.toString());
         }
+        requireNoInterrupt();
+        History history = result.diverged() == null ? result.history() : history(new Outcome(Double.NaN, Double.NaN));
+        return new SavedRuns.Whole(code, (System.nanoTime() - begun) / 1e9, history, null, null)
+                .withWarning(Objects.requireNonNullElse(result.warning(), ""))
+                .withFirst(hasOwnFunction() ? FirstRounds.of(history.last(), setup) : result.first())
+                .withUsage(result.usage());
     }
 
-    private Outcome train(Consumer<Run> ended, Consumer<Run> afterRound) {
+    private History history(Outcome outcome) {
+        requireNoInterrupt();
+        require(outcome != null, "the trial " + Quoted.of(name) + " needs to return an outcome, got null");
+        return new History(List.of(new Measurement(
+                0, 0, 0, 0, new TreeMap<>(Map.of("value", new double[] {outcome.value()}, "cost", new double[] {
+                    outcome.cost()
+                })))));
+    }
+
+    private SavedRuns.Whole train() {
         if (data != null) Job.requireData(setup, data);
-        try (Run run = Run.of(Experiment.of(setup.unsaved()), true)) { // all seeds would share one checkpoint
-            long[] gradients = {0}; // a round that the budget takes back does not count
-            TargetSearch search = run.findingTargets();
-            if (measure == null) search.watch(List.of(metric));
-            IntConsumer counted = round -> {
-                search.afterRound(run.simulation());
-                gradients[0] = run.gradients();
-                afterRound.accept(run);
-            };
-            if (time > 0) run.until(time, counted);
-            else run.run(rounds, budget, counted);
-            requireNoInterrupt();
-            ended.accept(run);
-            double cost = unit.equals(Contender.GRADIENTS)
-                    ? (double) gradients[0]
-                    : run.history().last().on(unit);
-            return new Outcome(measure == null ? run.valueWithoutNote(metric) : measure.applyAsDouble(run), cost);
-        }
+        Experiment unsaved = Experiment.of(setup.unsaved()); // all seeds would share one checkpoint
+        Job job =
+                new Job(name, unsaved, data, rounds, budget, () -> null, measure == null ? List.of(metric) : List.of());
+        long[] gradients = {0}; // a round that the budget takes back does not count
+        String[] warning = {""};
+        SavedRuns.Whole result = job.run(time, (round, run) -> gradients[0] = run.gradients(), run -> {
+            Measurement last = run.history().last();
+            String sample = ClientSample.words(setup, last, metric);
+            warning[0] = run.warning().orElse(sample.isEmpty() ? "" : metric + " is approximate: " + sample + ".");
+            double cost = unit.equals(Contender.GRADIENTS) ? (double) gradients[0] : last.on(unit);
+            return history(
+                    new Outcome(measure == null ? run.valueWithoutNote(metric) : measure.applyAsDouble(run), cost));
+        });
+        if (result == null) throw new CancellationException("the claim was interrupted");
+        return result.withWarning(warning[0]);
     }
 
     /** A sentence if training has failed. A stored result that does not say so is judged by its value alone. */

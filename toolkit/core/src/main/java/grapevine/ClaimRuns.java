@@ -1,20 +1,25 @@
 package grapevine;
 
-import grapevine.ClaimOutcomes.RunKey;
+import static grapevine.core.Records.require;
+
 import grapevine.Contender.Outcome;
 import grapevine.Judgement.Role;
 import grapevine.Judgement.Side;
 import grapevine.core.Quoted;
 import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.SeedCount;
-import grapevine.internal.RateSearch;
 import grapevine.internal.report.FailedTraining;
+import grapevine.internal.saving.ReuseCheck;
+import grapevine.internal.saving.SavedRuns;
+import grapevine.internal.saving.StoredKey;
+import grapevine.internal.sweeps.Tuning;
 import grapevine.internal.warnings.OptionWarnings;
 import grapevine.internal.warnings.UnusedExamples;
 import grapevine.internal.warnings.WarningLog;
 import grapevine.simulation.internal.AlgorithmUsage;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +30,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 import tech.tablesaw.api.DoubleColumn;
@@ -34,7 +41,7 @@ import tech.tablesaw.api.Table;
 import tech.tablesaw.columns.numbers.NumberColumnFormatter;
 
 /** Does the runs of a {@link Claim}: first those for tuning, then the reported ones. */
-final class ClaimRuns {
+final class ClaimRuns implements RunQueue.Group<ClaimRun> {
     private static final double OVERSPEND = 1.05;
     private static final double OVERSPEND_ONCE = 1.25; // a single seed varies more than the mean of all
     private static final int DECIMALS = 6;
@@ -42,7 +49,11 @@ final class ClaimRuns {
 
     private final Claim.Parts claim;
     private final Map<Role, Contender> contenders;
-    private final ClaimOutcomes outcomes;
+    private final ReuseCheck check = new ReuseCheck();
+    private final SavedRuns saved;
+    private final Map<ClaimRun, Known> known = new HashMap<>();
+    private Supplier<List<ClaimRun>> needed = List::of; // now, for the pilot or the judgement
+    private Consumer<ClaimRun> computed = run -> {};
     private final WarningLog optionWarnings = new WarningLog();
     private final Set<List<Object>> examined = new HashSet<>(); // contenders, with what they have used
 
@@ -53,14 +64,16 @@ final class ClaimRuns {
      * @param tried the held-out outcome of each value, as a mean over the tuning seeds
      * @param missing the runs that the search waits for; none if it has ended
      */
-    private record Tuning(double chosen, SortedMap<Double, Outcome> tried, List<RunKey> missing) {}
+    private record Choice(double chosen, SortedMap<Double, Outcome> tried, List<ClaimRun> missing) {}
+
+    private record Known(SavedRuns.Whole result, PublishedRuns.Entry entry) {}
 
     ClaimRuns(Claim.Parts claim, Map<Role, Contender> contenders) {
         this.claim = claim;
         this.contenders = contenders;
         if (claim.file() != null) requireOwnTexts("saveTo(path)");
         else if (!claim.published().isEmpty()) requireOwnTexts("reuse(path)");
-        this.outcomes = new ClaimOutcomes(claim, this::warnOfOptions);
+        saved = new SavedRuns(claim.file(), check);
         if (contenders.values().stream()
                         .flatMap(one -> one.data().stream())
                         .distinct()
@@ -105,15 +118,85 @@ final class ClaimRuns {
         }
     }
 
+    private ClaimRun run(Contender contender, double value, long seed, boolean heldOut) {
+        return new ClaimRun(contender, value, seed, heldOut, claim.goal().metric(), claim.unit());
+    }
+
+    /** The outcome of a run that needs no computing. */
+    private Optional<Outcome> find(ClaimRun run) {
+        if (!known.containsKey(run))
+            run.publishedIn(claim.published(), check, optionWarnings::note)
+                    .or(() -> saved.has(run) ? Optional.of(saved.get(run, () -> null)) : Optional.empty())
+                    .ifPresent(result -> keep(run, run.published(), result));
+        return Optional.ofNullable(known.get(run)).map(one -> ClaimJob.outcome(one.result));
+    }
+
+    private void keep(ClaimRun run, StoredKey key, SavedRuns.Whole result) {
+        double value = ClaimJob.outcome(result).value();
+        require(
+                !claim.ratios() || !(value < 0),
+                "ratios() needs a metric >= 0, got " + value + " for "
+                        + Quoted.of(run.contender().toString()));
+        known.put(
+                run,
+                new Known(
+                        result,
+                        new PublishedRuns.Entry(
+                                run.name(),
+                                key,
+                                run.contender().checksum(),
+                                result,
+                                result.history().rows())));
+        if (result.usage() != null) warnOfOptions(run.contender(), result.usage());
+    }
+
+    /** Does the runs that a function asks for, until it lacks none. */
+    private void complete(Supplier<List<ClaimRun>> runs, Consumer<ClaimRun> done) {
+        needed = runs;
+        computed = claim.cluster() == null ? done : run -> {}; // a cluster's answers may come through the saved file
+        RunQueue<ClaimRun, ClaimRuns> queue = new RunQueue<>(List.of(this), saved);
+        try {
+            if (claim.cluster() == null) queue.here((all, run) -> run.job().run());
+            else queue.on(claim.cluster(), done);
+        } finally {
+            saved.write();
+        }
+        if (claim.cluster() != null) ClaimJob.requireNoInterrupt();
+        if (!waiting().isEmpty())
+            throw new IllegalStateException("the claim has " + known.size() + " runs, and waits for "
+                    + waiting().size() + " more on the cluster; run it again when they are done");
+    }
+
+    @Override
+    public List<ClaimRun> waiting() {
+        return needed.get();
+    }
+
+    @Override
+    public boolean fill(Function<ClaimRun, SavedRuns.Whole> source) {
+        for (int before = -1; known.size() > before; ) {
+            List<ClaimRun> next = waiting();
+            before = known.size();
+            for (ClaimRun run : next) {
+                StoredKey key = run.published();
+                SavedRuns.Whole result = source.apply(run);
+                if (result == null) continue;
+                keep(run, key.after(run::published), result);
+                computed.accept(run);
+            }
+        }
+        return waiting().isEmpty();
+    }
+
     Table pilot() {
-        outcomes.complete(() -> missing(this::pilotRuns), run -> {});
+        complete(() -> missing(this::pilotRuns), run -> {});
         StringColumn roles = StringColumn.create("role"), names = StringColumn.create("name");
         StringColumn chosen = StringColumn.create("chosen");
         DoubleColumn values = DoubleColumn.create("hyperparameter"), costs = DoubleColumn.create(claim.unit());
         DoubleColumn scores = DoubleColumn.create("held-out " + claim.goal().metric());
         Map<Role, Double> spent = new EnumMap<>(Role.class);
         contenders.forEach((role, contender) -> {
-            Tuning tuning = tune(contender);
+            Choice tuning = tune(contender);
             Map<Double, Outcome> tried = new TreeMap<>(tuning.tried);
             if (tried.isEmpty()) tried.put(tuning.chosen, mean(heldOut(contender, tuning.chosen)));
             spent.put(role, tried.get(tuning.chosen).cost());
@@ -142,24 +225,24 @@ final class ClaimRuns {
     }
 
     /** The runs for tuning or, without it, the held-out runs of the only value. */
-    private List<RunKey> pilotRuns(Contender contender) {
-        Tuning tuning = tune(contender);
+    private List<ClaimRun> pilotRuns(Contender contender) {
+        Choice tuning = tune(contender);
         return tunes(contender) ? tuning.missing : heldOut(contender, tuning.chosen);
     }
 
     /** The runs that show what a contender spends: those for tuning or, without it, that of the first seed. */
-    private List<RunKey> firstRuns(Contender contender) {
+    private List<ClaimRun> firstRuns(Contender contender) {
         return tunes(contender) ? tune(contender).missing : reported(contender).subList(0, 1);
     }
 
     private double firstCost(Contender contender) {
-        Tuning tuning = tune(contender);
+        Choice tuning = tune(contender);
         return (tunes(contender) ? tuning.tried.get(tuning.chosen) : mean(firstRuns(contender))).cost();
     }
 
     /** The runs that can be done now. An unequal budget is refused before most of them. */
-    private List<RunKey> ready() {
-        List<RunKey> first = missing(this::firstRuns);
+    private List<ClaimRun> ready() {
+        List<ClaimRun> first = missing(this::firstRuns);
         if (!first.isEmpty()) return first;
         Map<Role, Double> firstCosts = new EnumMap<>(Role.class);
         contenders.forEach((role, contender) -> firstCosts.put(role, firstCost(contender)));
@@ -167,16 +250,16 @@ final class ClaimRuns {
         return missing(this::reported);
     }
 
-    private List<RunKey> missing(Function<Contender, List<RunKey>> runs) {
+    private List<ClaimRun> missing(Function<Contender, List<ClaimRun>> runs) {
         return contenders.values().stream()
                 .distinct()
                 .flatMap(contender -> runs.apply(contender).stream())
-                .filter(run -> outcomes.find(run).isEmpty())
+                .filter(run -> find(run).isEmpty())
                 .toList();
     }
 
     Judgement judge() {
-        outcomes.complete(this::ready, this::announce);
+        complete(this::ready, this::announce);
         List<Side> sides = new ArrayList<>();
         Map<Role, Double> costs = new EnumMap<>(Role.class);
         contenders.forEach((role, contender) -> {
@@ -199,7 +282,10 @@ final class ClaimRuns {
                         claim.seeds(),
                         sides,
                         claim.equivalence()),
-                outcomes.entries());
+                known.values().stream()
+                        .map(Known::entry)
+                        .sorted(Comparator.comparing(PublishedRuns.Entry::name))
+                        .toList());
     }
 
     private void requireBudget(Map<Role, Double> costs, double allowed) {
@@ -226,50 +312,49 @@ final class ClaimRuns {
     }
 
     /** The search, as far as the known runs take it. */
-    private Tuning tune(Contender contender) {
+    private Choice tune(Contender contender) {
         List<Double> grid = contender.parts.grid();
         SortedMap<Double, Outcome> tried = new TreeMap<>();
         if (!tunes(contender))
-            return new Tuning(grid.isEmpty() ? Double.NaN : grid.get(grid.size() / 2), tried, List.of());
-        Map<Double, Double> scores = new LinkedHashMap<>();
-        RateSearch search = new RateSearch(grid, scores);
-        for (List<Double> next = search.next(); !next.isEmpty(); next = search.next()) {
-            List<RunKey> missing = next.stream()
-                    .flatMap(value -> heldOut(contender, value).stream())
-                    .filter(run -> outcomes.find(run).isEmpty())
+            return new Choice(grid.isEmpty() ? Double.NaN : grid.get(grid.size() / 2), tried, List.of());
+        Tuning search = new Tuning(grid.stream().mapToDouble(value -> value).toArray(), Double.NaN, List.of(Map.of()));
+        for (List<Tuning.Candidate> next = search.next(true); !next.isEmpty(); next = search.next(true)) {
+            List<ClaimRun> missing = next.stream()
+                    .flatMap(one -> heldOut(contender, one.rate()).stream())
+                    .filter(run -> find(run).isEmpty())
                     .toList();
-            if (!missing.isEmpty()) return new Tuning(Double.NaN, tried, missing);
-            for (double value : next) {
-                tried.put(value, mean(heldOut(contender, value)));
-                scores.put(value, score(tried.get(value)));
+            if (!missing.isEmpty()) return new Choice(Double.NaN, tried, missing);
+            for (Tuning.Candidate one : next) {
+                tried.put(one.rate(), mean(heldOut(contender, one.rate())));
+                search.score(one, score(tried.get(one.rate())));
             }
         }
-        return new Tuning(Double.isNaN(search.best()) ? tried.firstKey() : search.best(), tried, List.of());
+        return new Choice(search.best().map(Tuning.Candidate::rate).orElseGet(tried::firstKey), tried, List.of());
     }
 
     private double score(Outcome outcome) {
         return claim.goal().highest() ? outcome.value() : -outcome.value();
     }
 
-    private List<RunKey> heldOut(Contender contender, double value) {
+    private List<ClaimRun> heldOut(Contender contender, double value) {
         return claim.tuningSeeds().stream()
-                .map(seed -> outcomes.key(contender, value, seed, true))
+                .map(seed -> run(contender, value, seed, true))
                 .toList();
     }
 
-    private List<RunKey> reported(Contender contender) {
+    private List<ClaimRun> reported(Contender contender) {
         double chosen = tune(contender).chosen;
         return claim.seeds().stream()
-                .map(seed -> outcomes.key(contender, chosen, seed, false))
+                .map(seed -> run(contender, chosen, seed, false))
                 .toList();
     }
 
-    private List<Outcome> known(List<RunKey> runs) {
-        return runs.stream().map(run -> outcomes.find(run).orElseThrow()).toList();
+    private List<Outcome> known(List<ClaimRun> runs) {
+        return runs.stream().map(run -> find(run).orElseThrow()).toList();
     }
 
     /** The mean value, which is geometric with ratios and NaN if a run diverged, and the mean cost of the others. */
-    private Outcome mean(List<RunKey> runs) {
+    private Outcome mean(List<ClaimRun> runs) {
         List<Outcome> known = known(runs);
         double[] values = known.stream().mapToDouble(Outcome::value).toArray();
         double value = claim.ratios() && values.length > 1
@@ -284,12 +369,12 @@ final class ClaimRuns {
     }
 
     /** Prints a line when a contender is tuned, and when its last reported run is done. */
-    private void announce(RunKey done) {
+    private void announce(ClaimRun done) {
         if (done.heldOut()) {
             if (tune(done.contender()).missing.isEmpty()) System.out.println(done.contender() + ": tuned");
             return;
         }
-        if (!reported(done.contender()).stream().allMatch(outcomes::has)) return;
+        if (!reported(done.contender()).stream().allMatch(known::containsKey)) return;
         Side side = side(Role.SYSTEM, done.contender());
         System.out.println(done.contender() + ": " + claim.seeds().size() + " seeds done"
                 + (side.tried().isEmpty() ? "" : ", " + side.tuned()));
@@ -306,14 +391,14 @@ final class ClaimRuns {
 
     private void warnOfFailedTraining(Contender contender) {
         Map<Long, String> found = new LinkedHashMap<>();
-        for (RunKey run : reported(contender))
-            outcomes.warning(run).ifPresent(warning -> found.put(run.seed(), warning));
+        for (ClaimRun run : reported(contender))
+            run.job().warning(known.get(run).result).ifPresent(warning -> found.put(run.seed(), warning));
         FailedTraining.summary(contender.toString(), found).ifPresent(System.err::println);
     }
 
     private Side side(Role role, Contender contender) {
-        Tuning tuning = tune(contender);
-        List<RunKey> runs = reported(contender);
+        Choice tuning = tune(contender);
+        List<ClaimRun> runs = reported(contender);
         Map<Double, Double> scores = new LinkedHashMap<>();
         tuning.tried.forEach((value, outcome) -> scores.put(value, outcome.value()));
         return new Side(

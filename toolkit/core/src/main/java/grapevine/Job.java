@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.core.Records.require;
 
 import grapevine.core.History;
+import grapevine.core.Measurement;
 import grapevine.core.NotFinite;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.internal.running.TargetSearch;
@@ -14,7 +15,6 @@ import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.SavedRuns;
 import grapevine.internal.saving.StoredKey;
-import grapevine.internal.saving.StoredRun;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.tensorboard.EventWriter;
@@ -26,10 +26,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
- * A run that a {@link Sweep} needs.
+ * A run that a {@link Sweep} or a {@link Claim} needs.
  *
  * @param name what it is called where progress is shown
  * @param data the {@link DataIdentity} of the data that the sweep is about
@@ -45,7 +47,7 @@ record Job(
         long budget,
         Supplier<RunFolder> folder,
         List<String> targets)
-        implements StoredRun {
+        implements RunQueue.Item {
     static final long UNLIMITED = Long.MAX_VALUE;
 
     private static final WarningLog NOTES = new WarningLog(); // each once, however many jobs there are
@@ -100,33 +102,46 @@ record Job(
 
     /** Does the run and returns its measurements; null if interrupted. */
     SavedRuns.Whole run(BiConsumer<Integer, Run> afterRound) {
+        return run(0, afterRound, run -> TestSample.withFinal(run.history(), run.simulation()::latestFull));
+    }
+
+    /**
+     * Does the run, and returns what a function keeps of it; null if interrupted.
+     *
+     * @param time if it is positive, the run lasts until this virtual time instead of its rounds
+     */
+    SavedRuns.Whole run(double time, BiConsumer<Integer, Run> afterRound, Function<Run, History> kept) {
         long begun = System.nanoTime();
         History history = null;
         String diverged = null, warning = null;
         AlgorithmUsage[] usage = {null};
         var first = new FirstRounds.Recorder(experiment.setup());
-        var search = new TargetSearch(experiment.setup(), null);
-        search.watch(targets);
+        List<Measurement> between = List.of();
         var events = new EventWriter(folder.get());
-        try (Run run = Run.of(Experiment.of(experiment.setup()), rounds > 0)) {
+        try (Run run = Run.of(Experiment.of(experiment.setup()), rounds > 0 || time > 0)) {
+            TargetSearch search = run.findingTargets();
+            search.watch(targets);
+            IntConsumer watched = round -> {
+                first.afterRound(run.simulation());
+                search.afterRound(run.simulation());
+                if (usage[0] == null) usage[0] = run.simulation().usage().soFar(); // in case it diverges
+                events.update(round, run.recorded());
+                afterRound.accept(round, run);
+            };
             try {
-                run.run(rounds, budget, round -> {
-                    first.afterRound(run.simulation());
-                    search.afterRound(run.simulation());
-                    if (usage[0] == null) usage[0] = run.simulation().usage().soFar(); // in case it diverges
-                    events.update(round, run.recorded());
-                    afterRound.accept(round, run);
-                });
+                if (time > 0) run.until(time, watched);
+                else run.run(rounds, budget, watched);
             } finally {
                 events.update(run.rounds(), run.recorded()); // in case its first round diverges
             }
-            if (run.rounds() < rounds
-                    && (budget == UNLIMITED || Thread.currentThread().isInterrupted())) return null;
+            boolean early = time > 0 || run.rounds() < rounds;
+            if (early && (Thread.currentThread().isInterrupted() || (time == 0 && budget == UNLIMITED))) return null;
             run.simulation().absentTimeNote().ifPresent(NOTES::note);
             run.simulation().turnoutNote(false).ifPresent(NOTES::note);
             usage[0] = run.simulation().usage();
             if (run.hasOwnObjective()) warning = "";
-            history = TestSample.withFinal(run.history(), run.simulation()::latestFull);
+            history = kept.apply(run);
+            between = search.rows();
         } catch (CancellationException interrupted) {
             Thread.currentThread().interrupt();
             return null;
@@ -145,11 +160,16 @@ record Job(
                 .withFirst(first.result(history))
                 .withUsage(usage[0])
                 .withWarning(warning)
-                .withBetween(history == null ? List.of() : search.rows());
+                .withBetween(between);
     }
 
-    /** The job as another machine can do it. */
-    byte[] bytes() {
+    @Override
+    public Object identity() {
+        return name;
+    }
+
+    @Override
+    public byte[] bytes() {
         Setup setup = experiment.setup();
         Setup sent = setup.with("engine", setup.runsOn());
         String checksum = setup.learning().checksum();

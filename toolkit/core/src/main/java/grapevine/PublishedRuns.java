@@ -20,6 +20,7 @@ import grapevine.internal.saving.StoredKey;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.Persistent;
 import grapevine.internal.stored.VerifiedResults;
+import grapevine.internal.verify.SavedResult;
 import grapevine.internal.verify.Verification;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -260,18 +261,27 @@ final class PublishedRuns {
     }
 
     /**
-     * The first of a run's entries to which a check does not object.
+     * Takes the first of a run's entries to which a check does not object.
      *
-     * @param notes is told why there is none
+     * @param notes is told why there is none, or that an earlier revision has computed it
+     * @param recomputed gives what {@code verify} checks of it
      */
-    Optional<Entry> confirmed(
-            Stream<Entry> entries, Function<Entry, Optional<ReuseCheck.Objection>> check, Consumer<String> notes) {
+    Optional<Entry> take(
+            Stream<Entry> entries,
+            Function<Entry, Optional<ReuseCheck.Objection>> check,
+            Consumer<String> notes,
+            Function<Entry, SavedResult> recomputed) {
         List<String> objections = new ArrayList<>();
         for (Entry entry : entries.toList()) {
             Optional<ReuseCheck.Objection> objection = Verification.current().isPresent()
                     ? Optional.empty()
                     : check.apply(entry); // verify recomputes runs itself
-            if (objection.isEmpty()) return Optional.of(entry);
+            if (objection.isEmpty()) {
+                outdated(entry).ifPresent(notes);
+                Verification.current()
+                        .ifPresent(verification -> verification.offer(entry.key(), recomputed.apply(entry)));
+                return Optional.of(entry);
+            }
             objections.add(objection.get().note(files.get(entry)));
         }
         objections.stream().limit(1).forEach(notes);

@@ -4,7 +4,6 @@ import grapevine.charts.Band;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.Drawable;
-import grapevine.charts.Live;
 import grapevine.charts.SweepPlot;
 import grapevine.charts.Tables;
 import grapevine.charts.internal.figure.Quantity;
@@ -16,7 +15,6 @@ import grapevine.core.History;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.internal.MetricTable;
-import grapevine.core.internal.RoundText;
 import grapevine.core.internal.TargetCost;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.internal.Arguments;
@@ -24,31 +22,22 @@ import grapevine.internal.names.FileNames;
 import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.Checklist;
 import grapevine.internal.report.Goal;
-import grapevine.internal.running.TestingHint;
 import grapevine.internal.saving.ReuseCheck;
-import grapevine.internal.saving.SavedRuns;
-import grapevine.internal.sweeps.Design;
 import grapevine.internal.sweeps.Pivot;
 import grapevine.internal.sweeps.SeedRuns;
 import grapevine.internal.sweeps.SweepCharts;
 import grapevine.internal.sweeps.SweepTables;
 import grapevine.internal.sweeps.TidyTable;
-import grapevine.internal.warnings.UnusedExamples;
-import grapevine.internal.warnings.WarningLog;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleFunction;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tech.tablesaw.api.Table;
 
@@ -57,17 +46,11 @@ import tech.tablesaw.api.Table;
  * mean and sample standard deviation over seeds, or says that a seed diverged or failed.
  */
 public final class Results implements Drawable {
-    private static final long PATIENCE = 5_000_000_000L; // nanoseconds before a wait is explained
-
     private final Sweep sweep;
     private final int rounds;
-    private final List<Cell> cells;
-    private final Pivot whole, pivot; // all cells, and those that tables and charts show
-    private final ReuseCheck check;
-    private final SavedRuns saved;
-    private Chart last;
+    private final SweepRunner runner;
+    private final Pivot pivot; // the cells that tables and charts show
     private final Set<String> notes = new HashSet<>(); // that were printed
-    private final Map<String, Integer> found = new HashMap<>(); // the runs that were done when a target was looked for
     private final Set<String> guesses = new HashSet<>(); // the warnings that were printed
 
     Results(Sweep sweep, int rounds) {
@@ -75,35 +58,17 @@ public final class Results implements Drawable {
     }
 
     Results(Sweep sweep, int rounds, ReuseCheck check) {
-        this.check = check;
         this.sweep = sweep;
         this.rounds = rounds;
-
-        this.saved = new SavedRuns(sweep.parts.file(), check);
-        Design<?> design = Design.of(sweep.factors());
-        cells = IntStream.range(0, (int) design.size())
-                .mapToObj(k -> new Cell(sweep, k, design.levels(k), rounds, check, saved))
-                .toList();
-        cells.forEach(cell -> cell.scores.beforeTarget = this::find);
-        whole = Pivot.of(
-                design.factors(), cells.stream().map(cell -> cell.scores).toList());
-        pivot = whole;
-        whole.table(); // rejects equal names
-        List<Cell> published = all().stream().filter(cell -> cell.reused > 0).toList();
-        all().forEach(cell -> cell.check(published));
-        WarningLog log = new WarningLog();
-        all().forEach(cell -> cell.warnTo(log));
-        UnusedExamples.print(all().stream().flatMap(Cell::firstSetup));
+        runner = new SweepRunner(sweep, rounds, check);
+        pivot = runner.whole;
     }
 
     /** Another view of the same runs. */
     private Results(Results same, Pivot pivot) {
         sweep = same.sweep;
         rounds = same.rounds;
-        cells = same.cells;
-        whole = same.whole;
-        check = same.check;
-        saved = same.saved;
+        runner = same.runner;
         this.pivot = pivot;
     }
 
@@ -158,6 +123,11 @@ public final class Results implements Drawable {
                 .typed();
     }
 
+    /** Prints each note on published runs once. */
+    void printNotes() {
+        runner.printNotes();
+    }
+
     Pivot pivot() {
         return pivot;
     }
@@ -182,23 +152,6 @@ public final class Results implements Drawable {
                                 .flatMap(other -> other.tunedBy().stream()))
                 .distinct()
                 .toList();
-    }
-
-    /** Repeats the runs up to a target, as far as they have not measured every round on the way. */
-    private synchronized void find(String target) {
-        if (Objects.equals(found.put(target, done()), done())) return;
-        long start = System.nanoTime();
-        try {
-            for (Cell cell : cells) {
-                cell.find(target);
-                if (System.nanoTime() - start > PATIENCE && notes.add(target))
-                    UserNotes.print("The runs are repeated up to their target, to find its round; keep(\"" + target
-                            + "\") on the sweep finds it while they run.");
-            }
-        } finally {
-            saved.write();
-            if (Thread.currentThread().isInterrupted()) found.remove(target);
-        }
     }
 
     /** All that limits the precision of a metric, in words; empty if nothing does. */
@@ -243,11 +196,6 @@ public final class Results implements Drawable {
         if (guesses.add(warning)) System.err.println(warning);
     }
 
-    /** Prints each note on published runs once. Some are taken only after others were computed. */
-    void printNotes() {
-        all().stream().flatMap(cell -> cell.notes.stream()).filter(notes::add).forEach(UserNotes::print);
-    }
-
     /** Repeats the sweep shown in a PNG, PDF or SVG, including the tuning of learning rates; see {@link Run#from}. */
     public static Results from(Path picture) {
         Origin origin = Origin.from(Results.class, picture);
@@ -272,55 +220,11 @@ public final class Results implements Drawable {
 
     /** Continues the sweep after an interrupt or a failure. */
     public synchronized Results run() {
-        printNotes();
-        Live live = Live.start("", rounds(0), shown((long) size() * rounds));
-        int before = done() - saved.taken();
-        all().forEach(Cell::forgetFailures);
-        TestingHint hint = new TestingHint();
-        live.position(this::runsDone); // a cluster does not tell the rounds
-        try {
-            if (sweep.parts.cluster() == null) here(live, before, hint);
-            else
-                new ClusterRuns(all(), saved).on(sweep.parts.cluster(), name -> {
-                    expect(live, before);
-                    if (begun()) live.update(rounds(0), name, () -> last = chart());
-                });
-        } finally {
-            expect(live, before);
-            saved.write();
-            check.restart();
-            printNotes();
-            if (begun()) last = chart();
-            Chart shown = last;
-            live.position(this::ended);
-            if (shown != null) live.finish(rounds(0), runsDone() + hint.text(), () -> shown);
-        }
-        if (Thread.currentThread().isInterrupted()) return this;
-        all().forEach(cell -> cell.warning().ifPresent(System.err::println));
-        List<String> missed = all().stream()
-                .filter(cell -> cell.tuning.missedTarget())
-                .map(Cell::toString)
-                .toList();
-        if (!missed.isEmpty())
-            System.err.println(
-                    "warning: no run for tuning has reached the target in " + Quoted.of(String.join("; ", missed))
-                            + ", so the one that ended nearest was taken; choose more rounds or an easier target.");
+        if (!runner.run(() -> begun() ? Optional.of(chart()) : Optional.empty())) return this;
         if (sweep.parts.goal() == null && sweep.tuningRuns() > 0)
             histories().map(History::metrics).map(MetricTable::mainMetric).forEach(this::warnOfGuess);
-        noteTuningOfOwnLoss();
+        runner.noteTuningOfOwnLoss();
         return this;
-    }
-
-    private void noteTuningOfOwnLoss() {
-        if (sweep.parts.goal() != null) return;
-        all().stream()
-                .filter(cell -> cell.rated().setup().hasOwnLoss())
-                .flatMap(cell -> cell.tuning.goal().stream())
-                .map(goal ->
-                        "The sweep has tuned by " + goal.metric() + ", which is not the loss of your own that its runs"
-                                + " minimise; highest(metric) or lowest(metric) says what to tune by.")
-                .filter(notes::add)
-                .forEach(UserNotes::print);
     }
 
     /** Whether the highest value is best, as the user has said or else by the table of metrics. */
@@ -335,76 +239,23 @@ public final class Results implements Drawable {
         Goal.guessWarning(metric).filter(guesses::add).ifPresent(System.err::println);
     }
 
-    private String runsDone() {
-        return done() + " of " + size() + " runs";
-    }
-
-    /** The rounds of the reported runs, which a budget of bytes may have ended early. */
-    private String ended() {
-        if (done() < size()) return "stopped";
-        return RoundText.ended(
-                whole.histories().mapToInt(history -> history.last().round()), rounds);
-    }
-
-    /** Does the missing runs one after the other, until an interrupt. */
-    private void here(Live live, int before, TestingHint hint) {
-        for (Cell cell : cells)
-            if (!cell.fill(job -> saved.get(
-                    job,
-                    () -> job.run((round, run) -> {
-                        expect(live, before);
-                        show(
-                                live,
-                                whole.row(cell.scores),
-                                round,
-                                job.name(),
-                                run,
-                                run.countedIn(hint).text());
-                    })))) return;
-    }
-
-    /** Counts runs found in the file as done before. */
-    private void expect(Live live, int before) {
-        live.expect(shown((long) (before + saved.taken()) * rounds), shown((long) size() * rounds));
-    }
-
-    private void show(Live live, String setting, int round, String name, Run run, String hint) {
-        live.position(() -> RoundText.of(round, rounds) + " · run " + (done() + 1) + " of " + size());
-        live.update(rounds(round), name + Run.deviceNote(List.of(run)) + hint, () -> {
-            last = new SweepCharts(whole, Optional.empty(), () -> "").growing(setting, name, run.recorded(), rounds);
-            return last;
-        });
-    }
-
-    private int rounds(int running) {
-        return shown((long) done() * rounds + running);
-    }
-
-    private static int shown(long number) {
-        return (int) Math.min(Integer.MAX_VALUE, number);
-    }
-
     /** The number of runs done, including those for tuning. */
     public int done() {
-        return count(Cell::done);
+        return runner.done();
     }
 
     /** The total number of runs, including those for tuning. */
     public int size() {
-        return count(Cell::size);
+        return runner.size();
     }
 
     /** The number of runs that were computed, and not read from a file. */
     public int computed() {
-        return done() - saved.taken() - count(cell -> cell.reused);
-    }
-
-    private int count(Function<Cell, Integer> number) {
-        return all().stream().mapToInt(number::apply).sum();
+        return runner.computed();
     }
 
     List<Cell> all() {
-        return cells;
+        return runner.cells;
     }
 
     /** Whether all runs were done, some gave numbers, and none ended in an error other than divergence. */
@@ -665,7 +516,7 @@ public final class Results implements Drawable {
         return computed() == done()
                 ? text
                 : text + "\n\n" + (done() - computed()) + " runs were read from "
-                        + (saved.taken() == done() - computed()
+                        + (runner.saved() == done() - computed()
                                 ? sweep.parts.file().getFileName()
                                 : "published results")
                         + "; hardware and software above are those of the computer that read them.";

@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The choice of a cell's learning rate and of its tuned factors. Each variant of these gets a {@link RateSearch} of its own. */
+/** The choice of a learning rate and of tuned factors, in a sweep's cell or for a claim's contender.
+ * Each variant of these gets a {@link RateSearch} of its own. */
 public final class Tuning {
     private static final double UNREACHED = 1e100; // worse than any cost, so that the nearest miss of a target wins
 
@@ -94,9 +95,15 @@ public final class Tuning {
         run.require(by.metric());
         double value = run.last().mean(by.metric());
         Optional<TargetCost> missed = TargetCost.of(by.metric()).filter(target -> Double.isInfinite(value));
-        double score = missed.map(
-                        target -> -UNREACHED * (1 + target.shortfall(run.last().mean(target.metric()))))
-                .orElse(by.highest() ? value : -value);
+        score(
+                one,
+                missed.map(target ->
+                                -UNREACHED * (1 + target.shortfall(run.last().mean(target.metric()))))
+                        .orElse(by.highest() ? value : -value));
+    }
+
+    /** Gives a candidate a score of which more is better; NaN is worst. */
+    public void score(Candidate one, double score) {
         scores.get(one.variant()).put(one.rate(), Double.isNaN(score) ? Double.NEGATIVE_INFINITY : score);
     }
 
