@@ -314,7 +314,7 @@ final class Cell implements RunQueue.Group<Job> {
                 .filter(target -> TargetSearch.mayMeasure(run.setup()))
                 .filter(target -> !tunes || target.equals(sweep.parts.goal().metric()))
                 .toList();
-        if (root == null) return new Job(title, run, data, rounds, budget, () -> null, targets);
+        if (root == null) return new Job(title, run, data, rounds, budget, () -> null, targets, tunes);
         Function<Object, RunFolder> folder = key -> {
             List<Factor> factors = new ArrayList<>(sweep.parts.design().factors());
             factors.addAll(sweep.parts.tunedFactors().factors());
@@ -323,7 +323,14 @@ final class Cell implements RunQueue.Group<Job> {
             return RunFolder.ofSweep(root, factors, levels, tunes, run.setup(), data + " " + rounds + " " + budget);
         };
         return new Job(
-                title, run, data, rounds, budget, () -> folders.computeIfAbsent(List.of(title, run), folder), targets);
+                title,
+                run,
+                data,
+                rounds,
+                budget,
+                () -> folders.computeIfAbsent(List.of(title, run), folder),
+                targets,
+                tunes);
     }
 
     private static Experiment withRate(Experiment experiment, double rate) {
@@ -349,8 +356,7 @@ final class Cell implements RunQueue.Group<Job> {
     void find(String metric) {
         if (sweep.parts.cluster() != null) return;
         for (Finished run : finished.values())
-            if (!PublishedRuns.triesRate(run.job().name())
-                    && !Thread.currentThread().isInterrupted()) run.find(metric, saved);
+            if (!run.job().tunes() && !Thread.currentThread().isInterrupted()) run.find(metric, saved);
     }
 
     /**
@@ -375,7 +381,7 @@ final class Cell implements RunQueue.Group<Job> {
 
     private boolean take(Ready run, Function<Job, SavedRuns.Whole> source) {
         try {
-            StoredKey before = ownCode ? PublishedRuns.key(run.job()) : null;
+            StoredKey before = ownCode ? run.job().publishedKey() : null;
             Optional<SavedRuns.Whole> published = published(run.job());
             SavedRuns.Whole whole = published.orElseGet(() -> source.apply(run.job()));
             if (whole == null) return false;
@@ -410,20 +416,20 @@ final class Cell implements RunQueue.Group<Job> {
      * @param before the key before the run; null for shipped parts
      */
     private static Supplier<StoredKey> key(Job job, StoredKey before) {
-        if (before == null) return () -> PublishedRuns.key(job);
-        StoredKey key = before.after(() -> PublishedRuns.key(job));
+        if (before == null) return () -> job.publishedKey();
+        StoredKey key = before.after(() -> job.publishedKey());
         return () -> key;
     }
 
     private Optional<SavedRuns.Whole> published(Job job) {
         PublishedRuns file = sweep.parts.published();
         if (file.isEmpty()) return Optional.empty();
-        StoredKey key = PublishedRuns.key(job);
-        Stream<PublishedRuns.Entry> found = file.find(key, job)
+        StoredKey key = job.publishedKey();
+        Stream<PublishedRuns.Entry> found = file.find(key, job.tunes())
                 .filter(entry -> data == null || DataIdentity.matches(entry.data(), data))
                 .filter(entry -> Stream.concat(
                                 Stream.ofNullable(sweep.parts.goal()).map(Goal::metric),
-                                PublishedRuns.triesRate(job.name()) ? Stream.empty() : sweep.parts.kept().stream())
+                                job.tunes() ? Stream.empty() : sweep.parts.kept().stream())
                         .allMatch(metric -> implies(entry, job, metric)));
         return file.take(
                         found,

@@ -141,8 +141,15 @@ record ClaimJob(
     private SavedRuns.Whole train() {
         if (data != null) Job.requireData(setup, data);
         Experiment unsaved = Experiment.of(setup.unsaved()); // all seeds would share one checkpoint
-        Job job =
-                new Job(name, unsaved, data, rounds, budget, () -> null, measure == null ? List.of(metric) : List.of());
+        Job job = new Job(
+                name,
+                unsaved,
+                data,
+                rounds,
+                budget,
+                () -> null,
+                measure == null ? List.of(metric) : List.of(),
+                heldOut);
         long[] gradients = {0}; // a round that the budget takes back does not count
         String[] warning = {""};
         SavedRuns.Whole result = job.run(time, (round, run) -> gradients[0] = run.gradients(), run -> {

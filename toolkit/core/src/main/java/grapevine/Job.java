@@ -38,6 +38,7 @@ import java.util.function.Supplier;
  * @param budget the bytes that all clients together may send
  * @param folder gives its folder for TensorBoard, or null
  * @param targets for which it measures every round until they are reached; its history and its key stay the same
+ * @param tunes whether it tries a rate on held-out examples, and so is not reported
  */
 record Job(
         String name,
@@ -46,14 +47,15 @@ record Job(
         int rounds,
         long budget,
         Supplier<RunFolder> folder,
-        List<String> targets)
+        List<String> targets,
+        boolean tunes)
         implements RunQueue.Item {
     static final long UNLIMITED = Long.MAX_VALUE;
 
     private static final WarningLog NOTES = new WarningLog(); // each once, however many jobs there are
 
     Job(String name, Experiment experiment, String data, int rounds, long budget) {
-        this(name, experiment, data, rounds, budget, () -> null, List.of());
+        this(name, experiment, data, rounds, budget, () -> null, List.of(), false);
     }
 
     /** A job of any kind that a cluster can do. */
@@ -88,6 +90,11 @@ record Job(
     @Override
     public StoredKey key() {
         return RunIdentity.key(experiment.setup(), data, length());
+    }
+
+    /** Identifies it by all that it depends on but the contents of its data. */
+    StoredKey publishedKey() {
+        return PublishedRuns.key(RunIdentity.key(experiment.setup(), "", length()));
     }
 
     @Override
@@ -208,7 +215,8 @@ record Job(
         long budget = parts.length > 3 ? (Long) parts[3] : UNLIMITED;
         RunFolder folder = parts.length > 4 ? (RunFolder) parts[4] : null;
         List<String> targets = parts.length > 5 ? List.of((String[]) parts[5]) : List.of();
-        return new Sent(new Job("", Experiment.of(setup), data, (Integer) parts[2], budget, () -> folder, targets));
+        return new Sent(
+                new Job("", Experiment.of(setup), data, (Integer) parts[2], budget, () -> folder, targets, false));
     }
 
     /** Rejects data that differ from those on the machine that sent a job. */

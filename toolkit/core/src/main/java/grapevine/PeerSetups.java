@@ -19,10 +19,8 @@ import grapevine.data.TableSource;
 import grapevine.data.internal.tables.SiteScaling;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.inference.TrainedModel;
-import grapevine.inference.internal.InputEncoding;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.ModelFile;
-import grapevine.inference.internal.OutputEncoding;
 import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.RareWords;
 import grapevine.inference.internal.SampleContents;
@@ -315,7 +313,7 @@ public final class PeerSetups {
                 FromData learning = anywhere
                         ? Records.with(Records.with(from, "model", model), "startFrom", null)
                         : new FromData(
-                                new Digits(),
+                                new Digits(), // never read: each site replaces these by its own data
                                 new Iid(),
                                 null,
                                 null,
@@ -342,7 +340,7 @@ public final class PeerSetups {
         @Override
         public List<String> carried() {
             if (!(setup.learning() instanceof FromData from)) return List.of();
-            if (known != null) return hasSample(from) ? SampleContents.of(known.description()) : List.of();
+            if (known != null) return SampleContents.of(known.description());
             if (isPublic(from)) return List.of();
             List<String> lines = new ArrayList<>(SampleContents.of(
                     new SortedCategories(from.description(setup.seed()).get()).description()));
@@ -350,16 +348,6 @@ public final class PeerSetups {
                 lines.add(
                         "start weights: those of startFrom, with whatever they reveal of the data that they were trained on");
             return lines;
-        }
-
-        /** Whether a plan was made from a sample, for which its settings name the digits. */
-        private boolean hasSample(FromData from) {
-            if (!from.data().equals(new Digits())) return from.data() instanceof Given;
-            ModelDescription model = known.description();
-            return model.input().kind() != InputEncoding.Kind.IMAGE
-                    || !model.input().scales().isEmpty()
-                    || !model.output().classes().stream().allMatch(name -> name.matches("\\d"))
-                    || model.output().kind() == OutputEncoding.Kind.TARGETS;
         }
 
         @Override

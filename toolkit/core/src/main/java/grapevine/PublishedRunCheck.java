@@ -95,7 +95,7 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
 
     @Override
     public Recomputation recompute(double whole, int nudge) {
-        if (RunIdentity.hasOwnCode(setup()) && PublishedRuns.key(job).names().noneMatch(entry.key()::equals))
+        if (RunIdentity.hasOwnCode(setup()) && job.publishedKey().names().noneMatch(entry.key()::equals))
             throw new Unverifiable("a later cell changed their code, or a variable that it reads");
         int rounds = isWhole(whole) ? job.rounds() : firstTrained().round();
         String extent = rounds == job.rounds() ? "whole" : "to round " + rounds + " of " + job.rounds();

@@ -14,7 +14,6 @@ import grapevine.internal.files.LfsPointer;
 import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.FirstRounds;
 import grapevine.internal.saving.ReuseCheck;
-import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.SavedRuns;
 import grapevine.internal.saving.StoredKey;
 import grapevine.internal.stored.Corrections;
@@ -107,6 +106,14 @@ final class PublishedRuns {
                             + "; " + remedy);
         }
 
+        /**
+         * Whether it has tried a rate, which the file says by the end of its name. Such a run keeps only its score, and the
+         * checksum of all data, so it is no reported run on the held-out part.
+         */
+        boolean tunes() {
+            return name.startsWith(", rate ", name.lastIndexOf(", "));
+        }
+
         /** Whether it has this metric, or diverged. */
         boolean measured(String metric) {
             return rows.isEmpty() || rows.get(rows.size() - 1).values().containsKey(metric);
@@ -115,7 +122,7 @@ final class PublishedRuns {
         /** Whether it is the same run with at least the same scores. One that tried a rate keeps only a single score. */
         boolean replaces(Entry other) {
             return key.equals(other.key)
-                    && triesRate(name) == triesRate(other.name)
+                    && tunes() == other.tunes()
                     && other.rows.stream()
                             .flatMap(row -> row.values().keySet().stream())
                             .allMatch(this::measured);
@@ -234,9 +241,9 @@ final class PublishedRuns {
                 null);
     }
 
-    /** Identifies a run by all that it depends on but the contents of its data. */
-    static StoredKey key(Job job) {
-        return RunIdentity.key(job.experiment().setup(), "", job.length()).map(name -> name.substring(0, KEY));
+    /** The key under which a run is published, from one that leaves out the contents of its data. */
+    static StoredKey key(StoredKey withoutData) {
+        return withoutData.map(name -> name.substring(0, KEY));
     }
 
     /** The key of a run that this text identifies. */
@@ -254,10 +261,9 @@ final class PublishedRuns {
     }
 
     /** The entries of the run, those with most measurements first. */
-    Stream<Entry> find(StoredKey key, Job job) {
-        return find(key)
-                .filter(entry -> triesRate(entry.name()) == triesRate(job.name()))
-                .sorted(Comparator.comparing(entry -> -entry.rows().size()));
+    Stream<Entry> find(StoredKey key, boolean tunes) {
+        return find(key).filter(entry -> entry.tunes() == tunes).sorted(Comparator.comparing(entry -> -entry.rows()
+                .size()));
     }
 
     /**
@@ -286,11 +292,6 @@ final class PublishedRuns {
         }
         objections.stream().limit(1).forEach(notes);
         return Optional.empty();
-    }
-
-    /** Such a run keeps only its score, and the checksum of all data, so it is no reported run on the held-out part. */
-    static boolean triesRate(String name) {
-        return name.startsWith(", rate ", name.lastIndexOf(", "));
     }
 
     /** The name of the file that holds the run. */

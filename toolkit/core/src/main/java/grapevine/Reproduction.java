@@ -210,7 +210,7 @@ public final class Reproduction {
         for (Cell cell : results.all())
             for (Cell.Ready run : cell.ready())
                 require(
-                        PublishedRuns.key(run.job()).name() == null,
+                        run.job().publishedKey().name() == null,
                         unsaved(run.job().name() + " of " + name));
         return results.done() < results.size() ? results.run() : results;
     }

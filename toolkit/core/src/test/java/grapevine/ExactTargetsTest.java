@@ -123,7 +123,7 @@ class ExactTargetsTest {
 
     @Test
     void aJobWatchesItsTargetsOnAnotherMachine() {
-        Job job = new Job("", HALVING, "", 20, Job.UNLIMITED, () -> null, List.of(TARGET));
+        Job job = new Job("", HALVING, "", 20, Job.UNLIMITED, () -> null, List.of(TARGET), false);
         assertEquals(7, Job.read(Job.answer(job.bytes())).between().size());
     }
 

@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.fixtures.SmallTasks.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
@@ -99,5 +100,21 @@ class SweepBudgetTest {
                 .get(0)
                 .getAsJsonObject();
         return new Gson().fromJson(trace.get("z"), Double[][].class);
+    }
+
+    @Test
+    void theAverageOfSeedsHasTheMeanOfTheirBytesAndMessages() {
+        Experiment random = RING.gossipSgd().graphs(new RandomEdges(0.5));
+        Measurement one = random.seed(0).run(9).history().last(),
+                other = random.seed(1).run(9).history().last();
+        assertNotEquals(one.bytes(), other.bytes());
+        Measurement mean = Sweep.of(random)
+                .seeds(0, 1)
+                .algorithm("sgd", e -> e)
+                .run(9)
+                .average("sgd")
+                .last();
+        assertEquals((one.bytes() + other.bytes()) / 2, mean.bytes());
+        assertEquals((one.messages() + other.messages()) / 2, mean.messages());
     }
 }

@@ -27,6 +27,7 @@ import grapevine.clients.ClientFixtures.Averaging;
 import grapevine.clients.ClientFixtures.Gossip;
 import grapevine.core.Algorithm;
 import grapevine.core.Client;
+import grapevine.core.GradientTransform;
 import grapevine.core.Learner;
 import grapevine.core.Local;
 import grapevine.core.Round;
@@ -35,6 +36,7 @@ import grapevine.data.Digits;
 import grapevine.fixtures.Phased;
 import grapevine.fixtures.StoredFiles;
 import grapevine.fixtures.TestEngines.EngineSource;
+import grapevine.graph.RoundContext;
 import grapevine.graph.Topology;
 import grapevine.metrics.TrainingLoss;
 import grapevine.privacy.DpSgd;
@@ -47,7 +49,9 @@ import grapevine.training.LocalLayers;
 import grapevine.training.Momentum;
 import grapevine.training.WeightDecay;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -415,6 +419,30 @@ class LearnerTest {
                 }))
                 .run(2);
         assertEquals(PRIVATE.run(10).value("epsilon"), run.value("epsilon"));
+    }
+
+    /** Notes the first random number of each call. */
+    private record Drawing(List<Long> drawn) implements GradientTransform {
+        @Override
+        public NDArray apply(NDArray G, NDArray X) {
+            return G;
+        }
+
+        @Override
+        public NDArray apply(NDArray G, NDArray X, RoundContext at) {
+            drawn.add(at.random(0).nextLong());
+            return G;
+        }
+    }
+
+    @Test
+    void aTransformGetsOtherRandomNumbersInEachLocalStep() {
+        List<Long> drawn = Collections.synchronizedList(new ArrayList<>());
+        DIGITS.algorithm(each(me -> me.model().with(new Drawing(drawn)).train(0.1, me.id() == 0 ? 3 : 0)))
+                .run(2)
+                .close();
+        assertEquals(6, drawn.size());
+        assertEquals(6, Set.copyOf(drawn).size());
     }
 
     @Test

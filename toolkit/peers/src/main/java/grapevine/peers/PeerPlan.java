@@ -163,7 +163,7 @@ public final class PeerPlan {
                     PlanFile.write(path, contents, model.isPresent() ? bytes(model.get()) : null, portable.code());
             UserNotes.print(path.getFileName() + " has the fingerprint " + fingerprint + "."
                     + (portable.code() == null ? "" : " It holds code, which each site has to accept."));
-            SitePreview.sample(setup).forEach(UserNotes.stream()::println);
+            SitePreview.sample(setup, ownData).forEach(UserNotes.stream()::println);
             setup.rareWords().forEach(words -> System.err.println("warning: " + words));
             return path;
         } catch (IOException e) {

@@ -97,6 +97,11 @@ public final class GraphFile {
                 before + literal(below ? file : file.getFileName()) + after, before + literal(file) + after);
     }
 
+    /** Whether a graph has the name that {@code Topology.read} gives it. Stored graphs have nothing else that tells. */
+    public static boolean wasRead(String graphName) {
+        return graphName.startsWith("read(") || graphName.startsWith("readDirected(");
+    }
+
     private static String literal(Path file) {
         return FileLabels.literal(file.toString().replace(File.separatorChar, '/'));
     }

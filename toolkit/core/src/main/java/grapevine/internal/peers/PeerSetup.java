@@ -55,7 +55,7 @@ public interface PeerSetup {
     /** The first row of X as a plan holds it: with sorted categories, since a table has them in the order of its rows. */
     Optional<TrainedModel> startModel(Task task, float[] row);
 
-    /** Lines that name the words, extremes and statistics of the sample that a plan holds; empty for tasks and public data. */
+    /** Lines that name the words, extremes and statistics of the sample that a plan for the sites' own data holds. */
     List<String> carried();
 
     /** For peers on this machine: the simulation's warning about steps from the data that epsilon does not cover. */

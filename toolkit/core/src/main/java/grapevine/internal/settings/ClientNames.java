@@ -5,6 +5,7 @@ import grapevine.data.ByClient;
 import grapevine.graph.GraphSequence;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
+import grapevine.graph.internal.GraphFile;
 import grapevine.graph.internal.NamedGraph;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,7 +71,7 @@ public final class ClientNames {
 
     /** Unlike those of a ring, the nodes 0, 1, ... of a file stand for somebody. */
     private static boolean numberedInFile(Topology graph) {
-        return graph.names().isEmpty() && graph.name().startsWith("read");
+        return graph.names().isEmpty() && GraphFile.wasRead(graph.name());
     }
 
     private static Stream<Topology> furtherGraphs(Setup setup) {
@@ -175,20 +176,18 @@ public final class ClientNames {
     }
 
     private IllegalArgumentException contradiction(NamedRows part, NamedRows list) {
-        List<String> missing = missing(part, list.names());
-        String remedy = missing.isEmpty()
-                ? "leave out the others"
-                : missing.size() < list.size()
-                        ? "it lacks " + ClientOrder.listed(missing)
-                        : part.size() < n
-                                ? "give it a row for each client"
-                                : "use the same names in both"
-                                        + (isGraph(part)
-                                                ? ""
-                                                : ", or call " + (part.size() > n ? "sample(" + n + ", 0)." : "")
-                                                        + "rename(clients)");
         return new IllegalArgumentException(part.label() + " needs the clients of " + list.label() + ", "
-                + described(list) + ", got " + described(part) + "; " + remedy);
+                + described(list) + ", got " + described(part) + "; " + remedy(part, list));
+    }
+
+    private String remedy(NamedRows part, NamedRows list) {
+        List<String> missing = missing(part, list.names());
+        if (missing.isEmpty()) return "leave out the others";
+        if (missing.size() < list.size()) return "it lacks " + ClientOrder.listed(missing);
+        if (part.size() < n) return "give it a row for each client";
+        if (isGraph(part)) return "use the same names in both";
+        return "use the same names in both, or call " + (part.size() > n ? "sample(" + n + ", 0)." : "")
+                + "rename(clients)";
     }
 
     private static List<String> missing(NamedRows part, List<String> clients) {

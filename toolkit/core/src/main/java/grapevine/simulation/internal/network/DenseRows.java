@@ -66,7 +66,7 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         for (int part = 0; part < parts.size() && plan().forgesUpdates(); part++)
             from.add(references.get(part).rows().orElseGet(Fusion.read(parts.get(part))::zerosLike));
         KeptMessage message = new KeptMessage(sent, from, exchange.startForAttack());
-        if (plan().keepsBroadcasts()) way.now.sent().add(Rows.copies(message.joined(), way.now.manager()));
+        if (plan().keepsBroadcasts()) way.now.sent().add(Rows.copies(message.joined(plan()), way.now.manager()));
         long[] bytes = new long[blocks.length];
         Arrays.setAll(bytes, k -> blocks[k].bytes());
         return new Encoded(id, message, references, bytes);
@@ -126,7 +126,8 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
     private NDList forgedLate(MessageId id, Post post, NDList sent) {
         if (plan().attackers() == null || !plan().attackers().activeIn(post.round())) return sent;
         KeptMessage kept = kept(post, id);
-        if (kept.predatesAttack() || exchange.memory.history.honest.test(post.round())) return sent;
+        boolean predatesAttack = plan().attackSeesModels() && kept.start().isEmpty();
+        if (predatesAttack || exchange.memory.history.honest.test(post.round())) return sent;
         NDList references = Rows.copies(kept.references(), sent.head().getManager());
         return new Forgery(exchange, rules, post).ofRows(id, new KeptMessage(sent, references, kept.start()));
     }

@@ -10,43 +10,34 @@ import java.util.Optional;
  * A message that is kept after its round, in one list with what an attack needs to forge it when it arrives.
  *
  * @param references from which the update in each part is measured; empty unless updates are forged
- * @param start the senders' models before the round; empty unless the attack takes a context, and a column of integers
- *     if a fork added that attack later
+ * @param start the senders' models before the round; empty unless an attack that takes a context was there to need them
  */
 public record KeptMessage(NDList parts, NDList references, Optional<NDArray> start) {
+
+    /** Reads the list that {@link #joined} has made under a plan. */
     public static KeptMessage of(NDList kept, RunPlan plan) {
         boolean models = plan.attackSeesModels() && !kept.isEmpty();
         int end = kept.size() - (models ? 1 : 0), parts = plan.forgesUpdates() ? end / 2 : end;
         return new KeptMessage(
                 kept.subNDList(0, parts),
                 kept.subNDList(parts, end),
-                models ? Optional.of(kept.get(end)) : Optional.empty());
+                models ? Optional.of(kept.get(end)).filter(X -> X.getDataType().isFloating()) : Optional.empty());
     }
 
-    NDList joined() {
-        NDList all = new NDList(parts).addAll(references);
-        start.ifPresent(all::add);
+    /** The message as saved runs hold it. A column of integers fills the place of a start that the plan needs in vain. */
+    NDList joined(RunPlan plan) {
+        NDList all = new NDList(parts);
+        if (plan.forgesUpdates()) all.addAll(references.isEmpty() ? parts : references); // which counts as no update
+        if (plan.attackSeesModels())
+            all.add(start.orElseGet(() ->
+                    parts.head().getManager().create(new int[(int) parts.head().size(0)][1])));
         return all;
     }
 
-    boolean predatesAttack() {
-        return start.isPresent() && !start.get().getDataType().isFloating();
-    }
-
-    /** Messages that a fork takes over. One from before an attack on updates counts as no update. */
+    /** Messages that a fork takes over. */
     static List<NDList> carried(List<NDList> sent, RunPlan from, RunPlan to) {
         return sent.stream()
-                .map(one -> one.isEmpty() ? one : of(one, from).under(to).joined())
+                .map(one -> one.isEmpty() ? one : of(one, from).joined(to))
                 .toList();
-    }
-
-    private KeptMessage under(RunPlan plan) {
-        NDList from = references.isEmpty() ? parts : references;
-        Optional<NDArray> models = plan.attackSeesModels()
-                ? start.or(() -> Optional.of(parts.head()
-                        .getManager()
-                        .create(new int[(int) parts.head().size(0)][1])))
-                : Optional.empty();
-        return new KeptMessage(parts, plan.forgesUpdates() ? from : new NDList(), models);
     }
 }

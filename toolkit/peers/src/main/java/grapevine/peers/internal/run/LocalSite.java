@@ -155,7 +155,7 @@ public record LocalSite(PlanFile plan, KeyPair keys, int client, Path key, Choic
             return text(lines);
         }
         PeerSetup planned = setup();
-        lines.addAll(SitePreview.sample(planned));
+        lines.addAll(SitePreview.sample(planned, plan.contents().ownData()));
         if (plan.contents().ownData() && !hasData()) {
             lines.add(rest + "call data(path) or add --data FILE.");
             return text(lines);

@@ -21,8 +21,8 @@ public final class SitePreview {
     }
 
     /** What a plan reveals of its sample; nothing if it has none. */
-    public static List<String> sample(PeerSetup setup) {
-        List<String> carried = setup.carried();
+    public static List<String> sample(PeerSetup setup, boolean ownData) {
+        List<String> carried = ownData ? setup.carried() : List.of();
         if (carried.isEmpty()) return carried;
         return Stream.concat(
                         Stream.of("The plan and every site's model file reveal this of the sample, without noise."),
