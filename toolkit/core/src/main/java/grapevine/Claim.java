@@ -3,11 +3,11 @@ package grapevine;
 import static grapevine.core.Records.require;
 
 import grapevine.Judgement.Role;
+import grapevine.base.internal.files.FileNames;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.internal.ColumnNames;
 import grapevine.internal.Arguments;
-import grapevine.internal.names.FileNames;
 import grapevine.internal.report.Goal;
 import java.nio.file.Path;
 import java.util.Arrays;

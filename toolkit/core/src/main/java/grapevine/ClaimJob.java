@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.core.Records.require;
 
 import grapevine.Contender.Outcome;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.NotFinite;
@@ -20,7 +21,6 @@ import grapevine.internal.saving.StoredKey;
 import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
-import grapevine.internal.stored.Persistent;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package grapevine;
 
+import grapevine.base.internal.files.FileNames;
 import grapevine.internal.Arguments;
-import grapevine.internal.names.FileNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -1,5 +1,6 @@
 package grapevine;
 
+import grapevine.base.internal.files.FileNames;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.Drawable;
@@ -11,7 +12,6 @@ import grapevine.core.StoppingRule;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.RoundText;
 import grapevine.internal.Arguments;
-import grapevine.internal.names.FileNames;
 import grapevine.internal.report.ThinnedHistory;
 import grapevine.internal.running.RunTables;
 import grapevine.internal.running.TestingHint;

@@ -2,17 +2,17 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.StoredPaths;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.checkpoint.internal.KeptCopies;
 import grapevine.core.WholeFile;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.jobs.Answers;
 import grapevine.internal.jobs.EarlierJobs;
 import grapevine.internal.jobs.JobCommands;
-import grapevine.internal.names.StoredPaths;
 import grapevine.internal.saving.JobParcel;
 import grapevine.internal.saving.Parcel;
 import grapevine.internal.saving.SavedRuns;
-import grapevine.internal.stored.Persistent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,8 @@
 package grapevine;
 
+import grapevine.base.internal.files.FileNames;
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.charts.Band;
 import grapevine.charts.Chart;
 import grapevine.charts.Drawable;
@@ -16,10 +19,7 @@ import grapevine.core.Verdict;
 import grapevine.core.internal.NumberText;
 import grapevine.core.internal.SeedCount;
 import grapevine.internal.Arguments;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.stored.Added;
 import grapevine.internal.stored.Corrections;
-import grapevine.internal.stored.Persistent;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;

@@ -2,14 +2,14 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.FileNames;
 import grapevine.charts.Chart;
 import grapevine.charts.Drawable;
 import grapevine.charts.internal.play.PlayScreen;
 import grapevine.charts.internal.play.Playable.Setting;
 import grapevine.charts.internal.render.Paper;
 import grapevine.internal.Arguments;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.playground.PlayCode;
 import grapevine.internal.playground.PlaySession;
 import grapevine.internal.playground.PlayedRun;

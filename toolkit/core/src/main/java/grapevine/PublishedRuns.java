@@ -1,6 +1,8 @@
 package grapevine;
 
 import com.google.gson.JsonParseException;
+import grapevine.base.internal.files.LfsPointer;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.charts.internal.csv.SpreadsheetCsv;
 import grapevine.core.History;
 import grapevine.core.Measurement;
@@ -10,14 +12,12 @@ import grapevine.core.Subject;
 import grapevine.core.WholeFile;
 import grapevine.core.internal.ColumnNames;
 import grapevine.data.internal.io.FileLocks;
-import grapevine.internal.files.LfsPointer;
 import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.FirstRounds;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.SavedRuns;
 import grapevine.internal.saving.StoredKey;
 import grapevine.internal.stored.Corrections;
-import grapevine.internal.stored.Persistent;
 import grapevine.internal.stored.VerifiedResults;
 import grapevine.internal.verify.SavedResult;
 import grapevine.internal.verify.Verification;

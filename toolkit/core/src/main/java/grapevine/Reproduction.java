@@ -2,6 +2,8 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.HeldFiles;
 import grapevine.charts.Chart;
 import grapevine.charts.Pictures;
 import grapevine.charts.Scorecard;
@@ -9,8 +11,6 @@ import grapevine.core.Quoted;
 import grapevine.core.UserCache;
 import grapevine.core.WholeFile;
 import grapevine.internal.Arguments;
-import grapevine.internal.files.HeldFiles;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.FigureFolder;
 import grapevine.internal.report.RunPlan;
 import grapevine.internal.saving.ReuseCheck;

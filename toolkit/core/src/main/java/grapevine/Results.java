@@ -1,5 +1,7 @@
 package grapevine;
 
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.FileNames;
 import grapevine.charts.Band;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
@@ -18,8 +20,6 @@ import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.TargetCost;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.internal.Arguments;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.Checklist;
 import grapevine.internal.report.Goal;
 import grapevine.internal.saving.ReuseCheck;

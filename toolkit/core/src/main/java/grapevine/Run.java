@@ -2,6 +2,9 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.FileLabels;
+import grapevine.base.internal.files.FileNames;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.Drawable;
@@ -27,9 +30,6 @@ import grapevine.inference.TrainedModel;
 import grapevine.internal.Arguments;
 import grapevine.internal.cards.RoundCard;
 import grapevine.internal.leakage.CuriousReceiver;
-import grapevine.internal.names.FileLabels;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.paths.PathsChart;
 import grapevine.internal.report.ThinnedHistory;
 import grapevine.internal.running.ClientTable;

@@ -2,6 +2,7 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.FileNames;
 import grapevine.charts.internal.card.CardPart;
 import grapevine.charts.internal.card.Cards;
 import grapevine.charts.internal.tidy.Factor;
@@ -20,7 +21,6 @@ import grapevine.internal.Arguments;
 import grapevine.internal.RateSearch;
 import grapevine.internal.cards.SweepCard;
 import grapevine.internal.code.Text;
-import grapevine.internal.names.FileNames;
 import grapevine.internal.report.Goal;
 import grapevine.internal.saving.SweepParts;
 import grapevine.internal.settings.Saving;

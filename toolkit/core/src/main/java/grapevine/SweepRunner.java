@@ -1,10 +1,10 @@
 package grapevine;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.charts.Chart;
 import grapevine.charts.Live;
 import grapevine.core.Quoted;
 import grapevine.core.internal.RoundText;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.running.TestingHint;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.SavedRuns;

@@ -53,6 +53,17 @@ class HouseTest {
     private static final String[] JAVA = {"java..", "javax.."};
 
     @Test
+    void theBaseKnowsNoOtherPackageOfOurs() {
+        noClasses()
+                .that()
+                .resideInAPackage("grapevine.base..")
+                .should()
+                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("grapevine..")
+                        .and(DescribedPredicate.not(JavaClass.Predicates.resideInAPackage("grapevine.base.."))))
+                .check(HOUSE);
+    }
+
+    @Test
     void graphKnowsOnlyLinearAlgebra() {
         room("graph", "org.ejml..", "org.netlib..", "org.xml.sax..").check(HOUSE);
     }
@@ -428,12 +439,7 @@ class HouseTest {
 
     private static boolean livesIn(JavaClass type, DescribedPredicate<JavaClass> packages) {
         return type.getBaseComponentType().isPrimitive()
-                || type.getPackageName().equals("grapevine.internal.stored") // any record may be stored
-                || type.getPackageName().equals("grapevine.internal.files")
-                || type.getPackageName().equals("grapevine.internal.names")
-                || type.getPackageName().equals("grapevine.internal.notes")
-                || type.getPackageName().equals("grapevine.internal.numbers")
-                || type.getPackageName().equals("grapevine.internal.libraries")
+                || type.getPackageName().startsWith("grapevine.base.internal")
                 || packages.test(type.getBaseComponentType());
     }
 }

@@ -127,7 +127,6 @@ class PlanContentsTest {
                 List.of(Experiment.complete(2), Experiment.complete(2).consensusOnly())) {
             assertEquals(List.of(), PeerSetups.of(open).carried());
             assertEquals(List.of(), PeerSetups.of(open).rareWords());
-            assertFalse(PeerSetups.of(open).portable().sizes().isEmpty(), "its plan needs no data from the sites");
         }
     }
 

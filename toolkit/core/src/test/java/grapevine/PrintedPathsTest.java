@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.base.internal.files.StoredPaths;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
-import grapevine.internal.names.StoredPaths;
 import grapevine.internal.saving.Saved;
 import grapevine.internal.settings.DataFiles;
 import java.io.IOException;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.types.DataType;
+import grapevine.base.internal.Shares;
 import grapevine.channel.RandomK;
 import grapevine.channel.TopK;
 import grapevine.data.HeldOut;
 import grapevine.data.Points2d;
 import grapevine.graph.EasyClientsFirst;
 import grapevine.graph.Topology;
-import grapevine.internal.numbers.Shares;
 import grapevine.schedules.Curriculum;
 import java.util.Arrays;
 import java.util.SplittableRandom;

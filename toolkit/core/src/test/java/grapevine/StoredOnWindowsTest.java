@@ -13,13 +13,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import grapevine.base.internal.files.StoredPaths;
 import grapevine.charts.PictureText;
 import grapevine.data.Csv;
 import grapevine.data.internal.tables.loading.SiteFiles;
 import grapevine.fixtures.NotebookCells;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.EarlierCodeHash;
-import grapevine.internal.names.StoredPaths;
 import grapevine.internal.saving.Parcel;
 import grapevine.internal.saving.Saved;
 import grapevine.internal.saving.SettingsJson;

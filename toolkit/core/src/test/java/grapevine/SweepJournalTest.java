@@ -3,7 +3,7 @@ package grapevine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import grapevine.internal.files.Journal;
+import grapevine.base.internal.files.Journal;
 import grapevine.internal.saving.SavedRuns;
 import java.io.IOException;
 import java.nio.file.Files;

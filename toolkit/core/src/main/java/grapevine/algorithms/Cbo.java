@@ -5,6 +5,7 @@ import static grapevine.core.MessageReference.ZERO;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Consensus;
 import grapevine.core.Layout;
@@ -17,7 +18,6 @@ import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
 import grapevine.core.internal.messages.StatesMessages;
-import grapevine.internal.stored.Added;
 import java.util.List;
 import java.util.Set;
 

@@ -3,6 +3,7 @@ package grapevine.algorithms;
 import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
@@ -11,7 +12,6 @@ import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.RepeatedSteps;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.graph.MixingMatrix;
-import grapevine.internal.stored.Added;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;

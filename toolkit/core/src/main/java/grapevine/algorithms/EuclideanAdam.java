@@ -4,6 +4,7 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.Shape;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
@@ -13,7 +14,6 @@ import grapevine.core.TrainingOption;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
 import grapevine.core.internal.messages.StatesMessages;
-import grapevine.internal.stored.Added;
 import java.util.List;
 
 /**

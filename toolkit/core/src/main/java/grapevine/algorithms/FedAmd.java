@@ -4,6 +4,7 @@ import static grapevine.core.MessageReference.ZERO;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import grapevine.base.internal.stored.Added;
 import grapevine.consensus.WeightedMean;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
@@ -12,7 +13,6 @@ import grapevine.core.Round;
 import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.LooksAhead;
-import grapevine.internal.stored.Added;
 
 /**
  * FedAMD: in each round some participants (anchors) send a precise gradient, and the others (miners) take local steps

@@ -1,11 +1,11 @@
 package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
 import grapevine.core.Round;
-import grapevine.internal.stored.Added;
 
 /**
  * Asynchronous federated averaging: the server averages the updates of the clients that have finished, and gives more

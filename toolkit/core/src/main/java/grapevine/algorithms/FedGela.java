@@ -8,11 +8,11 @@ import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import grapevine.algorithms.internal.LastLayer;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Layout.Slice;
 import grapevine.core.Local;
 import grapevine.core.Round;
-import grapevine.internal.stored.Added;
 import java.util.List;
 import java.util.SplittableRandom;
 

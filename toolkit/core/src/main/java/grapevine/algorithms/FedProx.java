@@ -3,11 +3,11 @@ package grapevine.algorithms;
 import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
 import grapevine.core.internal.messages.FixedMessages;
-import grapevine.internal.stored.Added;
 
 /**
  * FedProx: local steps are pulled back towards the model at the start of the round, which keeps clients with different

@@ -4,13 +4,13 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.internal.RestartedAdam;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.NoAbsentLosses;
 import grapevine.core.internal.messages.FixedMessages;
-import grapevine.internal.stored.Added;
 import java.util.Set;
 
 /**

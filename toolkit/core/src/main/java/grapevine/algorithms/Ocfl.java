@@ -4,6 +4,7 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.MessageKind;
@@ -12,7 +13,6 @@ import grapevine.core.Promise;
 import grapevine.core.Records;
 import grapevine.core.Round;
 import grapevine.core.internal.messages.FixedMessages;
-import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;

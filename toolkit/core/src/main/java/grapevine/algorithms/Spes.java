@@ -2,6 +2,7 @@ package grapevine.algorithms;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.internal.ExpertLayout;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Layout;
 import grapevine.core.Local;
@@ -12,7 +13,6 @@ import grapevine.core.Round;
 import grapevine.core.internal.messages.FixedMessages;
 import grapevine.core.internal.messages.MessageShape;
 import grapevine.core.internal.messages.StatesMessages;
-import grapevine.internal.stored.Added;
 import java.util.List;
 import java.util.Set;
 

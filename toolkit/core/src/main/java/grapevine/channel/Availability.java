@@ -2,11 +2,11 @@ package grapevine.channel;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Added;
 import grapevine.channel.internal.Intervals;
 import grapevine.core.RandomStreams;
 import grapevine.core.Records;
 import grapevine.graph.MixingMatrix;
-import grapevine.internal.stored.Added;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,15 +2,15 @@ package grapevine.channel;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.FileLabels;
+import grapevine.base.internal.files.FileNames;
+import grapevine.base.internal.stored.Added;
 import grapevine.channel.internal.ClientOrder;
 import grapevine.channel.internal.ClientRows;
 import grapevine.channel.internal.Intervals;
 import grapevine.channel.internal.RowSample;
 import grapevine.channel.internal.TraceReader;
 import grapevine.graph.internal.GraphFile;
-import grapevine.internal.names.FileLabels;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.stored.Added;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package grapevine.channel;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Compression;
 import grapevine.core.Records;
-import grapevine.internal.stored.Added;
 import java.util.Locale;
 
 /**

@@ -2,6 +2,9 @@ package grapevine.channel;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.FileLabels;
+import grapevine.base.internal.files.FileNames;
+import grapevine.base.internal.stored.Added;
 import grapevine.channel.internal.ClientOrder;
 import grapevine.channel.internal.ClientRows;
 import grapevine.channel.internal.LinkMatrixReader;
@@ -11,9 +14,6 @@ import grapevine.channel.internal.RowSample;
 import grapevine.core.Quoted;
 import grapevine.graph.internal.GraphFile;
 import grapevine.graph.internal.NamedGraph;
-import grapevine.internal.names.FileLabels;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.stored.Added;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package grapevine.channel;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.types.DataType;
+import grapevine.base.internal.Shares;
 import grapevine.core.Compression;
-import grapevine.internal.numbers.Shares;
 import grapevine.machine.internal.rows.FloatRows;
 import grapevine.machine.internal.rows.LargestChanges;
 

@@ -4,6 +4,8 @@ import static grapevine.core.Records.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import grapevine.base.internal.files.FileNames;
+import grapevine.base.internal.files.StoredPaths;
 import grapevine.charts.internal.figure.ChartNotes;
 import grapevine.charts.internal.figure.MissingSeeds;
 import grapevine.charts.internal.figure.NamedCurve;
@@ -19,8 +21,6 @@ import grapevine.charts.internal.render.Palette;
 import grapevine.charts.internal.render.Paper;
 import grapevine.charts.internal.render.Png;
 import grapevine.charts.internal.render.Still;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.names.StoredPaths;
 import java.awt.image.BufferedImage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package grapevine.charts;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import grapevine.base.internal.UserNotes;
 import grapevine.charts.internal.card.Cards;
 import grapevine.charts.internal.play.PlayHost;
 import grapevine.charts.internal.play.PlayScreen;
 import grapevine.graph.MixingMatrix;
-import grapevine.internal.notes.UserNotes;
 import java.lang.reflect.Field;
 import java.util.Base64;
 import java.util.List;

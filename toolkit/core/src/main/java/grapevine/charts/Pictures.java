@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import grapevine.base.internal.files.FileNames;
 import grapevine.charts.internal.card.ExampleImages;
 import grapevine.charts.internal.figure.Css;
 import grapevine.charts.internal.figure.Theme;
@@ -7,7 +8,6 @@ import grapevine.charts.internal.render.MissingGlyphs;
 import grapevine.charts.internal.render.Paper;
 import grapevine.charts.internal.render.Png;
 import grapevine.core.Records;
-import grapevine.internal.names.FileNames;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;

@@ -2,10 +2,10 @@ package grapevine.checkpoint;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import grapevine.base.internal.stored.Added;
 import grapevine.checkpoint.internal.ExchangeStart;
 import grapevine.checkpoint.internal.SavedNetwork;
 import grapevine.core.Algorithm;
-import grapevine.internal.stored.Added;
 import java.util.List;
 
 /**

@@ -2,9 +2,9 @@ package grapevine.consensus;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Consensus;
 import grapevine.core.Promise;
-import grapevine.internal.stored.Added;
 import java.util.EnumSet;
 import java.util.Set;
 

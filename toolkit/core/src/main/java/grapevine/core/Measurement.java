@@ -1,9 +1,9 @@
 package grapevine.core;
 
+import grapevine.base.internal.stored.Added;
 import grapevine.core.internal.CrashedClients;
 import grapevine.core.internal.NumberText;
 import grapevine.core.internal.SiteTests;
-import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;

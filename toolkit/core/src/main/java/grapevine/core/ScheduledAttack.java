@@ -1,8 +1,8 @@
 package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.internal.stored.Added;
 import grapevine.graph.RoundContext;
-import grapevine.internal.stored.Added;
 import java.util.List;
 import java.util.random.RandomGenerator;
 

@@ -1,6 +1,6 @@
 package grapevine.core;
 
-import grapevine.internal.stored.Added;
+import grapevine.base.internal.stored.Added;
 import java.util.List;
 
 /**

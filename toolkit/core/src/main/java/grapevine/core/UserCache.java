@@ -1,6 +1,6 @@
 package grapevine.core;
 
-import grapevine.internal.files.CacheFolder;
+import grapevine.base.internal.files.CacheFolder;
 import java.nio.file.Path;
 
 /** Grapevine's folder in the user's cache, which is {@code XDG_CACHE_HOME} or else {@code ~/.cache}. */

@@ -1,6 +1,6 @@
 package grapevine.core;
 
-import grapevine.internal.files.HeldFiles;
+import grapevine.base.internal.files.HeldFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;

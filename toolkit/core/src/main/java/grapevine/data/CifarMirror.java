@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.base.internal.files.HeldFiles;
 import grapevine.data.internal.io.Archive;
 import grapevine.data.internal.io.Download;
 import grapevine.data.internal.io.Failover;
@@ -7,7 +8,6 @@ import grapevine.data.internal.io.HubEndpoint;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
 import grapevine.data.internal.io.TimeBudget;
-import grapevine.internal.files.HeldFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

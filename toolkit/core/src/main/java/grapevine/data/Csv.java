@@ -1,5 +1,7 @@
 package grapevine.data;
 
+import grapevine.base.internal.files.FileNames;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
@@ -14,8 +16,6 @@ import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.loading.SiteFiles;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.stored.Added;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

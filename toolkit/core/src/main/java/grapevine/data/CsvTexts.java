@@ -2,12 +2,12 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Quoted;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.tables.loading.TextRows;
-import grapevine.internal.stored.Added;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.base.internal.files.HeldFiles;
 import grapevine.core.UserCache;
 import grapevine.data.internal.io.Archive;
 import grapevine.data.internal.io.Download;
@@ -8,7 +9,6 @@ import grapevine.data.internal.io.MissingDownload;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
 import grapevine.data.internal.io.TimeBudget;
-import grapevine.internal.files.HeldFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package grapevine.data;
 
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Records;
 import grapevine.data.internal.sampling.Bins;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
-import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

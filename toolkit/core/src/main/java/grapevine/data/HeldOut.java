@@ -1,9 +1,9 @@
 package grapevine.data;
 
+import grapevine.base.internal.Shares;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
-import grapevine.internal.numbers.Shares;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -2,6 +2,8 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.FileNames;
+import grapevine.base.internal.stored.Added;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
@@ -13,8 +15,6 @@ import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.tables.UntestedSites;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.stored.Added;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Added;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
@@ -10,7 +11,6 @@ import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.tables.Labels;
-import grapevine.internal.stored.Added;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

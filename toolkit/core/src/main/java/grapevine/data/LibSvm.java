@@ -1,5 +1,7 @@
 package grapevine.data;
 
+import grapevine.base.internal.files.FileNames;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
@@ -8,8 +10,6 @@ import grapevine.data.internal.formats.LibSvmFile;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.MissingDownload;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.stored.Added;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

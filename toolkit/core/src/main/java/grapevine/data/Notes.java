@@ -1,6 +1,6 @@
 package grapevine.data;
 
-import grapevine.internal.notes.UserNotes;
+import grapevine.base.internal.UserNotes;
 import java.util.List;
 
 /** Tells the user what a reader guessed. */

@@ -2,6 +2,7 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.FileNames;
 import grapevine.core.Quoted;
 import grapevine.core.WholeFile;
 import grapevine.data.internal.coupling.Coupling;
@@ -13,7 +14,6 @@ import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.labels.LabelRows;
 import grapevine.data.internal.labels.LabelSpace;
-import grapevine.internal.names.FileNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package grapevine.data;
 
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
@@ -13,7 +14,6 @@ import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.MemoryTable;
 import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.TableOptions;
-import grapevine.internal.stored.Added;
 import java.util.Arrays;
 import java.util.List;
 import tech.tablesaw.api.Table;

@@ -2,11 +2,11 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.NaturalOrder;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Reading;
-import grapevine.internal.names.NaturalOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package grapevine.graph;
 
+import grapevine.base.internal.Shares;
 import grapevine.graph.SamplingProtocol.Network;
 import grapevine.graph.SamplingProtocol.Outcome;
-import grapevine.internal.numbers.Shares;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

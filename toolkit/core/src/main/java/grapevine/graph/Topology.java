@@ -1,11 +1,11 @@
 package grapevine.graph;
 
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.FileLabels;
+import grapevine.base.internal.files.FileNames;
+import grapevine.base.internal.stored.Added;
 import grapevine.graph.internal.GraphFile;
 import grapevine.graph.internal.NamedGraph;
-import grapevine.internal.names.FileLabels;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.notes.UserNotes;
-import grapevine.internal.stored.Added;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,10 +2,10 @@ package grapevine.inference;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.FileNames;
 import grapevine.charts.Tables;
 import grapevine.inference.internal.OutputEncoding;
 import grapevine.inference.internal.OutputEncoding.Kind;
-import grapevine.internal.names.FileNames;
 import java.nio.file.Path;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;

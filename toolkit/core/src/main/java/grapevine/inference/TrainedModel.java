@@ -4,6 +4,8 @@ import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.FileNames;
 import grapevine.charts.internal.card.Cards;
 import grapevine.data.Samples;
 import grapevine.data.internal.tables.loading.NewRows;
@@ -15,8 +17,6 @@ import grapevine.inference.internal.ModelFile;
 import grapevine.inference.internal.OutputEncoding;
 import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.TokenSampler;
-import grapevine.internal.names.FileNames;
-import grapevine.internal.notes.UserNotes;
 import grapevine.tasks.internal.InputLayout;
 import grapevine.tasks.internal.LanguageModel;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package grapevine.simulation;
 
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Metric;
 import grapevine.core.Thinning;
-import grapevine.internal.stored.Added;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

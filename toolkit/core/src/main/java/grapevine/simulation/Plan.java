@@ -1,5 +1,6 @@
 package grapevine.simulation;
 
+import grapevine.base.internal.stored.EarlierRule;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
@@ -8,7 +9,6 @@ import grapevine.core.RandomStreams;
 import grapevine.core.Subject;
 import grapevine.core.Task;
 import grapevine.graph.MixingMatrix;
-import grapevine.internal.stored.EarlierRule;
 import grapevine.simulation.internal.cost.Durations;
 import grapevine.simulation.internal.legacy.EarlierChannelRules;
 import grapevine.simulation.internal.plan.RunPlan;

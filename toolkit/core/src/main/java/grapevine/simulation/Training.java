@@ -2,10 +2,10 @@ package grapevine.simulation;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Schedule;
 import grapevine.core.TrainingOption;
-import grapevine.internal.stored.Added;
 import grapevine.schedules.ConstantRate;
 import grapevine.simulation.internal.plan.TrainingSettings;
 import java.util.List;

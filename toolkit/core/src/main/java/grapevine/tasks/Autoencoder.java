@@ -10,6 +10,9 @@ import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.machine.Feed;
 import grapevine.tasks.internal.BlockAdapter.Outputs;
+import grapevine.tasks.internal.blocks.RowParameters;
+import grapevine.tasks.internal.blocks.VaeLoss;
+import grapevine.tasks.internal.network.NeededOutputs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoubleSupplier;
@@ -133,7 +136,7 @@ public final class Autoencoder extends BlockTask {
                 IntStream.range(0, Math.min(images, testedData().test().size())).toArray();
         try (NDManager scope = manager()) {
             NDArray input = examples(scope, testedData().test(), first, () -> 0);
-            NDArray answer = answer(row(scope, model), input);
+            NDArray answer = answer(RowParameters.row(scope, model), input);
             return probabilities(answer.get(":, :" + vae.pixels()));
         }
     }
@@ -148,7 +151,7 @@ public final class Autoencoder extends BlockTask {
     public List<float[]> painted(double[] model, double[][] points) {
         try (NDManager scope = manager()) {
             NDArray z = scope.create(points).toType(DataType.FLOAT32, false);
-            return probabilities(vae.decode(parameters(row(scope, model), scope), z, false));
+            return probabilities(vae.decode(parameters(RowParameters.row(scope, model), scope), z, false));
         }
     }
 

@@ -28,7 +28,6 @@ import grapevine.core.internal.networks.TaskNetworks;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.data.internal.labels.LabelSpace;
-import grapevine.data.internal.sampling.StratifiedSample;
 import grapevine.machine.Feed;
 import grapevine.machine.Parallel;
 import grapevine.tasks.internal.ModelTask;
@@ -36,11 +35,16 @@ import grapevine.tasks.internal.ShiftedData;
 import grapevine.tasks.internal.WholeModel;
 import grapevine.tasks.internal.layers.DirectNetwork;
 import grapevine.tasks.internal.layers.Examples;
-import java.nio.FloatBuffer;
-import java.util.ArrayList;
+import grapevine.tasks.internal.network.BlockArchitecture;
+import grapevine.tasks.internal.network.Learning;
+import grapevine.tasks.internal.network.Lesson;
+import grapevine.tasks.internal.network.NeededOutputs;
+import grapevine.tasks.internal.network.Network;
+import grapevine.tasks.internal.network.NetworkPass;
+import grapevine.tasks.internal.network.StatisticsEstimator;
+import grapevine.tasks.internal.network.WeightLimit;
+import grapevine.tasks.internal.network.WeightedLoss;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,13 +52,10 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.function.BinaryOperator;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ObjDoubleConsumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -72,10 +73,10 @@ abstract sealed class BlockTask
                 Segmentation,
                 TokenClassification {
     private static final int EVALUATION_BATCH = 250;
-    private static final long EVALUATION_SEED = 0;
+    static final long EVALUATION_SEED = 0;
 
     final Dataset data;
-    private final List<int[]> shares;
+    private final ClientExamples local;
     private final Network network;
     private final NDManager base;
     private final BlockArchitecture architecture;
@@ -85,11 +86,8 @@ abstract sealed class BlockTask
     private Layout layout;
     private List<Integer> declaredSamples; // null: the real numbers
     private StatisticsEstimator statistics;
-    private final TestSet allTests;
+    final TaskTests tests;
     private volatile boolean replacedLoss;
-    private TestSet sampledTests; // all, unless a sample was drawn
-    private TestSet tests; // the one in use
-    private ShiftedData shift; // null: none
 
     BlockTask(
             Dataset data, List<int[]> shares, Block block, NeededOutputs needed, Loss loss, String engine, long seed) {
@@ -106,16 +104,8 @@ abstract sealed class BlockTask
             Loss loss,
             String engine,
             long seed) {
-        if (shares == null
-                || shares.stream().anyMatch(share -> !within(share, data.train().size())))
-            throw new IllegalArgumentException("a task needs for each client some of the positions 0 .. "
-                    + (data.train().size() - 1) + ", got "
-                    + (shares == null ? null : "a share without or with others"));
         this.data = data;
-        allTests = new TestSet(data, IntStream.range(0, data.test().size()).toArray());
-        sampledTests = allTests;
-        tests = allTests;
-        this.shares = List.copyOf(shares);
+        local = new ClientExamples(data, shares);
         base = Engines.manager(engine);
         WeightLimit limit = new WeightLimit(block);
         try (limit) {
@@ -129,20 +119,21 @@ abstract sealed class BlockTask
         meanLoss = loss;
         layout = network.layout();
         further = new FurtherNetworks(this);
+        tests = new TaskTests(this, network, base);
     }
 
     /** Another block for the examples and the loss of a task. */
     BlockTask(BlockTask original, Block block, long seed) {
         this(
                 original.data,
-                original.shares,
+                original.local.shares,
                 block,
                 original.network.inputShape(),
                 original.needed,
                 original.meanLoss,
                 original.engine(),
                 seed);
-        shift = original.shift;
+        local.shift = original.local.shift;
         declaredSamples = original.declaredSamples;
     }
 
@@ -192,7 +183,7 @@ abstract sealed class BlockTask
     }
 
     /** The outputs in a test, for a model that has been through {@link #withStatistics}. */
-    private NDArray tested(NDArray model, NDArray examples) {
+    NDArray tested(NDArray model, NDArray examples) {
         return further.marked(model) ? further.outputs(model, examples) : network.answer(model, examples);
     }
 
@@ -221,18 +212,6 @@ abstract sealed class BlockTask
         });
     }
 
-    /** The data with some of their test examples, the positions of these, and their arrays once they are needed. */
-    private static final class TestSet {
-        final Dataset data;
-        final int[] positions;
-        NDArray examples, targets;
-
-        TestSet(Dataset data, int[] positions) {
-            this.data = data;
-            this.positions = positions;
-        }
-    }
-
     @Override
     public final int testSize() {
         return data.test().size();
@@ -246,25 +225,19 @@ abstract sealed class BlockTask
     @Override
     public final void drawTestSample(int examples, boolean everyClass) {
         if (examples >= testSize()) return;
-        int[] positions = StratifiedSample.positions(data.test().labels(), examples, everyClass);
-        sampledTests = new TestSet(data.with(data.train(), data.test().at(positions)), positions);
+        tests.drawSample(examples, everyClass);
         if (attackGoal() != null) attackGoal().drawTestSample(examples, everyClass);
     }
 
     @Override
     public final int useTestSample(boolean use) {
         if (attackGoal() != null) attackGoal().useTestSample(use);
-        tests = use ? sampledTests : allTests;
-        return tests == allTests ? 0 : tests.positions.length;
+        return tests.useSample(use);
     }
 
     /** The data with the test examples that are in use. */
     final Dataset testedData() {
-        return tests.data;
-    }
-
-    private static boolean within(int[] share, int examples) {
-        return share != null && share.length > 0 && Arrays.stream(share).allMatch(k -> k >= 0 && k < examples);
+        return tests.data();
     }
 
     /** Checks that there are data. */
@@ -276,13 +249,6 @@ abstract sealed class BlockTask
     /** A new memory manager; the caller closes it. */
     final NDManager manager() {
         return base.newSubManager();
-    }
-
-    /** A model of d numbers as a row, shape (1, d). */
-    static NDArray row(NDManager manager, double... model) {
-        float[] row = new float[model.length];
-        for (int k = 0; k < row.length; k++) row[k] = (float) model[k];
-        return manager.create(row, new Shape(1, row.length));
     }
 
     /** The block's output for a batch, without dropout and the like. */
@@ -360,7 +326,9 @@ abstract sealed class BlockTask
     private synchronized StatisticsEstimator estimator() {
         if (statistics == null)
             statistics = new StatisticsEstimator(
-                    network, shares, (scope, positions) -> examples(scope, data.train(), positions, EVALUATION_SEED));
+                    network,
+                    local.shares,
+                    (scope, positions) -> examples(scope, data.train(), positions, EVALUATION_SEED));
         return statistics;
     }
 
@@ -391,12 +359,12 @@ abstract sealed class BlockTask
 
     /** The models with the statistics of their batches, as in training. */
     private NDArray normalised(NDArray X, Batch batch) {
-        return estimator().complete(X, r -> positions(batch.clients()[r], batch.samples()[r]));
+        return estimator().complete(X, r -> local.positions(batch.clients()[r], batch.samples()[r]));
     }
 
     @Override
     public int clients() {
-        return shares.size();
+        return local.shares.size();
     }
 
     /** The kind of task, for messages. */
@@ -427,7 +395,7 @@ abstract sealed class BlockTask
 
     /** The positions of a client's training examples. */
     final int[] share(int client) {
-        return shift == null ? shares.get(client) : shift.share(client);
+        return local.share(client);
     }
 
     @Override
@@ -442,7 +410,7 @@ abstract sealed class BlockTask
 
     @Override
     public final int realSamples(int client) {
-        return shares.get(client).length;
+        return local.shares.get(client).length;
     }
 
     @Override
@@ -597,7 +565,7 @@ abstract sealed class BlockTask
 
     @Override
     public NDArray examples(NDManager manager, Batch batch) {
-        Drawn drawn = drawn(batch, 0, batch.clients().length);
+        ClientExamples.Drawn drawn = local.drawn(current().train(), batch, 0, batch.clients().length);
         NDArray examples = examples(manager, drawn.samples(), drawn.positions(), batch.seeds()[0])
                 .duplicate();
         Shape each = examples.getShape().slice(1);
@@ -668,7 +636,7 @@ abstract sealed class BlockTask
                         : direct.weighted(batches.get(0).classWeights()));
     }
 
-    private Optional<DirectNetwork> direct(NDArray X) {
+    Optional<DirectNetwork> direct(NDArray X) {
         return further.differ() ? Optional.empty() : network.direct(X);
     }
 
@@ -678,7 +646,7 @@ abstract sealed class BlockTask
 
     /** The examples of one row of a batch. */
     private Examples examples(Batch batch, int row) {
-        Drawn drawn = drawn(batch, row, row + 1);
+        ClientExamples.Drawn drawn = local.drawn(current().train(), batch, row, row + 1);
         return new Examples(drawn.samples(), drawn.positions(), batch.seeds()[row]);
     }
 
@@ -702,39 +670,13 @@ abstract sealed class BlockTask
     /** The lesson for rows {@code from} (inclusive) to {@code to} (exclusive). */
     private Lesson lesson(NDManager scope, NDArray X, Batch batch, int from, int to) {
         stopIfInterrupted();
-        Drawn drawn = drawn(batch, from, to);
+        ClientExamples.Drawn drawn = local.drawn(current().train(), batch, from, to);
         return new Lesson(
                 scope,
                 rows(X, from, to, scope),
                 examples(scope, drawn.samples(), drawn.positions(), batch.seeds()[from]),
                 targets(scope, drawn.samples(), drawn.positions()),
                 batch.seeds()[from]);
-    }
-
-    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-    private record Drawn(Samples samples, int[] positions) {}
-
-    /** The examples of these rows of a batch, after its augmentations. */
-    private Drawn drawn(Batch batch, int from, int to) {
-        int[] positions = to == from + 1
-                ? positions(batch.clients()[from], batch.samples()[from])
-                : IntStream.range(from, to)
-                        .flatMap(r -> Arrays.stream(positions(batch.clients()[r], batch.samples()[r])))
-                        .toArray();
-        if (positions.length == 0 && shift != null) return new Drawn(current().train(), positions);
-        if (shift == null && batch.augmentations().isEmpty())
-            return new Drawn(current().train(), positions);
-        Samples copies = shift == null
-                ? current().train().at(positions)
-                : shift.seenBy(
-                        IntStream.range(from, to)
-                                .flatMap(r -> Arrays.stream(batch.samples()[r]).map(k -> batch.clients()[r]))
-                                .toArray(),
-                        current().train(),
-                        positions);
-        return new Drawn(
-                AugmentedExamples.of(data, copies, batch, from, to),
-                IntStream.range(0, positions.length).toArray());
     }
 
     @Override
@@ -750,74 +692,12 @@ abstract sealed class BlockTask
     @Override
     public Map<String, double[]> evaluate(NDArray X) {
         requireUnshifted("evaluate(X)");
-        return evaluate(X, tests.data.test());
+        return evaluate(X, tests.data().test());
     }
 
     @Override
     public Map<String, double[]> evaluate(NDArray X, Samples examples) {
-        int models = (int) X.getShape().get(0), size = examples.size();
-        Examples all = new Examples(examples, IntStream.range(0, size).toArray(), EVALUATION_SEED);
-        double[][] sums =
-                direct(X).map(direct -> direct.test(X, all)).orElseGet(() -> test(withStatistics(X), examples));
-        Map<String, double[]> scores = new LinkedHashMap<>();
-        long counted = counted(examples, 0, size);
-        for (int s = 0; s < scores().size(); s++) {
-            int score = s;
-            scores.put(
-                    scores().get(s),
-                    Arrays.stream(means(sums, s, models, counted))
-                            .map(mean -> score(score, mean))
-                            .toArray());
-        }
-        scores.put("loss", means(sums, scores().size(), models, counted));
-        return scores;
-    }
-
-    /** For each model and then each batch of examples, the sums of all scores and of the loss. */
-    private double[][] test(NDArray X, Samples examples) {
-        if (isTest(examples)) cacheTest();
-        int size = examples.size(), batches = (size + testBatch() - 1) / testBatch();
-        double[][] sums = new double[(int) X.getShape().get(0) * batches][];
-        Parallel.each(base.getEngine().getEngineName(), sums.length, k -> {
-            int from = k % batches * testBatch();
-            sums[k] = test(X, k / batches, examples, from, Math.min(from + testBatch(), size));
-        });
-        return sums;
-    }
-
-    private boolean isTest(Samples examples) {
-        return examples == tests.data.test();
-    }
-
-    /** Each model's mean of one score over this many terms. */
-    private static double[] means(double[][] sums, int score, int models, long size) {
-        double[] means = new double[models];
-        int batches = sums.length / models;
-        for (int k = 0; k < sums.length; k++) means[k / batches] += sums[k][score];
-        for (int row = 0; row < models; row++) means[row] /= (double) size;
-        return means;
-    }
-
-    /** One model's sums of all scores and of the loss over a batch of examples. */
-    private double[] test(NDArray X, int row, Samples examples, int from, int to) {
-        try (NDManager scope = base.newSubManager()) {
-            NDArray model = rows(X, row, row + 1, scope);
-            int[] batch = IntStream.range(from, to).toArray();
-            stopIfInterrupted();
-            NDArray answers = isTest(examples)
-                    ? answers(model, scope, from, to)
-                    : tested(model, examples(scope, examples, batch, EVALUATION_SEED + from));
-            NDArray targets = isTest(examples) ? tests.targets.get(from + ":" + to) : targets(scope, examples, batch);
-            answers.attach(scope);
-            targets.attach(scope);
-            return sumsAndLoss(answers, targets, counted(examples, from, to));
-        }
-    }
-
-    private double[] sumsAndLoss(NDArray answers, NDArray targets, long counted) {
-        double[] sums = sums(answers, targets), all = Arrays.copyOf(sums, sums.length + 1);
-        all[sums.length] = network.loss(answers, targets).getFloat() * (float) counted;
-        return all;
+        return tests.scores(X, examples);
     }
 
     /** What each example of a batch adds to the sum of the first score. */
@@ -842,128 +722,16 @@ abstract sealed class BlockTask
                                     ? "give the test folder a folder per site, or leave out test(folder)"
                                     : "give the test file the column of clients(column), or leave out test(file)"));
         return new SiteTests(
-                call, data.clients(), data.train().subjects(), data.test().subjects(), shares, new PartialTest(call));
+                call,
+                data.clients(),
+                data.train().subjects(),
+                data.test().subjects(),
+                local.shares,
+                tests.new PartialTest(call));
     }
 
-    /** Tests one model on some of the test examples. */
-    private final class PartialTest implements SiteTests.Scorer {
-        private final String call;
-
-        PartialTest(String call) {
-            this.call = call;
-        }
-
-        private void requireTerms() {
-            if (!hasTerms())
-                throw new IllegalArgumentException(call + " needs one class, mask or row of numbers per example, got "
-                        + data.metadata().labelSpace() + "; metric(new OwnTestScores()) scores each client");
-        }
-
-        @Override
-        public Map<String, double[]> scores(NDArray model, int[] positions) {
-            return evaluate(model, data.test().at(positions));
-        }
-
-        @Override
-        public String main() {
-            requireTerms();
-            return BlockTask.this.scores().get(0);
-        }
-
-        @Override
-        public double[] terms(NDArray model, int[] positions) {
-            requireTerms();
-            NDArray whole = withStatistics(model);
-            DoubleStream.Builder terms = DoubleStream.builder();
-            for (int from = 0; from < positions.length; from += testBatch())
-                try (NDManager scope = manager()) {
-                    stopIfInterrupted();
-                    int[] batch = Arrays.copyOfRange(positions, from, Math.min(positions.length, from + testBatch()));
-                    NDArray answers =
-                            tested(rows(whole, 0, 1, scope), examples(scope, data.test(), batch, EVALUATION_SEED));
-                    answers.attach(scope);
-                    Arrays.stream(BlockTask.this.terms(answers, targets(scope, data.test(), batch)))
-                            .forEach(terms);
-                }
-            return terms.build().toArray();
-        }
-
-        @Override
-        public double score(double mean) {
-            return BlockTask.this.score(0, mean);
-        }
-    }
-
-    /** The output of a model, shape (1, d), for a batch of test examples. */
-    private NDArray answers(NDArray model, NDManager scope, int from, int to) {
-        stopIfInterrupted();
-        NDArray examples = tests.examples.get(from + ":" + to);
-        examples.attach(scope);
-        NDArray answers = tested(model, examples);
-        answers.attach(scope);
-        return answers;
-    }
-
-    /**
-     * A model's output for each test example, in order.
-     *
-     * @param model shape (1, d)
-     * @param meaning converts the block's output for a batch into the numbers wanted
-     */
-    final float[] answers(NDArray model, UnaryOperator<NDArray> meaning) {
-        cacheTest();
-        int size = tests.positions.length;
-        float[] all = null;
-        NDArray whole = withStatistics(model);
-        for (int from = 0; from < size; from += testBatch())
-            try (NDManager scope = base.newSubManager()) {
-                float[] batch = meaning.apply(answers(whole, scope, from, Math.min(from + testBatch(), size)))
-                        .toFloatArray();
-                int width = batch.length / Math.min(testBatch(), size - from);
-                if (all == null) all = new float[size * width];
-                System.arraycopy(batch, 0, all, from * width, batch.length);
-            }
-        return all;
-    }
-
-    /** The outputs of each row of X for these examples, one example after the other, turned into what is wanted. */
-    final <T> List<T> fromAnswers(NDArray X, Samples examples, Function<float[], T> use) {
-        NDArray models = withStatistics(X);
-        List<T> results = new ArrayList<>(Collections.nCopies((int) X.size(0), null));
-        Parallel.each(engine(), results.size(), row -> {
-            FloatBuffer all = FloatBuffer.allocate(examples.size() * outputs());
-            for (int from = 0; from < examples.size(); from += testBatch())
-                try (NDManager scope = manager()) {
-                    stopIfInterrupted();
-                    int[] batch = IntStream.range(from, Math.min(examples.size(), from + testBatch()))
-                            .toArray();
-                    NDArray answers = tested(
-                            rows(models, row, row + 1, scope), examples(scope, examples, batch, EVALUATION_SEED));
-                    answers.attach(scope);
-                    all.put(answers.toFloatArray());
-                }
-            results.set(row, use.apply(all.array()));
-        });
-        return results;
-    }
-
-    private static void stopIfInterrupted() {
+    static void stopIfInterrupted() {
         if (Thread.currentThread().isInterrupted()) throw new CancellationException();
-    }
-
-    private void cacheTest() {
-        requireUnshifted("a metric or view of the test predictions");
-        if (tests.examples != null) return;
-        tests.targets = targets(base, data.test(), tests.positions);
-        try (NDArray examples = examples(base, data.test(), tests.positions, EVALUATION_SEED)) {
-            tests.examples = examples.duplicate();
-        }
-    }
-
-    private int[] positions(int client, int[] drawn) {
-        int[] positions = new int[drawn.length], share = share(client);
-        for (int k = 0; k < drawn.length; k++) positions[k] = share[drawn[k]];
-        return positions;
     }
 
     /**
@@ -978,7 +746,7 @@ abstract sealed class BlockTask
         });
     }
 
-    private static NDArray rows(NDArray X, int from, int to, NDManager scope) {
+    static NDArray rows(NDArray X, int from, int to, NDManager scope) {
         NDArray rows = X.get(new NDIndex().addSliceDim(from, to));
         rows.attach(scope);
         return rows;
@@ -1004,43 +772,43 @@ abstract sealed class BlockTask
 
     @Override
     public final void shift(ShiftedData examples) {
-        shift = examples;
+        local.shift = examples;
     }
 
     @Override
     public final boolean shifted() {
-        return shift != null;
+        return local.shift != null;
     }
 
     @Override
     public final int useRound(int round) {
-        return shift.useRound(round);
+        return local.shift.useRound(round);
     }
 
     @Override
     public final Map<String, double[]> evaluateFor(NDArray X, int[] clients) {
-        return shift.evaluate(this, X, clients, data.test(), tests.positions);
+        return local.shift.evaluate(this, X, clients, data.test(), tests.positions());
     }
 
     @Override
     public final Map<String, double[]> evaluateFor(NDArray X, int[] clients, Samples examples) {
-        return shift.evaluate(
+        return local.shift.evaluate(
                 this, X, clients, examples, IntStream.range(0, examples.size()).toArray());
     }
 
     @Override
     public final double personalAccuracy(NDArray model, int client) {
-        return shift.personalAccuracy(this, model, client, tests.positions);
+        return local.shift.personalAccuracy(this, model, client, tests.positions());
     }
 
     /** The class of a training example, as this client sees it. */
     final int label(int client, int position) {
-        return shift == null ? current().train().labels()[position] : shift.label(client, position);
+        return local.shift == null ? current().train().labels()[position] : local.shift.label(client, position);
     }
 
     /** Refuses what reads examples without saying for which client. */
     final void requireUnshifted(String call) {
-        if (shift != null)
+        if (local.shift != null)
             throw new IllegalArgumentException(
                     call
                             + " needs data that are the same for all clients, got shift(shift); the run's own scores, such as loss, follow it");

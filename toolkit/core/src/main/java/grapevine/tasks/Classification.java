@@ -5,7 +5,6 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
-import ai.djl.training.loss.Loss;
 import grapevine.core.Batch;
 import grapevine.core.Classifier;
 import grapevine.core.internal.TimedPoisoning;
@@ -13,6 +12,9 @@ import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.tasks.internal.BlockAdapter.Outputs;
+import grapevine.tasks.internal.blocks.RowParameters;
+import grapevine.tasks.internal.blocks.TaskLosses;
+import grapevine.tasks.internal.network.NeededOutputs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +28,6 @@ import java.util.stream.IntStream;
  * Scores: {@code accuracy} in [0, 1] and {@code loss}, both on the test examples.
  */
 public final class Classification extends BlockTask implements Classifier, TimedPoisoning {
-    static final Loss LOSS = Loss.softmaxCrossEntropyLoss();
-
     private Classification wanted;
     private Dataset poisoned; // null: the examples are the same in all rounds
     private boolean attacking;
@@ -49,7 +49,7 @@ public final class Classification extends BlockTask implements Classifier, Timed
                         new Shape(data.classes().size()),
                         "one output per class, " + data.classes().size()
                                 + (data.classes().size() == 2 ? ", or one logit" : "")),
-                LOSS,
+                TaskLosses.CROSS_ENTROPY,
                 engine,
                 seed);
     }
@@ -117,7 +117,7 @@ public final class Classification extends BlockTask implements Classifier, Timed
     @Override
     public float[][] probabilities(NDArray model) {
         int classes = data.classes().size();
-        float[] flat = answers(model, answer -> answer.softmax(1));
+        float[] flat = tests.answers(model, answer -> answer.softmax(1));
         float[][] rows = new float[flat.length / classes][classes];
         for (int k = 0; k < rows.length; k++) System.arraycopy(flat, k * classes, rows[k], 0, classes);
         return rows;
@@ -130,8 +130,8 @@ public final class Classification extends BlockTask implements Classifier, Timed
      */
     public int[] predicted(double[] model) {
         try (NDManager scope = manager()) {
-            float[] classes =
-                    answers(row(scope, model), answer -> answer.argMax(1).toType(DataType.FLOAT32, false));
+            float[] classes = tests.answers(
+                    RowParameters.row(scope, model), answer -> answer.argMax(1).toType(DataType.FLOAT32, false));
             return IntStream.range(0, classes.length).map(k -> (int) classes[k]).toArray();
         }
     }

@@ -2,7 +2,7 @@ package grapevine.tasks;
 
 import static grapevine.core.Records.require;
 
-import grapevine.internal.stored.Persistent;
+import grapevine.base.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.SplittableRandom;

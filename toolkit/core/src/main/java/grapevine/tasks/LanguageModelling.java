@@ -10,6 +10,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.tasks.internal.BlockAdapter.Outputs;
 import grapevine.tasks.internal.LanguageModel;
+import grapevine.tasks.internal.network.NeededOutputs;
 import java.util.List;
 
 /**

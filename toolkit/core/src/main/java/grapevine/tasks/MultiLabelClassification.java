@@ -1,17 +1,17 @@
 package grapevine.tasks;
 
 import ai.djl.ndarray.NDArray;
-import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
-import ai.djl.training.loss.Loss;
 import grapevine.core.internal.RocCurve;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.tasks.internal.BlockAdapter.Outputs;
+import grapevine.tasks.internal.blocks.TaskLosses;
 import grapevine.tasks.internal.layers.BinaryCrossEntropy;
+import grapevine.tasks.internal.network.NeededOutputs;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,13 +33,6 @@ import java.util.stream.IntStream;
  * predicted. Predicting no label scores 1/2, 0 and 0. There is no accuracy, which that would make look good.
  */
 public final class MultiLabelClassification extends BlockTask {
-    static final Loss LOSS = new Loss("binaryCrossEntropy") {
-        @Override
-        public NDArray evaluate(NDList labels, NDList logits) {
-            return MaskLoss.entropy(logits.head(), labels.head()).mean();
-        }
-    };
-
     private static final List<String> SCORES = List.of("macroAuc", "macroF1", "microF1", "loss");
 
     /**
@@ -50,7 +43,7 @@ public final class MultiLabelClassification extends BlockTask {
      * @param block the model, not yet initialised, with one logit per label
      */
     public MultiLabelClassification(Dataset data, List<int[]> shares, Block block, String engine, long seed) {
-        super(data, shares, block, needed(data), LOSS, engine, seed);
+        super(data, shares, block, needed(data), TaskLosses.BINARY_CROSS_ENTROPY, engine, seed);
     }
 
     private static NeededOutputs needed(Dataset data) {
@@ -83,7 +76,7 @@ public final class MultiLabelClassification extends BlockTask {
 
     @Override
     public Map<String, double[]> evaluate(NDArray X, Samples examples) {
-        List<double[]> models = fromAnswers(X, examples, logits -> scores(logits, examples.targets(), outputs()));
+        List<double[]> models = tests.fromAnswers(X, examples, logits -> scores(logits, examples.targets(), outputs()));
         Map<String, double[]> scores = new LinkedHashMap<>();
         for (String name : SCORES)
             scores.put(

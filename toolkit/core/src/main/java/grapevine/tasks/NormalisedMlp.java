@@ -1,11 +1,10 @@
 package grapevine.tasks;
 
-import ai.djl.ndarray.NDArray;
 import ai.djl.nn.Block;
-import ai.djl.nn.LambdaBlock;
 import ai.djl.nn.SequentialBlock;
 import ai.djl.nn.norm.BatchNorm;
 import grapevine.core.Records;
+import grapevine.tasks.internal.blocks.KnownFunction;
 import java.util.function.Supplier;
 
 /**
@@ -51,18 +50,10 @@ public record NormalisedMlp(int classes, int units, int features, Norm norm) imp
 
     @Override
     public Block get() {
-        Block normalise = norm == Norm.BATCH ? BatchNorm.builder().build() : unitLengthBlock();
+        Block normalise = norm == Norm.BATCH ? BatchNorm.builder().build() : KnownFunction.unitLengthBlock();
         return new SequentialBlock()
                 .addAll(Models.mlp(features, units).getChildren().values())
                 .add(normalise)
                 .add(Models.linear(classes));
-    }
-
-    static Block unitLengthBlock() {
-        return LambdaBlock.singleton(NormalisedMlp::unitLength, "unitLength");
-    }
-
-    private static NDArray unitLength(NDArray H) {
-        return H.div(H.square().sum(new int[] {1}, true).add(1e-12).sqrt());
     }
 }

@@ -4,10 +4,11 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import ai.djl.nn.Block;
-import ai.djl.training.loss.Loss;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.tasks.internal.BlockAdapter.Outputs;
+import grapevine.tasks.internal.blocks.TaskLosses;
+import grapevine.tasks.internal.network.NeededOutputs;
 import java.util.List;
 
 /**
@@ -26,8 +27,6 @@ import java.util.List;
  * were standardised, as those of a file are, {@code rmse} is in their original unit and {@code loss} is not.
  */
 public final class Regression extends BlockTask {
-    static final Loss LOSS = Loss.l2Loss("loss", 1); // (1)
-
     /**
      * @param data with targets
      * @param shares for each client, the positions of its examples in {@code data.train()}
@@ -44,7 +43,7 @@ public final class Regression extends BlockTask {
                         Outputs.NUMBERS,
                         new Shape(data.train().targetWidth()),
                         "one output per target, " + data.train().targetWidth()),
-                LOSS,
+                TaskLosses.SQUARED_ERROR,
                 engine,
                 seed);
     }

@@ -8,6 +8,10 @@ import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.tasks.internal.BlockAdapter.Outputs;
 import grapevine.tasks.internal.FrozenEncoder;
+import grapevine.tasks.internal.blocks.EncodedImages;
+import grapevine.tasks.internal.blocks.MaskLoss;
+import grapevine.tasks.internal.blocks.RowParameters;
+import grapevine.tasks.internal.network.NeededOutputs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -114,7 +118,7 @@ public final class Segmentation extends BlockTask {
     public List<float[]> found(double[] model, int images) {
         float[] logits;
         try (NDManager scope = manager()) {
-            logits = answers(row(scope, model), answer -> answer);
+            logits = tests.answers(RowParameters.row(scope, model), answer -> answer);
         }
         int pixels = data.test().maskWidth();
         return IntStream.range(0, Math.min(images, testedData().test().size()))

@@ -12,6 +12,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.tasks.internal.BlockAdapter.Outputs;
+import grapevine.tasks.internal.network.NeededOutputs;
 import java.util.List;
 import java.util.stream.IntStream;
 

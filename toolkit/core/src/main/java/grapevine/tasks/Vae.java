@@ -10,6 +10,8 @@ import ai.djl.nn.AbstractBlock;
 import ai.djl.nn.Block;
 import ai.djl.training.ParameterStore;
 import ai.djl.util.PairList;
+import grapevine.tasks.internal.blocks.LatentModel;
+import grapevine.tasks.internal.blocks.VaeLoss;
 import java.util.Arrays;
 import java.util.List;
 
@@ -30,7 +32,7 @@ import java.util.List;
  * <p>Kingma, Welling, <a href="https://arxiv.org/abs/1312.6114">Auto-Encoding Variational Bayes</a>, ICLR 2014, section
  * 2.4 for (2), appendix C for (1) and (3).
  */
-public final class Vae extends AbstractBlock {
+public final class Vae extends AbstractBlock implements LatentModel {
     private final Shape picture;
     private final int latent;
     private final Block encoder;
@@ -51,13 +53,9 @@ public final class Vae extends AbstractBlock {
     }
 
     /** The number of dimensions of z. */
+    @Override
     public int latent() {
         return latent;
-    }
-
-    /** The shape of an image. */
-    Shape picture() {
-        return picture;
     }
 
     /** The number of pixels of an image, over all channels. */

@@ -1,11 +1,11 @@
 package grapevine.teaching;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Client;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
 import grapevine.core.Server;
 import grapevine.internal.code.StatelessCode;
-import grapevine.internal.stored.Persistent;
 import grapevine.simulation.internal.clients.ClientRun;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;

@@ -3,8 +3,8 @@ package grapevine.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.fixtures.StandardError;
-import grapevine.internal.notes.UserNotes;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;

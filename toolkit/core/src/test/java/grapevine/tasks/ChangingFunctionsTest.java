@@ -12,6 +12,8 @@ import ai.djl.nn.LambdaBlock;
 import ai.djl.nn.SequentialBlock;
 import grapevine.core.Engines;
 import grapevine.machine.internal.vector.Products;
+import grapevine.tasks.internal.blocks.TaskLosses;
+import grapevine.tasks.internal.network.Network;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -55,8 +57,8 @@ class ChangingFunctionsTest {
     private static boolean direct(Function<NDArray, NDArray> function) {
         Block block = new SequentialBlock().addAll(Models.linear(3), LambdaBlock.singleton(function));
         try (NDManager manager = Engines.manager("PyTorch");
-                Network network =
-                        Networks.of(manager, block, new Shape(1, 2), new Shape(1, 3), "", Classification.LOSS, 0)) {
+                Network network = Networks.of(
+                        manager, block, new Shape(1, 2), new Shape(1, 3), "", TaskLosses.CROSS_ENTROPY, 0)) {
             return network.direct(network.row(manager)).isPresent();
         }
     }

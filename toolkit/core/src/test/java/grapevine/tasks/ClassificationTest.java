@@ -18,6 +18,7 @@ import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestEngines.EngineSource;
+import grapevine.tasks.internal.network.Network;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;

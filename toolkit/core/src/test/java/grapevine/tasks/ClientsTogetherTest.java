@@ -28,6 +28,7 @@ import grapevine.data.Samples;
 import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.fixtures.TestSize;
+import grapevine.tasks.internal.network.Stack;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;

@@ -34,6 +34,10 @@ import grapevine.data.Samples;
 import grapevine.data.Sine;
 import grapevine.machine.RawMemory;
 import grapevine.machine.internal.vector.Products;
+import grapevine.tasks.internal.blocks.ChannelDropout;
+import grapevine.tasks.internal.blocks.MaxPool;
+import grapevine.tasks.internal.blocks.TaskLosses;
+import grapevine.tasks.internal.network.Network;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.Collections;
@@ -503,8 +507,8 @@ class DirectNetworkTest {
     @Test
     void groupNormCnnHasItsStatedSizeAndIsComputedDirectly() {
         Block cifar = Models.named("groupNormCnn", List.of(3, 32, 32), 100);
-        try (Network network =
-                Networks.of(manager, cifar, new Shape(1, 3, 32, 32), new Shape(1, 100), "", Classification.LOSS, 0)) {
+        try (Network network = Networks.of(
+                manager, cifar, new Shape(1, 3, 32, 32), new Shape(1, 100), "", TaskLosses.CROSS_ENTROPY, 0)) {
             assertEquals(229_924, network.layout().size());
         }
         try (Run run = Experiment.ring(3)
@@ -519,8 +523,8 @@ class DirectNetworkTest {
     @Test
     void patchResNetHasItsStatedSizeAndSeesEveryPixel() {
         Block cifar = Models.named("patchResNet", List.of(3, 32, 32), 100);
-        try (Network network =
-                Networks.of(manager, cifar, new Shape(1, 3, 32, 32), new Shape(1, 100), "", Classification.LOSS, 0)) {
+        try (Network network = Networks.of(
+                manager, cifar, new Shape(1, 3, 32, 32), new Shape(1, 100), "", TaskLosses.CROSS_ENTROPY, 0)) {
             assertEquals(135_972, network.layout().size());
         }
         try (Task task = task(Models.patchResNet(IMAGE, CLASSES))) {

@@ -23,6 +23,9 @@ import grapevine.data.Digits;
 import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.inference.TrainedModel;
+import grapevine.tasks.internal.blocks.Router;
+import grapevine.tasks.internal.blocks.RowParameters;
+import grapevine.tasks.internal.blocks.SparseMixture;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -113,8 +116,9 @@ class ExpertsTest {
         try (Task task = task(SPARSE.get(), engine);
                 NDManager scope = Engines.manager(engine)) {
             double[] x = model();
-            assertEquals(loss(x, 0), task.losses(BlockTask.row(scope, x), ONE).getFloat(), 1e-5);
-            float[] G = task.gradients(BlockTask.row(scope, x), ONE).toFloatArray();
+            assertEquals(
+                    loss(x, 0), task.losses(RowParameters.row(scope, x), ONE).getFloat(), 1e-5);
+            float[] G = task.gradients(RowParameters.row(scope, x), ONE).toFloatArray();
             int checked = 0;
             for (int k = 0; k < x.length; k += k % EXPERT > EXPERT - 50 || (k >= GATE - E && k < GATE) ? 1 : 7) {
                 if (k > GATE + 60 && k % 5 != 0) continue;
@@ -146,7 +150,7 @@ class ExpertsTest {
         try (Task task = task(block, "PyTorch");
                 NDManager scope = Engines.manager("PyTorch")) {
             Arrays.fill(computed, 0);
-            task.losses(BlockTask.row(scope, model()), ONE);
+            task.losses(RowParameters.row(scope, model()), ONE);
             assertEquals(2 * BATCH, Arrays.stream(computed).sum());
             assertEquals(0, computed[E - 1]);
         }
@@ -176,7 +180,7 @@ class ExpertsTest {
                 List.of(List.of(new Range(0, GATE), new Range(GATE + EXPERT, GATE + 2 * EXPERT))), GATE + EXPERT + 2);
         try (Task task = task(block, engine);
                 NDManager scope = Engines.manager(engine)) {
-            NDArray X = BlockTask.row(scope, model());
+            NDArray X = RowParameters.row(scope, model());
             float[] all = task.gradients(X, ONE).toFloatArray(), expected = new float[second.width()];
             System.arraycopy(all, 0, expected, 0, GATE);
             System.arraycopy(all, GATE + EXPERT, expected, GATE, EXPERT);
@@ -220,12 +224,12 @@ class ExpertsTest {
                 Task task = task(plain.biasRate(4).get(), engine);
                 NDManager scope = Engines.manager(engine)) {
             float[] expected =
-                    without.gradients(BlockTask.row(scope, model()), ONE).toFloatArray();
-            float[] G = task.gradients(BlockTask.row(scope, withBiases(0, 0, 0, 0)), ONE)
+                    without.gradients(RowParameters.row(scope, model()), ONE).toFloatArray();
+            float[] G = task.gradients(RowParameters.row(scope, withBiases(0, 0, 0, 0)), ONE)
                     .toFloatArray();
             assertArrayEquals(Arrays.copyOf(expected, GATE), Arrays.copyOf(G, GATE), 1e-7f);
             // 4 * 0.25 outweighs any probability: experts 1 and 3 get all examples, twice their share
-            G = task.gradients(BlockTask.row(scope, withBiases(0, 0.25, 0, 0.25)), ONE)
+            G = task.gradients(RowParameters.row(scope, withBiases(0, 0.25, 0, 0.25)), ONE)
                     .toFloatArray();
             assertArrayEquals(new float[] {-1, 1, -1, 1}, Arrays.copyOfRange(G, GATE, GATE + E));
         }

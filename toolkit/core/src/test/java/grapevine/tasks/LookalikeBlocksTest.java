@@ -27,6 +27,10 @@ import grapevine.core.Engines;
 import grapevine.core.Task;
 import grapevine.machine.internal.vector.Products;
 import grapevine.tasks.internal.BlockAdapter.Outputs;
+import grapevine.tasks.internal.blocks.TaskLosses;
+import grapevine.tasks.internal.network.NeededOutputs;
+import grapevine.tasks.internal.network.Network;
+import grapevine.tasks.internal.network.Stack;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BinaryOperator;
@@ -121,7 +125,7 @@ class LookalikeBlocksTest {
     }
 
     private Network network(Block block) {
-        return Networks.of(manager, block, new Shape(1, 2), new Shape(1, 3), "", Classification.LOSS, 0);
+        return Networks.of(manager, block, new Shape(1, 2), new Shape(1, 3), "", TaskLosses.CROSS_ENTROPY, 0);
     }
 
     /** No fast path looks into a subclass. */

@@ -19,6 +19,14 @@ import ai.djl.training.loss.Loss;
 import grapevine.core.Engines;
 import grapevine.fixtures.TestEngines;
 import grapevine.machine.Parallel;
+import grapevine.tasks.internal.blocks.ChannelDropout;
+import grapevine.tasks.internal.blocks.MaxPool;
+import grapevine.tasks.internal.blocks.TaskLosses;
+import grapevine.tasks.internal.network.Learning;
+import grapevine.tasks.internal.network.Lesson;
+import grapevine.tasks.internal.network.Network;
+import grapevine.tasks.internal.network.Program;
+import grapevine.tasks.internal.network.Stack;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -119,7 +127,7 @@ class ProgramTest {
     }
 
     private static Network network(NDManager manager, Block block) {
-        return network(manager, block, CLASSES, Classification.LOSS);
+        return network(manager, block, CLASSES, TaskLosses.CROSS_ENTROPY);
     }
 
     /** The gradients at {@link #models}, shape (n, d), with a batch of noise for each client. */
@@ -268,9 +276,9 @@ class ProgramTest {
     @ValueSource(strings = {"linear", "mlp(6)"})
     void numbersArePredictedByProgramsToo(String model) {
         try (NDManager manager = Engines.manager("PyTorch");
-                Network known = network(manager, Models.named(model, IMAGE, 2), 2, Regression.LOSS);
-                Network hidden =
-                        network(manager, new Hidden().add(Models.named(model, IMAGE, 2)), 2, Regression.LOSS)) {
+                Network known = network(manager, Models.named(model, IMAGE, 2), 2, TaskLosses.SQUARED_ERROR);
+                Network hidden = network(
+                        manager, new Hidden().add(Models.named(model, IMAGE, 2)), 2, TaskLosses.SQUARED_ERROR)) {
             NDArray targets = manager.arange(3 * BATCH * 2).div(10f).sin().reshape(3 * BATCH, 2);
             assertTrue(known.program() != null && hidden.program() == null);
             assertNear(gradients(manager, hidden, 3, targets), gradients(manager, known, 3, targets));
@@ -288,7 +296,7 @@ class ProgramTest {
                         new Shape(1, 2, 16, 16),
                         new Shape(1, CLASSES),
                         "answers",
-                        Classification.LOSS,
+                        TaskLosses.CROSS_ENTROPY,
                         3)) {
             assertEquals(known, network.program() != null);
         }
@@ -308,7 +316,7 @@ class ProgramTest {
             Parallel.each("PyTorch", 1, job -> {
                 for (boolean oneDnn : new boolean[] {false, true}) {
                     NDArray G = manager.create(row.getShape());
-                    Program.of(layers, false, network.layout(), Classification.LOSS, manager, oneDnn)
+                    Program.of(layers, false, network.layout(), TaskLosses.CROSS_ENTROPY, manager, oneDnn)
                             .gradients(lesson, G);
                     gradients[oneDnn ? 1 : 0] = G.toFloatArray();
                 }

@@ -23,6 +23,7 @@ import grapevine.core.Layout.Slice;
 import grapevine.core.Task;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
+import grapevine.tasks.internal.network.ChannelsLast;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

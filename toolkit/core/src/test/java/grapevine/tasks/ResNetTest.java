@@ -18,6 +18,7 @@ import grapevine.data.Samples;
 import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestEngines.EngineSource;
 import grapevine.fixtures.TestSize;
+import grapevine.tasks.internal.network.Network;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

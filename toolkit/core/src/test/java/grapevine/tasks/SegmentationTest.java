@@ -25,6 +25,8 @@ import grapevine.data.Polyps;
 import grapevine.data.Samples;
 import grapevine.fixtures.TestEngines;
 import grapevine.fixtures.TestEngines.EngineSource;
+import grapevine.tasks.internal.blocks.MaskLoss;
+import grapevine.tasks.internal.network.Network;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -12,6 +12,8 @@ import ai.djl.ndarray.types.Shape;
 import ai.djl.training.ParameterStore;
 import grapevine.core.Engines;
 import grapevine.fixtures.TestEngines.EngineSource;
+import grapevine.tasks.internal.blocks.VaeLoss;
+import grapevine.tasks.internal.network.Network;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;

@@ -13,7 +13,7 @@ for (Class<?> type : shipped) storedNames.put(type, naming.isEmpty() ? type.getN
 var shapes = new TreeSet<String>();
 var seen = new HashSet<java.lang.reflect.Type>();
 String shape(java.lang.reflect.RecordComponent component) {
-    var added = component.getAnnotation(grapevine.internal.stored.Added.class);
+    var added = component.getAnnotation(grapevine.base.internal.stored.Added.class);
     return "; " + (added == null ? "" : "@Added(" + added.value() + ") ") + component.getType().getSimpleName() + " " + component.getName();
 }
 void note(java.lang.reflect.Type any) {

@@ -4,11 +4,11 @@ import static grapevine.core.Records.require;
 
 import grapevine.Experiment;
 import grapevine.PeerSetups;
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.HeldFiles;
 import grapevine.channel.internal.ClientOrder;
 import grapevine.core.Records;
 import grapevine.inference.TrainedModel;
-import grapevine.internal.files.HeldFiles;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.peers.internal.run.PeerGraph;
 import grapevine.peers.internal.run.PlanFile;

@@ -1,8 +1,8 @@
 package grapevine.peers;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.charts.Live;
 import grapevine.inference.TrainedModel;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.peers.internal.run.LocalSite;
 import grapevine.peers.internal.run.PeerLock;

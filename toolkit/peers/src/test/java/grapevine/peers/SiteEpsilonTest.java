@@ -15,6 +15,7 @@ import grapevine.algorithms.GossipSgd;
 import grapevine.core.Algorithm;
 import grapevine.core.Round;
 import grapevine.data.Csv;
+import grapevine.data.Digits;
 import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
 import grapevine.privacy.DpSgd;
@@ -134,6 +135,15 @@ class SiteEpsilonTest {
                 assertThrows(IllegalArgumentException.class, sites.peer(0).data(gap)::preview));
         assertEquals(before, sites.files("*"));
         assertSays(String.format(Locale.ROOT, "will be %.3g", north(part).value("epsilon")), shown);
+    }
+
+    @Test
+    void onlyAPlanForTheSitesOwnDataRevealsASample() throws Exception {
+        sites.save(Peers.plan(study, 1), 2, 80);
+        assertSays("reveal this of the sample", sites.peer(0).preview());
+        sites.save(
+                Peers.plan(Experiment.complete(2).data(new Digits(160, 10, 0)).model("softmax"), 1), 2, 80);
+        assertFalse(sites.peer(0).preview().contains("sample"));
     }
 
     @Test

@@ -3,14 +3,14 @@ package grapevine.pretrained;
 import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
+import grapevine.base.internal.files.FileNames;
+import grapevine.base.internal.stored.Added;
 import grapevine.core.Quoted;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.internal.code.Text;
-import grapevine.internal.names.FileNames;
 import grapevine.internal.sources.ImageSizes;
-import grapevine.internal.stored.Added;
 import grapevine.pretrained.internal.export.ExportedBlock;
 import grapevine.pretrained.internal.export.ExportedFiles;
 import grapevine.pretrained.internal.export.FinalActivation;

@@ -1,5 +1,7 @@
 package grapevine.pretrained;
 
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
@@ -12,8 +14,6 @@ import grapevine.data.TextSource;
 import grapevine.data.Texts;
 import grapevine.data.internal.io.Memory;
 import grapevine.internal.code.Text;
-import grapevine.internal.notes.UserNotes;
-import grapevine.internal.stored.Persistent;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.Tokenizer;
 import grapevine.pretrained.internal.language.LlamaConfig;

@@ -2,9 +2,9 @@ package grapevine.studies;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.NaturalOrder;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
-import grapevine.internal.names.NaturalOrder;
 import grapevine.pretrained.QuestionAnswering;
 import grapevine.studies.internal.Embeddings;
 import grapevine.studies.internal.rag.Bm25;

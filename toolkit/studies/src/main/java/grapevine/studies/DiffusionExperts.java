@@ -2,12 +2,12 @@ package grapevine.studies;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.charts.Pictures;
 import grapevine.core.History;
 import grapevine.data.Dataset;
 import grapevine.data.Samples;
 import grapevine.inference.internal.StudyFile;
-import grapevine.internal.stored.Persistent;
 import grapevine.studies.internal.diffusion.Flow;
 import grapevine.studies.internal.diffusion.FlowTraining;
 import grapevine.studies.internal.diffusion.LatentSpace;

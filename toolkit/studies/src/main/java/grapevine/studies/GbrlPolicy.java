@@ -2,9 +2,9 @@ package grapevine.studies;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.History;
 import grapevine.inference.internal.StudyFile;
-import grapevine.internal.stored.Persistent;
 import grapevine.studies.Environment.Observation;
 import grapevine.studies.Environment.Step;
 import grapevine.studies.Gbrl.Learner;

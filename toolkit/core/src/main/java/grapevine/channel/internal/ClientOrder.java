@@ -2,8 +2,8 @@ package grapevine.channel.internal;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.FileLabels;
 import grapevine.core.Quoted;
-import grapevine.internal.names.FileLabels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package grapevine.channel.internal;
 
+import grapevine.base.internal.files.NaturalOrder;
 import grapevine.channel.internal.CsvCells.Row;
 import grapevine.core.Quoted;
-import grapevine.internal.names.NaturalOrder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package grapevine.channel.internal;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.core.Quoted;
 import grapevine.graph.internal.GraphFile;
 import grapevine.graph.internal.NamedGraph;
-import grapevine.internal.notes.UserNotes;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package grapevine.channel.internal;
 
+import grapevine.base.internal.files.NaturalOrder;
 import grapevine.channel.internal.CsvCells.Row;
 import grapevine.core.internal.NumberText;
 import grapevine.graph.internal.NamedGraph;
-import grapevine.internal.names.NaturalOrder;
 import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,12 +3,12 @@ package grapevine.channel.internal;
 import static grapevine.channel.internal.CsvCells.isWord;
 import static grapevine.graph.internal.NamedGraph.counts;
 
+import grapevine.base.internal.files.NaturalOrder;
 import grapevine.channel.internal.CsvCells.Row;
 import grapevine.core.Quoted;
 import grapevine.core.internal.NumberText;
 import grapevine.graph.internal.GraphFile;
 import grapevine.graph.internal.NamedGraph;
-import grapevine.internal.names.NaturalOrder;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;

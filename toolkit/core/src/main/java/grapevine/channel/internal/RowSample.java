@@ -2,8 +2,8 @@ package grapevine.channel.internal;
 
 import static grapevine.core.Records.require;
 
-import grapevine.internal.names.FileLabels;
-import grapevine.internal.names.NaturalOrder;
+import grapevine.base.internal.files.FileLabels;
+import grapevine.base.internal.files.NaturalOrder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,8 @@
 package grapevine.channel.internal;
 
+import grapevine.base.internal.files.NaturalOrder;
 import grapevine.core.internal.NumberText;
 import grapevine.graph.internal.GraphFile;
-import grapevine.internal.names.NaturalOrder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

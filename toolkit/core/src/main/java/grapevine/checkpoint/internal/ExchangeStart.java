@@ -1,6 +1,6 @@
 package grapevine.checkpoint.internal;
 
-import grapevine.internal.stored.Persistent;
+import grapevine.base.internal.stored.Persistent;
 
 /**
  * How a pairwise exchange began.

@@ -1,7 +1,7 @@
 package grapevine.checkpoint.internal;
 
 import ai.djl.ndarray.NDList;
-import grapevine.internal.stored.Persistent;
+import grapevine.base.internal.stored.Persistent;
 import java.util.List;
 import java.util.Map;
 

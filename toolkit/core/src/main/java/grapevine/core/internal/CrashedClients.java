@@ -1,7 +1,7 @@
 package grapevine.core.internal;
 
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;

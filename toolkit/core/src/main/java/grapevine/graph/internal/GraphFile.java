@@ -1,6 +1,6 @@
 package grapevine.graph.internal;
 
-import grapevine.internal.names.FileLabels;
+import grapevine.base.internal.files.FileLabels;
 import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;

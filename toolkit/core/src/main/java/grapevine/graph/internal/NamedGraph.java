@@ -1,6 +1,6 @@
 package grapevine.graph.internal;
 
-import grapevine.internal.names.NaturalOrder;
+import grapevine.base.internal.files.NaturalOrder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package grapevine.graph.internal;
 
-import grapevine.internal.files.LfsPointer;
+import grapevine.base.internal.files.LfsPointer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -2,9 +2,9 @@ package grapevine.inference.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.HeldFiles;
 import grapevine.core.WholeFile;
-import grapevine.internal.files.HeldFiles;
-import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

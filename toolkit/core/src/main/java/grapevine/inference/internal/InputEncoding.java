@@ -2,6 +2,9 @@ package grapevine.inference.internal;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Quoted;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
@@ -13,9 +16,6 @@ import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.loading.NewRows;
-import grapevine.internal.notes.UserNotes;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

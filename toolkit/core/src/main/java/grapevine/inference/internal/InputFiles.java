@@ -2,6 +2,7 @@ package grapevine.inference.internal;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.data.internal.formats.ImageFolderReader;
 import grapevine.data.internal.formats.LibSvmFile;
 import grapevine.data.internal.formats.NpzFile;
@@ -9,7 +10,6 @@ import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.tables.loading.NewRows;
 import grapevine.inference.internal.InputEncoding.Kind;
-import grapevine.internal.notes.UserNotes;
 import java.io.File;
 import java.nio.FloatBuffer;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package grapevine.inference.internal;
 import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import grapevine.tasks.Models;
 import grapevine.tasks.Vae;
 import grapevine.tasks.internal.FrozenEncoder;

@@ -2,10 +2,10 @@ package grapevine.inference.internal;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.data.Dataset;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.tables.Scaling;
-import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

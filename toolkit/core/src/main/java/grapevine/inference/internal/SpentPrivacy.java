@@ -2,8 +2,8 @@ package grapevine.inference.internal;
 
 import static grapevine.core.Records.require;
 
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

@@ -1,8 +1,8 @@
 package grapevine.internal.code;
 
+import grapevine.base.internal.files.StoredPaths;
+import grapevine.base.internal.stored.StoredComponents;
 import grapevine.core.Records;
-import grapevine.internal.names.StoredPaths;
-import grapevine.internal.stored.StoredComponents;
 import grapevine.internal.stored.StoredNames;
 import java.io.File;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package grapevine.internal.code;
 
-import grapevine.internal.stored.Persistent;
+import grapevine.base.internal.stored.Persistent;
 import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

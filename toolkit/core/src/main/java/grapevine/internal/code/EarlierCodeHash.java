@@ -2,8 +2,8 @@ package grapevine.internal.code;
 
 import static grapevine.internal.code.Fields.read;
 
+import grapevine.base.internal.files.StoredPaths;
 import grapevine.core.Records;
-import grapevine.internal.names.StoredPaths;
 import grapevine.internal.stored.StoredNames;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -1,6 +1,6 @@
 package grapevine.internal.code;
 
-import grapevine.internal.names.StoredPaths;
+import grapevine.base.internal.files.StoredPaths;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package grapevine.internal.code;
 
+import grapevine.base.internal.files.FileLabels;
+import grapevine.base.internal.files.StoredPaths;
 import grapevine.core.OnUpdates;
 import grapevine.core.Records;
 import grapevine.core.ScheduledAttack;
 import grapevine.graph.MixingMatrix;
-import grapevine.internal.names.FileLabels;
-import grapevine.internal.names.StoredPaths;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;

@@ -1,9 +1,9 @@
 package grapevine.internal.jobs;
 
 import com.google.gson.JsonParseException;
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.HeldFiles;
 import grapevine.core.WholeFile;
-import grapevine.internal.files.HeldFiles;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.saving.JobParcel;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.SavedRuns;

@@ -1,5 +1,6 @@
 package grapevine.internal.playground;
 
+import grapevine.base.internal.files.FileLabels;
 import grapevine.charts.internal.play.ClientLayout;
 import grapevine.charts.internal.play.PlayFrame;
 import grapevine.charts.internal.play.Playable;
@@ -9,7 +10,6 @@ import grapevine.core.NotFinite;
 import grapevine.core.Task;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.evaluation.TestSample;
-import grapevine.internal.names.FileLabels;
 import grapevine.internal.playground.PlayControls.Control;
 import grapevine.internal.playground.PlayControls.Effect;
 import grapevine.internal.settings.FromData;

@@ -1,9 +1,9 @@
 package grapevine.internal.report;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Quoted;
 import grapevine.core.internal.MetricInfo;
 import grapevine.core.internal.MetricTable;
-import grapevine.internal.stored.Persistent;
 import java.util.Optional;
 
 /** The metric by which learning rates are chosen. */

@@ -3,6 +3,7 @@ package grapevine.internal.running;
 import static grapevine.core.Records.require;
 
 import ai.djl.engine.Engine;
+import grapevine.base.internal.UserNotes;
 import grapevine.core.History;
 import grapevine.core.Metric;
 import grapevine.core.Schedule;
@@ -16,7 +17,6 @@ import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.Text;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.saving.Checkpointer;

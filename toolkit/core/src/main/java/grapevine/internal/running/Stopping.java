@@ -1,6 +1,7 @@
 package grapevine.internal.running;
 
 import com.google.gson.JsonObject;
+import grapevine.base.internal.UserNotes;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.core.History;
 import grapevine.core.Measurement;
@@ -9,7 +10,6 @@ import grapevine.core.StoppingRule;
 import grapevine.core.internal.TargetCost;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.internal.code.Text;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.saving.SavedRuns;
 import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.ExperimentMetrics;

@@ -1,11 +1,11 @@
 package grapevine.internal.saving;
 
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.HeldFiles;
 import grapevine.checkpoint.CheckpointWriter;
 import grapevine.checkpoint.internal.KeptCopies;
 import grapevine.core.Records;
 import grapevine.data.internal.io.FileLocks;
-import grapevine.internal.files.HeldFiles;
-import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package grapevine.internal.saving;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import grapevine.base.internal.UserNotes;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.code.CodeHash.Fingerprint;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.saving.ReuseCheck.Objection;
 import grapevine.internal.settings.Saving;
 import grapevine.internal.settings.Setup;

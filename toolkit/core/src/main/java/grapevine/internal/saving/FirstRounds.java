@@ -1,6 +1,7 @@
 package grapevine.internal.saving;
 
 import ai.djl.engine.Engine;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.NotFinite;
@@ -11,7 +12,6 @@ import grapevine.internal.report.Tolerance;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
-import grapevine.internal.stored.Persistent;
 import grapevine.machine.internal.gpu.Devices;
 import grapevine.simulation.Simulation;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package grapevine.internal.saving;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.internal.code.NamedFiles;
-import grapevine.internal.stored.Persistent;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -2,6 +2,9 @@ package grapevine.internal.saving;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.StoredPaths;
+import grapevine.base.internal.stored.Persistent;
+import grapevine.base.internal.stored.StoredComponents;
 import grapevine.channel.internal.ClientOrder;
 import grapevine.core.Records;
 import grapevine.data.Dataset;
@@ -13,11 +16,8 @@ import grapevine.internal.code.CellCode;
 import grapevine.internal.code.Constants;
 import grapevine.internal.code.Fields;
 import grapevine.internal.code.Text;
-import grapevine.internal.names.StoredPaths;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.Setup;
-import grapevine.internal.stored.Persistent;
-import grapevine.internal.stored.StoredComponents;
 import grapevine.internal.stored.StoredNames;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,10 +1,10 @@
 package grapevine.internal.saving;
 
 import com.google.gson.JsonParseException;
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.stored.Corrections;
-import grapevine.internal.stored.Persistent;
 import grapevine.internal.stored.VerifiedResults;
 import java.io.IOException;
 import java.nio.file.Files;

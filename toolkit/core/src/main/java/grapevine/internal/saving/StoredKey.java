@@ -1,6 +1,6 @@
 package grapevine.internal.saving;
 
-import grapevine.internal.names.StoredPaths;
+import grapevine.base.internal.files.StoredPaths;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Set;

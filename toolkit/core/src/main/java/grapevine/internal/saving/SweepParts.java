@@ -1,10 +1,10 @@
 package grapevine.internal.saving;
 
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.charts.internal.tidy.Factor;
 import grapevine.internal.RateSearch;
 import grapevine.internal.report.Goal;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

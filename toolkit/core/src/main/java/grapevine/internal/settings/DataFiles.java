@@ -1,9 +1,9 @@
 package grapevine.internal.settings;
 
+import grapevine.base.internal.files.FileLabels;
+import grapevine.base.internal.files.StoredPaths;
 import grapevine.core.Records;
 import grapevine.graph.Topology;
-import grapevine.internal.names.FileLabels;
-import grapevine.internal.names.StoredPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

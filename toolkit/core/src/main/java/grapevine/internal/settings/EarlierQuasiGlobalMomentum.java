@@ -4,12 +4,12 @@ import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
 import grapevine.algorithms.QuasiGlobalMomentum;
+import grapevine.base.internal.stored.EarlierRule;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Algorithm;
 import grapevine.core.Promise;
 import grapevine.core.Round;
 import grapevine.core.internal.messages.FixedMessages;
-import grapevine.internal.stored.EarlierRule;
-import grapevine.internal.stored.Persistent;
 import java.util.Set;
 
 /** Quasi-global momentum under {@link EarlierRule#MOMENTUM_IN_EVERY_STEP}: the experiment repeats its whole step. */

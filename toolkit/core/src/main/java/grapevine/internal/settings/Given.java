@@ -1,5 +1,6 @@
 package grapevine.internal.settings;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.data.ByClient;
 import grapevine.data.Dataset;
 import grapevine.data.Partition;
@@ -8,7 +9,6 @@ import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
-import grapevine.internal.stored.Persistent;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package grapevine.internal.settings;
 
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.data.Dataset;
 import grapevine.data.Partition;
 import grapevine.data.Samples;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;

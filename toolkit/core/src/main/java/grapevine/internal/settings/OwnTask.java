@@ -1,10 +1,10 @@
 package grapevine.internal.settings;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.RandomStreams;
 import grapevine.core.Task;
 import grapevine.data.Poisoning;
 import grapevine.internal.code.Text;
-import grapevine.internal.stored.Persistent;
 import grapevine.simulation.Attackers;
 import java.util.stream.IntStream;
 

@@ -2,9 +2,9 @@ package grapevine.internal.settings;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.StoredPaths;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.internal.Arguments;
-import grapevine.internal.names.StoredPaths;
-import grapevine.internal.stored.Persistent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;

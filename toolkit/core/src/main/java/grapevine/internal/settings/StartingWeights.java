@@ -1,10 +1,10 @@
 package grapevine.internal.settings;
 
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.inference.internal.AdapterFolder;
 import grapevine.inference.internal.ModelFile;
 import grapevine.internal.code.Text;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

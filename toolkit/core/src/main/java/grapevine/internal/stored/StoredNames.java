@@ -1,5 +1,6 @@
 package grapevine.internal.stored;
 
+import grapevine.base.internal.stored.Persistent;
 import java.util.List;
 import java.util.Optional;
 

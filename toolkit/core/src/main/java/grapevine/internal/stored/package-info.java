@@ -1,2 +1,2 @@
-/** Keeps records readable from the files of earlier versions. It depends on nothing else in the toolkit. */
+/** The names and the revisions in stored files. */
 package grapevine.internal.stored;

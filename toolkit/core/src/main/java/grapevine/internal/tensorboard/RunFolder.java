@@ -1,5 +1,6 @@
 package grapevine.internal.tensorboard;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.charts.internal.tidy.Factor;
 import grapevine.charts.internal.tidy.Level;
 import grapevine.core.Records;
@@ -10,7 +11,6 @@ import grapevine.internal.settings.Choice;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
-import grapevine.internal.stored.Persistent;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;

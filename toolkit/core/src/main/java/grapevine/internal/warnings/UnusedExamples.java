@@ -1,7 +1,7 @@
 package grapevine.internal.warnings;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.internal.code.Text;
-import grapevine.internal.notes.UserNotes;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import java.util.Locale;

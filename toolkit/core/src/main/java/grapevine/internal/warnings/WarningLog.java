@@ -1,6 +1,6 @@
 package grapevine.internal.warnings;
 
-import grapevine.internal.notes.UserNotes;
+import grapevine.base.internal.UserNotes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package grapevine.simulation.internal;
 
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.MessageKind;
 import grapevine.core.Records;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import java.util.List;
 import java.util.function.Predicate;
 

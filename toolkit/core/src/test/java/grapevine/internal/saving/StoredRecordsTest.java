@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import grapevine.Run;
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.StoredComponents;
 import grapevine.core.Records;
 import grapevine.fixtures.ForgedRuns;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.StoredComponents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

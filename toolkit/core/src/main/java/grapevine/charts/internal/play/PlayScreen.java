@@ -1,6 +1,6 @@
 package grapevine.charts.internal.play;
 
-import grapevine.internal.notes.UserNotes;
+import grapevine.base.internal.UserNotes;
 import java.util.UUID;
 import java.util.function.Supplier;
 

@@ -1,6 +1,6 @@
 package grapevine.charts.internal.tidy;
 
-import grapevine.internal.stored.Persistent;
+import grapevine.base.internal.stored.Persistent;
 import java.math.BigDecimal;
 
 /**

@@ -2,11 +2,11 @@ package grapevine.data.internal.formats;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.images.MaskReader;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.sampling.Copies;
-import grapevine.internal.notes.UserNotes;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

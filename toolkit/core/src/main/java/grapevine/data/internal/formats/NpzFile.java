@@ -2,10 +2,10 @@ package grapevine.data.internal.formats;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.LfsPointer;
 import grapevine.core.Quoted;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.labels.LabelRows;
-import grapevine.internal.files.LfsPointer;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

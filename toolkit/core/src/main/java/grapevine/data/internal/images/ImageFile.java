@@ -1,7 +1,7 @@
 package grapevine.data.internal.images;
 
+import grapevine.base.internal.files.LfsPointer;
 import grapevine.data.internal.io.Reading;
-import grapevine.internal.files.LfsPointer;
 import java.awt.Dimension;
 import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;

@@ -1,6 +1,6 @@
 package grapevine.data.internal.io;
 
-import grapevine.internal.files.HeldFiles;
+import grapevine.base.internal.files.HeldFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package grapevine.data.internal.io;
 
-import grapevine.internal.files.HeldFiles;
-import grapevine.internal.notes.UserNotes;
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.HeldFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package grapevine.data.internal.io;
 
-import grapevine.internal.libraries.MavenJars;
+import grapevine.base.internal.files.MavenJars;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -1,6 +1,6 @@
 package grapevine.data.internal.io;
 
-import grapevine.internal.notes.UserNotes;
+import grapevine.base.internal.UserNotes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;

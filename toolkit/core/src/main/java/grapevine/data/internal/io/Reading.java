@@ -1,6 +1,6 @@
 package grapevine.data.internal.io;
 
-import grapevine.internal.files.LfsPointer;
+import grapevine.base.internal.files.LfsPointer;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package grapevine.data.internal.labels;
 
-import grapevine.internal.stored.Persistent;
+import grapevine.base.internal.stored.Persistent;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package grapevine.data.internal.tables;
 
-import grapevine.internal.stored.Persistent;
+import grapevine.base.internal.stored.Persistent;
 
 /**
  * What became of a column.

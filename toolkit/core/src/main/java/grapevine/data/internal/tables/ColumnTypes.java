@@ -1,6 +1,6 @@
 package grapevine.data.internal.tables;
 
-import grapevine.internal.names.NaturalOrder;
+import grapevine.base.internal.files.NaturalOrder;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

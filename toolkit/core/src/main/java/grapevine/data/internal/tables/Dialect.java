@@ -1,9 +1,9 @@
 package grapevine.data.internal.tables;
 
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Objects;

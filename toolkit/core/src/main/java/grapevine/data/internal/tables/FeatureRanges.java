@@ -1,7 +1,7 @@
 package grapevine.data.internal.tables;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
-import grapevine.internal.stored.Persistent;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

@@ -1,7 +1,7 @@
 package grapevine.data.internal.tables;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Quoted;
-import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

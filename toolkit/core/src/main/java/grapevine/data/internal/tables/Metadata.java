@@ -1,9 +1,9 @@
 package grapevine.data.internal.tables;
 
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
 import grapevine.data.internal.labels.LabelSpace;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;

@@ -1,6 +1,6 @@
 package grapevine.data.internal.tables;
 
-import grapevine.internal.stored.Persistent;
+import grapevine.base.internal.stored.Persistent;
 
 /** Standardisation of a number: minus the mean, divided by the standard deviation. */
 @Persistent("model files and job files")

@@ -1,7 +1,7 @@
 package grapevine.data.internal.tables;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
-import grapevine.internal.stored.Persistent;
 import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
 import java.util.ArrayList;
 import java.util.Arrays;

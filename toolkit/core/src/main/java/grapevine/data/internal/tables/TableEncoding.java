@@ -1,8 +1,8 @@
 package grapevine.data.internal.tables;
 
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.Records;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

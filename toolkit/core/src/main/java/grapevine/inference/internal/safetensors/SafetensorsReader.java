@@ -3,8 +3,8 @@ package grapevine.inference.internal.safetensors;
 import static grapevine.core.Records.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import grapevine.base.internal.files.LfsPointer;
 import grapevine.core.Quoted;
-import grapevine.internal.files.LfsPointer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;

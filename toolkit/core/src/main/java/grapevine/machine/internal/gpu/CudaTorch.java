@@ -3,7 +3,7 @@ package grapevine.machine.internal.gpu;
 import ai.djl.util.Utils;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.Platform;
-import grapevine.internal.files.CacheFolder;
+import grapevine.base.internal.files.CacheFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package grapevine.simulation.internal.clients;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.Shape;
+import grapevine.base.internal.stored.EarlierRule;
 import grapevine.core.LocalOptimizer;
-import grapevine.internal.stored.EarlierRule;
 import grapevine.machine.internal.fusion.LazyCopy;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.local.ClientMemory.Kind;

@@ -1,9 +1,9 @@
 package grapevine.simulation.internal.cost;
 
+import grapevine.base.internal.stored.EarlierRule;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.RandomStreams;
-import grapevine.internal.stored.EarlierRule;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.EnumMap;
 import java.util.List;

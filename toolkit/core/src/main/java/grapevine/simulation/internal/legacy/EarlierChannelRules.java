@@ -3,11 +3,11 @@ package grapevine.simulation.internal.legacy;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.types.DataType;
+import grapevine.base.internal.Shares;
 import grapevine.channel.Channel;
 import grapevine.channel.Choco;
 import grapevine.channel.TopK;
 import grapevine.core.Compression;
-import grapevine.internal.numbers.Shares;
 import grapevine.simulation.internal.plan.ChannelRules;
 
 /**

@@ -1,7 +1,7 @@
 package grapevine.simulation.internal.links;
 
+import grapevine.base.internal.stored.EarlierRule;
 import grapevine.graph.MixingMatrix;
-import grapevine.internal.stored.EarlierRule;
 import grapevine.simulation.internal.plan.RoundNetwork;
 import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;

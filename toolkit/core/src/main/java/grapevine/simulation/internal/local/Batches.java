@@ -1,11 +1,11 @@
 package grapevine.simulation.internal.local;
 
 import ai.djl.ndarray.NDManager;
+import grapevine.base.internal.Shares;
 import grapevine.core.Augmentation;
 import grapevine.core.Batch;
 import grapevine.core.RandomStreams;
 import grapevine.core.Task;
-import grapevine.internal.numbers.Shares;
 import grapevine.simulation.internal.plan.TrainingSettings;
 import java.util.Arrays;
 import java.util.List;

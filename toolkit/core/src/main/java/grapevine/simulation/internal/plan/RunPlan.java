@@ -1,6 +1,7 @@
 package grapevine.simulation.internal.plan;
 
 import ai.djl.ndarray.NDArray;
+import grapevine.base.internal.stored.EarlierRule;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
@@ -14,7 +15,6 @@ import grapevine.core.internal.Contexts;
 import grapevine.core.internal.TimedPoisoning;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.graph.GraphSchedule;
-import grapevine.internal.stored.EarlierRule;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,11 +3,11 @@ package grapevine.peers.internal.run;
 import static grapevine.core.Records.require;
 
 import grapevine.PeerSetups;
+import grapevine.base.internal.files.HeldFiles;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Source;
 import grapevine.data.internal.sampling.EarlierDraw;
-import grapevine.internal.files.HeldFiles;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.metrics.ClientScores;
 import grapevine.peers.internal.run.PlanFile.Site;

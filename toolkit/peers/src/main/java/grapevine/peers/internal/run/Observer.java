@@ -1,6 +1,6 @@
 package grapevine.peers.internal.run;
 
-import grapevine.internal.files.HeldFiles;
+import grapevine.base.internal.files.HeldFiles;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.peers.internal.wire.Absence;
 import grapevine.peers.internal.wire.Contact;

@@ -2,8 +2,8 @@ package grapevine.peers.internal.run;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.files.HeldFiles;
 import grapevine.core.WholeFile;
-import grapevine.internal.files.HeldFiles;
 import grapevine.peers.internal.wire.Outbox;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -3,14 +3,14 @@ package grapevine.peers.internal.run;
 import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDList;
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.Records;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.core.internal.gradients.ClippedGradients;
 import grapevine.internal.peers.PeerSetup;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import grapevine.peers.internal.wire.Contact;
 import grapevine.peers.internal.wire.CurveTransport;
 import grapevine.peers.internal.wire.Neighbourhood;

@@ -1,6 +1,6 @@
 package grapevine.peers.internal.run;
 
-import grapevine.internal.notes.UserNotes;
+import grapevine.base.internal.UserNotes;
 import io.github.classgraph.ClassGraph;
 import java.io.File;
 import java.io.IOException;

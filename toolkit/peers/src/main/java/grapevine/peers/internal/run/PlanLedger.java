@@ -4,8 +4,8 @@ import static grapevine.core.Records.require;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.core.WholeFile;
-import grapevine.internal.stored.Persistent;
 import grapevine.privacy.internal.accounting.SampledGaussian;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

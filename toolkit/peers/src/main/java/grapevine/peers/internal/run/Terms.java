@@ -2,9 +2,9 @@ package grapevine.peers.internal.run;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Persistent;
 import grapevine.internal.peers.PeerSetup;
-import grapevine.internal.stored.Added;
-import grapevine.internal.stored.Persistent;
 import grapevine.simulation.PeerSimulation;
 import grapevine.simulation.Plan;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package grapevine.peers.internal.wire;
 
-import grapevine.internal.stored.Persistent;
+import grapevine.base.internal.stored.Persistent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

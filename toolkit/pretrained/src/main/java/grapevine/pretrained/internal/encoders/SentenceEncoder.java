@@ -2,8 +2,8 @@ package grapevine.pretrained.internal.encoders;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
+import grapevine.base.internal.UserNotes;
 import grapevine.core.Quoted;
-import grapevine.internal.notes.UserNotes;
 import grapevine.pretrained.internal.files.Json;
 import grapevine.pretrained.internal.files.ModelFiles;
 import grapevine.pretrained.internal.files.Tokenizer;

@@ -2,7 +2,7 @@ package grapevine.pretrained.internal.export;
 
 import static grapevine.core.Records.require;
 
-import grapevine.internal.files.LfsPointer;
+import grapevine.base.internal.files.LfsPointer;
 import grapevine.pretrained.internal.files.Json;
 import java.io.EOFException;
 import java.io.IOException;

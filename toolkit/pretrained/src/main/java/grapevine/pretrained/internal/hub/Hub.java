@@ -1,5 +1,7 @@
 package grapevine.pretrained.internal.hub;
 
+import grapevine.base.internal.UserNotes;
+import grapevine.base.internal.files.HeldFiles;
 import grapevine.core.Quoted;
 import grapevine.data.internal.io.Connections;
 import grapevine.data.internal.io.Download;
@@ -9,8 +11,6 @@ import grapevine.data.internal.io.MissingDownload;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.io.Remote;
 import grapevine.data.internal.io.Retries;
-import grapevine.internal.files.HeldFiles;
-import grapevine.internal.notes.UserNotes;
 import grapevine.pretrained.internal.files.ModelFolder;
 import java.io.IOException;
 import java.io.InterruptedIOException;

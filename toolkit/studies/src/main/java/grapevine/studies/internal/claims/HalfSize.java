@@ -1,10 +1,10 @@
 package grapevine.studies.internal.claims;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
 import grapevine.data.Samples;
 import grapevine.data.Source;
-import grapevine.internal.stored.Persistent;
 import java.util.List;
 
 /** Images with half the width and height, on which long runs take a quarter of the time. A pixel is the mean of four. */

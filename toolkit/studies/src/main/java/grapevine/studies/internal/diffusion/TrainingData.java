@@ -2,8 +2,8 @@ package grapevine.studies.internal.diffusion;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.stored.Persistent;
 import grapevine.data.Dataset;
-import grapevine.internal.stored.Persistent;
 import grapevine.studies.internal.experts.Rows;
 import java.util.Arrays;
 import java.util.List;

@@ -2,11 +2,11 @@ package grapevine.studies.internal.knexa;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.Shares;
 import grapevine.data.ByClient;
 import grapevine.data.Dataset;
 import grapevine.data.Imbalance;
 import grapevine.data.Samples;
-import grapevine.internal.numbers.Shares;
 import grapevine.studies.KnexaFederation;
 import java.util.ArrayList;
 import java.util.Arrays;

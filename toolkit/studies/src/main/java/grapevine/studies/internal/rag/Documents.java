@@ -2,10 +2,10 @@ package grapevine.studies.internal.rag;
 
 import static grapevine.core.Records.require;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.core.Quoted;
 import grapevine.data.internal.formats.FileTree;
 import grapevine.data.internal.io.Reading;
-import grapevine.internal.notes.UserNotes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Dialect;
@@ -8,7 +9,6 @@ import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.RowDependence;
 import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TextTable;
-import grapevine.internal.notes.UserNotes;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
-import grapevine.internal.files.LfsPointer;
+import grapevine.base.internal.files.LfsPointer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;

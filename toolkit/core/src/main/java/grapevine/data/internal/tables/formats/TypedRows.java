@@ -1,12 +1,12 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.Declared;
 import grapevine.data.internal.tables.NumberParser;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.TextColumn;
 import grapevine.data.internal.tables.TextTable;
-import grapevine.internal.notes.UserNotes;
 import java.io.InterruptedIOException;
 import java.util.HashMap;
 import java.util.List;

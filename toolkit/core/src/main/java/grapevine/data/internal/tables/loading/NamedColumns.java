@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Cells;
@@ -13,7 +14,6 @@ import grapevine.data.internal.tables.TextColumn;
 import grapevine.data.internal.tables.TextTable;
 import grapevine.data.internal.tables.formats.TableFiles;
 import grapevine.data.internal.tables.formats.TableInput;
-import grapevine.internal.notes.UserNotes;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

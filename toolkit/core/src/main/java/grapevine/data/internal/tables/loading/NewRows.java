@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.base.internal.UserNotes;
 import grapevine.core.Records;
 import grapevine.data.internal.tables.Advice;
 import grapevine.data.internal.tables.CellEdits;
@@ -16,7 +17,6 @@ import grapevine.data.internal.tables.RowDependence;
 import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.TextTable;
-import grapevine.internal.notes.UserNotes;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.base.internal.files.NaturalOrder;
 import grapevine.core.Records;
 import grapevine.data.internal.io.Reading;
 import grapevine.data.internal.tables.Cells;
 import grapevine.data.internal.tables.formats.TableFiles;
-import grapevine.internal.names.NaturalOrder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;

@@ -1,2 +1,0 @@
-/** Libraries that are fetched at their first use. */
-package grapevine.internal.libraries;

@@ -1,0 +1,60 @@
+package grapevine.tasks.internal.network;
+
+import ai.djl.ndarray.types.Shape;
+import ai.djl.nn.Block;
+import grapevine.tasks.internal.BlockAdapter;
+import grapevine.tasks.internal.BlockAdapter.Outputs;
+import grapevine.tasks.internal.NamedBlock;
+import grapevine.tasks.internal.blocks.KnownFunction;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a task needs a block to give.
+ *
+ * @param shape for one example
+ * @param words the same for the error message
+ */
+public record NeededOutputs(Outputs kind, Shape shape, String words) {
+
+    /**
+     * The adapter for an initialised block.
+     *
+     * @param made the shapes of its outputs for a batch of this size
+     * @throws IllegalArgumentException if they do not fit
+     */
+    public BlockAdapter adapter(Block block, long batch, Shape... made) {
+        Optional<BlockAdapter> found = made.length == 1 && made[0].dimension() > 0 && made[0].get(0) == batch
+                ? BlockAdapter.of(block, kind, shape, made[0].slice(1))
+                : Optional.empty();
+        String call = NamedBlock.call(block);
+        BlockAdapter adapter = found.orElseThrow(() -> new IllegalArgumentException(call + " needs " + words
+                + ", got the shape " + Arrays.toString(made) + " for a batch of " + batch + remedy(made)));
+        if (endsInSigmoid(block)) {
+            String needs = call + " needs to give logits, got a model that ends in a sigmoid, so that every ";
+            if (adapter.oneLogit() || kind == Outputs.LABELS)
+                throw new IllegalArgumentException(needs + "output would count as yes; leave that layer out");
+            // Only a warning, since saved runs of such models go on.
+            if (kind == Outputs.MASK) System.err.println(needs + "pixel counts as found; leave that layer out.");
+        }
+        if (kind == Outputs.TOKENS && adapter.isPlain() && adapter.shape().get(1) == shape.get(0))
+            System.err.println(call + " has as many classes as tokens, and is read as (batch, tokens, classes); if its"
+                    + " classes come first, transpose its output.");
+        return adapter;
+    }
+
+    private String remedy(Shape... made) {
+        if (made.length != 1) return "; return only one array";
+        if (kind == Outputs.CLASSES) return "; end it in a dense layer with " + shape.get(0) + " outputs";
+        if (kind == Outputs.NUMBERS && shape.get(0) == 1)
+            return "; end it in a dense layer with 1 output, or call target(Target.CLASSES) if a file's labels are classes";
+        boolean tagging = made[0].dimension() == 3 && made[0].get(1) == shape.get(0) && made[0].get(2) == 2;
+        return kind == Outputs.LABELS && tagging ? "; for a class per token, call target(Target.CLASSES)" : "";
+    }
+
+    private static boolean endsInSigmoid(Block block) {
+        List<Block> layers = Stack.layers(block);
+        return !layers.isEmpty() && KnownFunction.SIGMOID.matches(layers.get(layers.size() - 1));
+    }
+}
