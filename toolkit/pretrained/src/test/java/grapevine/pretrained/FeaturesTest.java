@@ -5,6 +5,7 @@ import static grapevine.pretrained.TinyModels.refusal;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
 import grapevine.Run;
@@ -65,6 +66,13 @@ class FeaturesTest {
     private static void assertProbabilities(double[][] expected, double[][] got) {
         assertEquals(expected.length, got.length);
         for (int k = 0; k < got.length; k++) assertArrayEquals(expected[k], got[k], 1e-3);
+    }
+
+    @Test
+    void anEmbeddingSaysThatItsTextWasCut() {
+        TextEmbedding embedding = new TextEmbedding(TinyModels.model("bert"));
+        assertTrue(
+                TinyModels.printed(() -> embedding.apply("rate ".repeat(1000))).contains("were cut"));
     }
 
     @Test

@@ -105,11 +105,7 @@ public record Inputs(
         return new Inputs(
                 "texts", texts.size(), 256, digest -> texts.forEach(text -> add(digest, text)), (files, manager) -> {
                     SentenceEncoder network = new SentenceEncoder(files, manager);
-                    return (from, to) -> {
-                        float[] features = network.encode(texts.subList(from, to));
-                        network.noteCutTexts();
-                        return features;
-                    };
+                    return (from, to) -> network.encode(texts.subList(from, to));
                 });
     }
 

@@ -68,14 +68,10 @@ public final class SentenceEncoder {
                 System.arraycopy(batch, (k - from) * width, features, order.get(k) * width, width);
             from = to;
         }
-        return features;
-    }
-
-    /** Says once that texts were cut, if any were. */
-    void noteCutTexts() {
         if (tokenizer.cutTo() > 0 && !noted.getAndSet(true))
             UserNotes.print(name + " reads at most " + tokenizer.cutTo()
                     + " tokens of a text, and longer ones were cut; split them if the rest matters");
+        return features;
     }
 
     private long[] tokens(String text) {
