@@ -269,10 +269,9 @@
           <version>2.46.1</version>
           <configuration>
             <java>
-              <palantirJavaFormat>
+              <palantirJavaFormat> <!-- it also removes unused imports -->
                 <version>2.75.0</version>
               </palantirJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
           <executions>

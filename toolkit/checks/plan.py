@@ -20,12 +20,16 @@ PYTHON_TESTS = {
     "browser": ["jupyterlab"],
     "homework": ["test_grading", "test_class", "homework", "exercises", "slides", "assignments", "test_student_copy"],
     "site": ["test_site"],
-    "commands": ["lab_commands", "slow_downloads", "pip_commands", "edited_cells", "killed_notebook", "maven_downloads", "jdk_download",
-                 "gpu_download"],
+    "commands": ["lab_commands", "slow_downloads", "pip_commands", "edited_cells", "maven_downloads", "jdk_download", "gpu_download"],
 }
-LONG_PYTHON_TESTS = {"peers": ["peer_network"], "browser": [*PYTHON_TESTS["browser"], "colab_widgets"]}
+LONG_PYTHON_TESTS = {
+    "peers": ["peer_network"],
+    "browser": [*PYTHON_TESTS["browser"], "colab_widgets"],
+    "commands": [*PYTHON_TESTS["commands"], "killed_notebook"],
+}
 DEFAULT_NOTEBOOKS = ["*.ipynb", "course/[0-9]*.ipynb"]  # the test of verify runs a paper
 COSTLY_NOTEBOOK = "pretrained.ipynb"  # it downloads models, and computes for minutes
+SHORTENED_NOTEBOOKS = ["explore.ipynb", "recipes.ipynb"]  # by their metadata, except in the long run
 QUICK_START = "quickstart.ipynb"
 SECOND_TIER_TAGS = "slow,download"
 LATER_JDK = 25
@@ -156,8 +160,9 @@ class Plan:
         paths = sorted(found, key=lambda path: (path.parts[0] == "course", path))  # the lessons are short
         options = " ".join([*FIRST_COMPILER, os.environ.get("JDK_JAVA_OPTIONS", "")])
         environment = {"LAB_STRICT": "yes"} | ({} if self.long else {"JDK_JAVA_OPTIONS": options})
+        whole = {name: {"GRAPEVINE_SCALE": "notebook"} for name in SHORTENED_NOTEBOOKS if self.long}
         return [
-            Job("notebooks", path.as_posix(), [self.root / "lab", "run", "--solved", folder / path], None, environment)
+            Job("notebooks", str(path), [self.root / "lab", "run", "--solved", folder / path], None, environment | whole.get(str(path), {}))
             for path in paths
             if left_out.isdisjoint(path.parts)
         ]
@@ -167,7 +172,8 @@ class Plan:
         return Job(stage, QUICK_START, [self.root / "lab", "run"], None, {"LAB_STRICT": "yes"})
 
     def _python(self, stage: str, name: str) -> Job:
-        return self._unittest(stage, name, self.root / "toolkit/kernel/src/test/python" / f"{name}.py")
+        job = self._unittest(stage, name, self.root / "toolkit/kernel/src/test/python" / f"{name}.py")
+        return job if self.long else replace(job, environment={"PYTHONPATH": str(HERE / "absent")})
 
     def _own_tests(self) -> Job:
         return self._unittest("checks", "test-tools", HERE / "test")

@@ -105,7 +105,7 @@ class LabTest(ProjectTest):
         self.lab("test", "--all")
         both = self.jobs()
         self.assertEqual(len(both), len(set(both)))
-        self.assertEqual(["4", "24"], re.findall(r"^(\d+) passed, 0 failed$", self.lab(program=".ci/run"), re.MULTILINE))
+        self.assertEqual(["4", "23"], re.findall(r"^(\d+) passed, 0 failed$", self.lab(program=".ci/run"), re.MULTILINE))
         self.assertEqual(both, self.jobs())
         for log in "core.log", "rest/core-slow.log":
             self.assertTrue((self.root / "build/test-logs" / log).exists())
@@ -131,7 +131,7 @@ class LabTest(ProjectTest):
         stages = "browser checks commands format homework notebooks quickstart set-up site".split()
         stages += [module + tier for module in "benchmarks core kernel peers pretrained spark studies".split() for tier in ("", "-slow")]
         self.assertEqual(sorted(stages), sorted(re.findall(r"^ok +(\S+)", said, re.MULTILINE)))
-        self.assertTrue(said.endswith("\n28 passed, 0 failed\n"), said)
+        self.assertTrue(said.endswith("\n27 passed, 0 failed\n"), said)
         self.assertNotIn("round 1/20", said)
         self.assertNotIn("new in the public API", said)
         self.assertIn("round 1/20", (self.root / "build/test-logs/core.log").read_text("utf-8"))
@@ -143,6 +143,7 @@ class LabTest(ProjectTest):
         output = self.lab("test", "--long")
         self.assertRegex(output, r"ok +peers .* 1 passed")
         self.assertRegex(output, r"ok +comparison ")
+        self.assertTrue((self.root / "build/test-logs/killed_notebook.log").exists())
         self.assertEqual((6, 7), (self.calls.count(".ipynb"), self.calls.count("-DexcludedGroups= LAB_LONG=yes")))
 
     def test_options_choose_the_tests(self):
@@ -175,7 +176,7 @@ class LabTest(ProjectTest):
 
     def test_any_part_that_fails_is_named_and_fails_the_run(self):
         for part, name in ("ruff", "ruff"), ("homework", "homework.Case.test_it"), ("1-a.ipynb", "course/1-a.ipynb"):
-            self.assertRegex(self.lab("test", "--all", failing=part, status=1), rf"(?s)failed: {name}\n.*\n27 passed, 1 failed\n\Z")
+            self.assertRegex(self.lab("test", "--all", failing=part, status=1), rf"(?s)failed: {name}\n.*\n26 passed, 1 failed\n\Z")
         self.assertRegex(self.lab("test", failing="toolkit/spark -am", status=1), r"failed: spark\n +\[ERROR\] Maven's")
 
     def test_unformatted_code_fails_the_run(self):

@@ -165,11 +165,11 @@ load_jupyter() { # it joins nbconvert, which may be running a notebook
     echo '{"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": false}}' \
       >"$build/python/share/jupyter/lab/settings/overrides.json"
 }
-load_tests() { load_packages tests; }
-load_linters() { load_packages linters; }
+load_tests() { load_packages tests --no-compile; } # most of their modules are never imported
+load_linters() { load_packages linters --no-compile; }
 load_tensorboard() { load_packages tensorboard; }
 load_huggingface() { load_packages huggingface; }
-load_site() { load_packages site; }
+load_site() { load_packages site --no-compile; }
 load_shellcheck() (cd "$tmp" && apt-get download shellcheck && dpkg-deb -x shellcheck_*.deb "$build/shellcheck") # needs no root
 load_browser() { PLAYWRIGHT_BROWSERS_PATH=$build/browser "$build/python/bin/playwright" install chromium; }
 load_jdk() { load_packages jdk; }
@@ -179,8 +179,8 @@ fetch_java() { # it shows its progress; use_own finds the link, and so never hal
     ln -sfn "${fetched#"$build/java/"}" "$build/java/home"
 }
 
-load_packages() { # load_packages LIST
-  "$build/python/bin/python" -m pip install --no-cache-dir --require-hashes -r "$(package_list "$1")" &&
+load_packages() { # load_packages LIST [OPTION]
+  "$build/python/bin/python" -m pip install --no-cache-dir --require-hashes ${2:+"$2"} -r "$(package_list "$1")" &&
     environment_key "$1" >"$build/python/$1.key"
 }
 

@@ -1,6 +1,7 @@
 """How much the tests do by default and with LAB_LONG=yes, and how long they wait."""
 
 import os
+import re
 import unittest
 
 LONG = os.environ.get("LAB_LONG") == "yes"
@@ -23,6 +24,11 @@ def load_tests(loader, tests, pattern):
         elif LONG or not any(hasattr(part, "is_long") for part in (test, getattr(test, test._testMethodName))):
             chosen.addTest(test)
     return chosen
+
+
+def fewer_rounds(code, more_than=0):
+    """Java code whose runs of more than so many rounds take only two. The long run keeps them."""
+    return code if LONG else re.sub(r"\.run\((\d+)\)", lambda call: ".run(2)" if int(call[1]) > more_than else call[0], code)
 
 
 def quick_java():

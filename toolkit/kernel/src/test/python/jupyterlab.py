@@ -21,7 +21,7 @@ import nbformat
 from playwright.sync_api import sync_playwright
 
 from controls import ControlTests
-from effort import LONG, PATIENCE, load_tests, long  # noqa: F401
+from effort import LONG, PATIENCE, fewer_rounds, load_tests, long  # noqa: F401
 from other_front_ends import OtherFrontEndTests
 
 ROOT = pathlib.Path(__file__).resolve().parents[5]
@@ -230,6 +230,8 @@ class JupyterLab(ControlTests, OtherFrontEndTests, unittest.TestCase):
     def test_a_beginner_runs_the_quick_start_and_its_charts_are_live(self):
         """By its name it is the first of the default run, so the other tests use its page and its kernel."""
         self.end_kernel()  # only a kernel's first chart brings plotly.js
+        notebook = self.folder / "quickstart.ipynb"  # the stage quickstart runs it whole, and LeNet keeps its 100 rounds here
+        notebook.write_text(fewer_rounds(notebook.read_text("utf-8"), more_than=100), "utf-8")
         self.open("quickstart.ipynb")
         self.page.wait_for_selector("mjx-container")
         self.page.evaluate("window.jupyterapp.commands.execute('notebook:clear-all-cell-outputs')")
