@@ -11,6 +11,7 @@ import grapevine.data.Digits;
 import grapevine.data.JpegNoise;
 import grapevine.data.Samples;
 import grapevine.fixtures.ChartImage;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.LazyWeights;
 import grapevine.graph.Topology;
 import grapevine.graph.UniformWeights;
@@ -109,8 +110,10 @@ class CentralizedTest {
             assertEquals(run.accuracy(), run.value("meanModelAccuracy"), 1e-12);
             assertEquals(0, run.history().last().messages());
             assertEquals(0, run.history().last().bytes());
-            for (String axis : List.of("rounds", "messages", "bytes", "seconds"))
-                for (String metric : run.history().metrics())
+            List<String> axes = List.of("rounds", "messages", "bytes", "seconds");
+            for (String axis : axes)
+                for (String metric : TestSize.inTurn(run.history().metrics().stream(), axes.indexOf(axis), axes.size())
+                        .toList())
                     assertArrayEquals(
                             run.history().rows().stream()
                                     .filter(row -> row.values().containsKey(metric))

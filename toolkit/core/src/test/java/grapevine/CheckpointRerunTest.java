@@ -333,7 +333,7 @@ class CheckpointRerunTest {
             Experiment saved = plain.checkpointEvery(2 + random.nextInt(4), folder.resolve(seed + ".run"));
             List<String> story = new ArrayList<>(List.of(saved.toString()));
             int skipped = 0;
-            for (int restart = 0; restart < 6; restart++)
+            for (int restart = 0; restart < (TestSize.LONG ? 6 : 4); restart++)
                 try (Run expected = plain.run(0);
                         Run actual = saved.run(0)) {
                     story.add("restart");

@@ -5,15 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.fixtures.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Java writes numbers in the digits of the machine's language, unless it is told not to. */
 @Tag("slow")
@@ -32,8 +34,12 @@ class LocaleTest {
         return Experiment.ring(8).dirichlet(0.1).klAdam().run(1);
     }
 
+    static Stream<String> withOwnDigits() {
+        return TestSize.inTurn(Stream.of("fa-IR", "ar-EG", "bn-BD", "ne-NP"), 0, 2);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"fa-IR", "ar-EG", "bn-BD", "ne-NP"})
+    @MethodSource("withOwnDigits")
     void aRunIsTheSameInEveryLanguage(String language) throws IOException {
         Path saved = folder.resolve("run"), table = folder.resolve("run.csv");
         try (Run usual = firstLineOfTheReadme()) {

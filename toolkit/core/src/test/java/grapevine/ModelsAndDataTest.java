@@ -185,7 +185,7 @@ class ModelsAndDataTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aUNetFindsWhatTheColorsDoNotTell() {
         // where a logistic regression on the colors reaches less than 0.4; see PolypsTest
         try (Run run = Experiment.complete(2)

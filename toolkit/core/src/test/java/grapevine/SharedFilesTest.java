@@ -82,7 +82,13 @@ class SharedFilesTest {
         try {
             for (String name : names)
                 savers.add(new ProcessBuilder(
-                                java, "-cp", System.getProperty("java.class.path"), main.getName(), "" + file, name)
+                                java,
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                main.getName(),
+                                "" + file,
+                                name)
                         .redirectError(Redirect.DISCARD)
                         .start());
             for (Process saver : savers) assertEquals(1, saver.getInputStream().read());

@@ -175,7 +175,7 @@ class VirtualTimeTest {
 
     @Test
     void aResumedAForkedAndAStoppedRunEqualTheWholeOne() {
-        for (int seed = 0; seed < (TestSize.LONG ? 300 : 16); seed++) {
+        for (int seed = 0; seed < (TestSize.LONG ? 300 : 8); seed++) {
             Random random = new Random(new SplittableRandom(seed).nextLong());
             Experiment base = server(9, 5, random.nextBoolean() ? 4 : 1024)
                     .seed(seed)

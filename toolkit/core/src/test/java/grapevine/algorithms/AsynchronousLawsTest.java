@@ -120,8 +120,12 @@ class AsynchronousLawsTest {
         }
     }
 
+    static Stream<Algorithm<?>> exactForAgreement() {
+        return TestSize.inTurn(exact(), 1, 3);
+    }
+
     @ParameterizedTest
-    @MethodSource("exact")
+    @MethodSource("exactForAgreement")
     @Tag("slow")
     void withoutGradientsTheClientsAgreeOnTheMeanOfTheStart(Algorithm<?> algorithm) {
         double[][] start = SmallTasks.random(N, 1);
@@ -135,9 +139,13 @@ class AsynchronousLawsTest {
                 () -> algorithm + " off by " + SmallTasks.farthest(after, there));
     }
 
+    static Stream<Algorithm<?>> exactForHealing() {
+        return TestSize.inTurn(exact(), 2, 3);
+    }
+
     /** Up to the moment 60 the ring is two lines, which agree each for itself; then all do. */
     @ParameterizedTest
-    @MethodSource("exact")
+    @MethodSource("exactForHealing")
     @Tag("slow")
     void aGraphInPiecesHeals(Algorithm<?> algorithm) {
         double[][] start = SmallTasks.random(N, 1);
@@ -187,8 +195,12 @@ class AsynchronousLawsTest {
         }
     }
 
+    static Stream<Algorithm<?>> exactForAnOptimum() {
+        return TestSize.inTurn(exact(), 0, 3);
+    }
+
     @ParameterizedTest
-    @MethodSource("exact")
+    @MethodSource("exactForAnOptimum")
     @Tag("slow")
     void aSharedOptimumIsReached(Algorithm<?> algorithm) {
         double[][] centers = new double[N][];

@@ -101,8 +101,12 @@ class ChannelLawsTest {
         assertArrayEquals(plain, models(algorithm, channel(null, 0, 1e-300), 12));
     }
 
+    static Stream<Algorithm<?>> algorithmsToSave() {
+        return TestSize.inTurn(algorithms(), 1, 3);
+    }
+
     @ParameterizedTest
-    @MethodSource("algorithms")
+    @MethodSource("algorithmsToSave")
     @Tag("slow")
     void whatIsUnderWayIsSavedToo(Algorithm<?> algorithm, @TempDir Path folder) throws IOException {
         for (String engine : TestSize.LONG ? TestEngines.ALL : List.of("Java"))
@@ -148,8 +152,12 @@ class ChannelLawsTest {
         }
     }
 
+    static Stream<Algorithm<?>> someExact() {
+        return TestSize.inTurn(exact(), 2, 3);
+    }
+
     @ParameterizedTest
-    @MethodSource("exact")
+    @MethodSource("someExact")
     @Tag("slow")
     void onRandomGraphsClientsAgreeOnTheMeanOfTheStart(Algorithm<?> algorithm) {
         double[][] start = SmallTasks.random(N, 1);
@@ -184,8 +192,12 @@ class ChannelLawsTest {
                 .toArray(int[][]::new));
     }
 
+    static Stream<Algorithm<?>> algorithmsToCount() {
+        return TestSize.inTurn(algorithms(), 0, 3);
+    }
+
     @ParameterizedTest
-    @MethodSource("algorithms")
+    @MethodSource("algorithmsToCount")
     @Tag("slow")
     void messagesAreThoseOfTheLinksThatAreThere(Algorithm<?> algorithm) {
         int rounds = TestSize.LONG ? 200 : 80;

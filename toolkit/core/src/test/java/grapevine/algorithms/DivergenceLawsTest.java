@@ -142,8 +142,12 @@ class DivergenceLawsTest {
         }
     }
 
+    static Stream<Arguments> half() {
+        return TestSize.inTurn(all(), 0, 2);
+    }
+
     @ParameterizedTest
-    @MethodSource("all")
+    @MethodSource("half")
     void aGradientThatIsNotFiniteIsNamedInItsRoundAndItsClient(Algorithm<?> algorithm, String engine, Timing timing) {
         boolean pairs = timing.clocks() != null;
         boolean alone =

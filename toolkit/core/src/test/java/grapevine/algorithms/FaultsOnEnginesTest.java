@@ -8,6 +8,7 @@ import grapevine.checkpoint.Checkpoint;
 import grapevine.core.Algorithm;
 import grapevine.fixtures.SmallTasks;
 import grapevine.fixtures.TestEngines;
+import grapevine.fixtures.TestSize;
 import grapevine.simulation.Plan;
 import grapevine.simulation.Simulation;
 import java.io.IOException;
@@ -41,8 +42,12 @@ class FaultsOnEnginesTest {
                 .flatMap(channel -> few.stream().map(algorithm -> Arguments.of(engine, algorithm, channel))));
     }
 
+    static Stream<Arguments> someMeetings() {
+        return TestSize.inTurn(meetings(), 0, 3);
+    }
+
     @ParameterizedTest
-    @MethodSource("meetings")
+    @MethodSource("someMeetings")
     @Tag("slow")
     void theSameGoesWrongInMeetingsAndIsSaved(
             String engine, Algorithm<?> algorithm, SmallTasks.Network channel, @TempDir Path folder)

@@ -132,6 +132,7 @@ class GossipLangevinLogisticTest {
     }
 
     @Test
+    @Tag("long")
     void theAverageOfFourClientsSamplesLogisticRegression() {
         Experiment experiment = Experiment.complete(4)
                 .data(dataset())

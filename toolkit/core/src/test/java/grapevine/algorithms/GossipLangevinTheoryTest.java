@@ -226,7 +226,7 @@ class GossipLangevinTheoryTest {
 
     @ParameterizedTest
     @CsvSource({"1, 0.5", "1, 0.2", "4, 0.5"})
-    @Tag("slow")
+    @Tag("long")
     void togetherTheAverageIsAsWideAsThePosteriorAndAClientWider(int steps, double beta) {
         // Metropolis weights of a ring have the eigenvalues 1/3 + 2/3 cos(2 pi k / n); with lambda = 1 - 2 beta + 2
         // beta
@@ -269,7 +269,7 @@ class GossipLangevinTheoryTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void withoutTheFactorNTheAverageWouldBeNTimesTooNarrow() {
         // the temperature 1 / n takes the factor n away
         double precision = 60 + 1, alpha = 0.2 / precision;
@@ -356,7 +356,7 @@ class GossipLangevinTheoryTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.1, 1, FLAT})
-    @Tag("slow")
+    @Tag("long")
     void thePriorIsHonoured(double prior) {
         // six points of variance 4, one per client: L = 6/4 + 1/v, and the mean is drawn to zero by the prior
         int copies = 4000, looks = 5;

@@ -43,11 +43,11 @@ class LocalStepsLawsTest {
 
     /** Without those that move by noise or by random probes. */
     static Stream<Arguments> steady() {
-        return Stream.concat(AlgorithmLawsTest.algorithms(), AlgorithmLawsTest.serversOwn())
+        return TestSize.oneForEach(Stream.concat(AlgorithmLawsTest.algorithms(), AlgorithmLawsTest.serversOwn())
                 .filter(algorithm -> !algorithm.draws())
                 .map(algorithm ->
                         algorithm.promises().contains(Promise.AGREEMENT) ? SmallTasks.flat(algorithm) : algorithm)
-                .flatMap(algorithm -> steps().map(H -> Arguments.of(algorithm, H)));
+                .flatMap(algorithm -> steps().map(H -> Arguments.of(algorithm, H))));
     }
 
     private static Plan withoutGradients(Algorithm<?> algorithm, MixingMatrix W, int H) {

@@ -121,8 +121,12 @@ class MeetingFaultsLawsTest {
                 algorithms().flatMap(algorithm -> roughs().map(channel -> Arguments.of(algorithm, channel))));
     }
 
+    static Stream<Arguments> roughRunsToRepeat() {
+        return TestSize.inTurn(roughRuns(), 1, 3);
+    }
+
     @ParameterizedTest
-    @MethodSource("roughRuns")
+    @MethodSource("roughRunsToRepeat")
     @Tag("slow")
     void sameSeedSameRunWhateverGoesWrong(Algorithm<?> algorithm, SmallTasks.Network channel) {
         double[][] once = SmallTasks.models(ring(algorithm, channel), 60);
@@ -131,8 +135,12 @@ class MeetingFaultsLawsTest {
         assertTrue(SmallTasks.farthest(plain, once[0]) > 0, "and it changes the run");
     }
 
+    static Stream<Arguments> roughRunsToSave() {
+        return TestSize.inTurn(roughRuns(), 0, 3);
+    }
+
     @ParameterizedTest
-    @MethodSource("roughRuns")
+    @MethodSource("roughRunsToSave")
     @Tag("slow")
     void aSavedRunGoesOnAsIfItHadNotStopped(Algorithm<?> algorithm, SmallTasks.Network channel, @TempDir Path folder)
             throws IOException {
@@ -155,8 +163,12 @@ class MeetingFaultsLawsTest {
         }
     }
 
+    static Stream<Arguments> roughRunsToInterrupt() {
+        return TestSize.inTurn(roughRuns(), 2, 3);
+    }
+
     @ParameterizedTest
-    @MethodSource("roughRuns")
+    @MethodSource("roughRunsToInterrupt")
     @Tag("slow")
     void anInterruptedMeetingSaysNothing(Algorithm<?> algorithm, SmallTasks.Network channel) {
         boolean[] interrupt = {false};
@@ -204,8 +216,12 @@ class MeetingFaultsLawsTest {
         assertArrayEquals(SmallTasks.models(plan(algorithm, two, differing(2), saying(new TopK(0.4)), all), 20), met);
     }
 
+    static Stream<Algorithm<?>> someLinear() {
+        return TestSize.inTurn(linear(), 0, 4);
+    }
+
     @ParameterizedTest
-    @MethodSource("linear")
+    @MethodSource("someLinear")
     @Tag("slow")
     void topKKeepsTheMeanAndLeavesNothingOut(Algorithm<?> algorithm) {
         double[][] start = SmallTasks.random(N, 1);
@@ -216,8 +232,12 @@ class MeetingFaultsLawsTest {
                 "off by " + SmallTasks.farthest(after, SmallTasks.mean(start)));
     }
 
+    static Stream<Algorithm<?>> someExact() {
+        return TestSize.inTurn(exact(), 0, 3);
+    }
+
     @ParameterizedTest
-    @MethodSource("exact")
+    @MethodSource("someExact")
     @Tag("slow")
     void clientsAgreeThoughMessagesAreOvertaken(Algorithm<?> algorithm) {
         double[][] start = SmallTasks.random(N, 1);

@@ -71,7 +71,7 @@ class WholeTextTest {
     @Test
     @Tag("slow")
     void anyNamesSizesAndPanelsCanBeRead() {
-        int cases = TestSize.LONG ? 600 : 30;
+        int cases = TestSize.LONG ? 600 : 15;
         for (int seed = 0; seed < cases; seed++) {
             Case drawn = new Case(new Random(31L * seed * seed + seed));
             Chart chart = drawn.chart();

@@ -33,6 +33,7 @@ class CombinationsTest {
     private static final long FIRST = Long.getLong("grapevine.firstSeed", 0);
     private static final int SEEDS =
             Integer.getInteger("grapevine.seeds", TestSize.LONG ? 3000 : 2 * CaseGenerator.SHIPPED.size());
+    private static final int SEEDS_OF_TWINS = Integer.getInteger("grapevine.seeds", TestSize.LONG ? SEEDS : SEEDS / 2);
     private static final int MOST_DRAWS = 2000, NEUTRAL_VALUES = 3;
 
     private final Map<String, Integer> counts = new TreeMap<>();
@@ -67,7 +68,7 @@ class CombinationsTest {
     @Test
     @Tag("slow")
     void equalAlgorithmsStayEqualUnderFaultsDefencesAndAttacksOnUpdates(@TempDir Path folder) {
-        LongStream.range(FIRST, FIRST + SEEDS)
+        LongStream.range(FIRST, FIRST + SEEDS_OF_TWINS)
                 .forEach(seed -> StandardError.linesOf(() -> {
                     Case drawn = EqualAlgorithms.drawn(seed);
                     check(seed, "equal", drawn, EqualAlgorithms::check);
@@ -79,7 +80,7 @@ class CombinationsTest {
     @Test
     @Tag("slow")
     void algorithmsWrittenClientByClientEqualTheShippedOnes(@TempDir Path folder) {
-        LongStream.range(FIRST, FIRST + SEEDS)
+        LongStream.range(FIRST, FIRST + SEEDS_OF_TWINS)
                 .forEach(seed -> StandardError.linesOf(() -> {
                     Case drawn = ClientForms.drawn(seed);
                     if (check(seed, "equal", drawn, ClientForms::check).equals("same"))

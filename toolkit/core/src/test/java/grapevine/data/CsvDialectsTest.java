@@ -8,6 +8,7 @@ import com.google.gson.Gson;
 import grapevine.data.internal.sampling.EarlierDraw;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.TableEncoding;
+import grapevine.fixtures.TestSize;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -58,7 +59,7 @@ class CsvDialectsTest {
     @Test
     @Tag("slow")
     void aTableIsReadAlikeInEveryDialect() throws IOException {
-        for (int seed = 0; seed < Integer.getInteger("grapevine.tables", 200); seed++) {
+        for (int seed = 0; seed < Integer.getInteger("grapevine.tables", TestSize.LONG ? 200 : 70); seed++) {
             random = new Random(new SplittableRandom(seed).nextLong());
             List<Twins> columns = table();
             Path plain = Files.writeString(

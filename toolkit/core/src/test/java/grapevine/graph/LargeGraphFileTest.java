@@ -42,7 +42,12 @@ class LargeGraphFileTest {
         }
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         ProcessBuilder reader = new ProcessBuilder(
-                java, "-Xmx" + megabytes + "m", "-XX:+UseSerialGC", Reader.class.getName(), file.toString());
+                java,
+                "-Xmx" + megabytes + "m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                Reader.class.getName(),
+                file.toString());
         reader.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         return new String(
                 reader.redirectErrorStream(true).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);

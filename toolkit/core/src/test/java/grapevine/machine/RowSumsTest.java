@@ -103,7 +103,7 @@ class RowSumsTest {
                     double[] squares = new double[a.length];
                     for (int i = 0; i < W.length; i++)
                         for (int j = 0; j < W.length; j++)
-                            for (int x = 0; x < d; x++)
+                            for (int x = 0; W[i][j] != 0 && x < d; x++)
                                 squares[i * d + x] += W[i][j] * Math.pow(a[j * d + x] - sums[i * d + x], 2);
                     assertArrayEquals(squares, values(moments.get(1)), 8 * W.length * unit, W.length + " clients");
                 }

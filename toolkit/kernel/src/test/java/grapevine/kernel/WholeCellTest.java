@@ -132,7 +132,7 @@ class WholeCellTest {
     @Tag("slow")
     void thePiecesOfAGeneratedCellAreWhatTheCompilerParses() throws IOException {
         Random random = new Random(0);
-        for (int trial = 0; trial < 100 * SCALE; trial++) {
+        for (int trial = 0; trial < (TestKernels.LONG ? 1000 : 40); trial++) {
             boolean statements = trial % 4 > 0;
             String cell = cell(statements ? STATEMENTS : MEMBERS, 5, random);
             List<String> pieces = pieces(cell), trees = new ArrayList<>();

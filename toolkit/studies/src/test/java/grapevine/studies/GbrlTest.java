@@ -202,7 +202,7 @@ class GbrlTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void treesKeepThePoleUpForNearlyAllOf500Steps() {
         double earned = Gbrl.on(new CartPole()).train(60_000, 0).greedy().evaluate(new CartPole(), 20, 1);
         assertTrue(earned > 450, "got " + earned); // random: 22

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.fixtures.TestSize;
 import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.safetensors.SafetensorsReader;
 import grapevine.inference.internal.safetensors.SafetensorsWriter;
@@ -59,7 +60,7 @@ class ModelFileTest {
         byte[] whole = Files.readAllBytes(STORED);
         double[] expected = probabilities(STORED);
         SplittableRandom random = new SplittableRandom(0);
-        for (int trial = 0; trial < 3000; trial++) {
+        for (int trial = 0; trial < (TestSize.LONG ? 3000 : 600); trial++) {
             byte[] bytes = Arrays.copyOf(whole, trial % 5 == 0 ? random.nextInt(whole.length + 20) : whole.length);
             for (int k = 0; k < (trial % 5 + 1) / 2; k++)
                 bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
@@ -83,7 +84,7 @@ class ModelFileTest {
         List<String> values = List.of(
                 "null", "0", "-1", "2147483647", "1e999", "\"\"", "[]", "{}", "[null]", "\"IMAGE\"", "\"uNet\"");
         SplittableRandom random = new SplittableRandom(0);
-        for (int trial = 0; trial < 600; trial++) {
+        for (int trial = 0; trial < (TestSize.LONG ? 600 : 200); trial++) {
             MatchResult part = parts.get(random.nextInt(parts.size()));
             String value = trial % 3 == 0
                     ? parts.get(random.nextInt(parts.size())).group()

@@ -17,6 +17,7 @@ import grapevine.channel.TopK;
 import grapevine.core.Attack;
 import grapevine.core.Measurement;
 import grapevine.fixtures.StandardError;
+import grapevine.fixtures.TestSize;
 import grapevine.graph.Topology;
 import grapevine.graph.UniformWeights;
 import grapevine.metrics.ClientTraffic;
@@ -61,8 +62,8 @@ class PlainSimulatorTest {
     @Test
     @Tag("slow")
     void runsAgreeOnMoreSeedsAndOnPyTorch() {
-        checkSeeds(15, 200, "Java");
-        checkSeeds(200, 230, "PyTorch");
+        checkSeeds(15, TestSize.LONG ? 200 : 90, "Java");
+        checkSeeds(200, TestSize.LONG ? 230 : 212, "PyTorch");
     }
 
     @Test
