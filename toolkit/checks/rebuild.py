@@ -86,7 +86,8 @@ class Folder:
     def _key(self) -> str:
         poms = [self.root / "pom.xml", *sorted(self.root.glob("toolkit/*/pom.xml"))]
         classes = sorted(file for _, file in _files(self.classes) if file.endswith(".class"))
-        return f"{os.path.realpath(shutil.which(jdk('javac')) or '')} {_digest([*poms, *classes])}"
+        times = [pom.stat().st_mtime_ns for pom in poms]  # by these, ./lab removes the libraries that Maven has copied
+        return f"{os.path.realpath(shutil.which(jdk('javac')) or '')} {times} {_digest([*poms, *classes])}"
 
     def classes_by_source(self) -> dict[str, list[Path]]:
         found: dict[str, list[Path]] = {}

@@ -153,6 +153,11 @@ class RebuildTest(ProjectTest):
             self.assertEqual({"Study.class", "StudyTest.class"}, set(self.classes()))
             self.assertEqual([], list(self.root.glob("toolkit/studies/target/*.json")))
 
+    def test_maven_builds_after_a_pom_was_only_touched_since_lab_then_removes_the_libraries(self):
+        os.utime(self.root / "pom.xml")
+        self.update("core")
+        self.assertIn("test-compile", self.maven.call_args.args)
+
     def test_the_whole_build_keeps_no_class_that_an_edit_may_have_outdated(self):
         self.edit("studies/main/Study", "TWICE", "TWICE + 1")
         rebuild.before_maven(rebuild._all_folders(self.root))
