@@ -26,9 +26,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -64,7 +64,7 @@ final class ClaimRuns implements RunQueue.Group<ClaimRun> {
      * @param tried the held-out outcome of each value, as a mean over the tuning seeds
      * @param missing the runs that the search waits for; none if it has ended
      */
-    private record Choice(double chosen, SortedMap<Double, Outcome> tried, List<ClaimRun> missing) {}
+    private record Choice(double chosen, NavigableMap<Double, Outcome> tried, List<ClaimRun> missing) {}
 
     private record Known(SavedRuns.Whole result, PublishedRuns.Entry entry) {}
 
@@ -314,7 +314,7 @@ final class ClaimRuns implements RunQueue.Group<ClaimRun> {
     /** The search, as far as the known runs take it. */
     private Choice tune(Contender contender) {
         List<Double> grid = contender.parts.grid();
-        SortedMap<Double, Outcome> tried = new TreeMap<>();
+        NavigableMap<Double, Outcome> tried = new TreeMap<>();
         if (!tunes(contender))
             return new Choice(grid.isEmpty() ? Double.NaN : grid.get(grid.size() / 2), tried, List.of());
         Tuning search = new Tuning(grid.stream().mapToDouble(value -> value).toArray(), Double.NaN, List.of(Map.of()));

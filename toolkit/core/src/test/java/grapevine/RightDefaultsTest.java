@@ -258,17 +258,17 @@ class RightDefaultsTest {
     }
 
     /** Counts the steps in which a client is said not to take part. */
-    private record Absences() implements Algorithm<Absences.State> {
-        record State(NDArray models) implements Algorithm.State {}
+    private record Absences() implements Algorithm<Absences.Counts> {
+        record Counts(NDArray models) implements Algorithm.State {}
 
         @Override
-        public State init(NDArray X0) {
-            return new State(X0.zerosLike());
+        public Counts init(NDArray X0) {
+            return new Counts(X0.zerosLike());
         }
 
         @Override
-        public State step(State s, Round round) {
-            return new State(round.mix(s.models).add(1).sub(round.messages().participating()));
+        public Counts step(Counts s, Round round) {
+            return new Counts(round.mix(s.models).add(1).sub(round.messages().participating()));
         }
     }
 

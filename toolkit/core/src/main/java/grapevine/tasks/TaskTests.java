@@ -111,6 +111,7 @@ final class TaskTests {
         return sums;
     }
 
+    @SuppressWarnings("ReferenceEquality") // only these very examples are cached
     private boolean isTest(Samples examples) {
         return examples == tests.data.test();
     }

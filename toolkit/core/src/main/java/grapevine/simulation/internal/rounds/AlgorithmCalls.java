@@ -36,9 +36,9 @@ final class AlgorithmCalls<S extends Record & Algorithm.State> {
         requireFinite(X0, plan.task().getClass().getSimpleName() + ".start needs to return");
         PrivacyRules.check(plan, X0);
         S first = init(X0, 0);
-        Map<String, Object> components = Records.components(first);
-        watched = components.keySet().stream()
-                .filter(part -> DivergenceSearch.finite(components.get(part)))
+        watched = Records.components(first).entrySet().stream()
+                .filter(part -> DivergenceSearch.finite(part.getValue()))
+                .map(Map.Entry::getKey)
                 .toList();
         return first;
     }
