@@ -284,7 +284,7 @@ class RightDefaultsTest {
         }
     }
 
-    private record Tracking(boolean declared) implements Algorithm<Tracking.State> {
+    private record Tracking(boolean declared, boolean named) implements Algorithm<Tracking.State> {
         record State(NDArray models, NDArray tracker, NDArray gradients) implements Algorithm.State {}
 
         @Override
@@ -295,7 +295,9 @@ class RightDefaultsTest {
         @Override
         public State step(State s, Round round) {
             NDArray G = round.gradients(s.models);
-            NDArray mixed = declared ? round.messages().mix(s.tracker, MessageKind.SHARES) : round.mix(s.tracker);
+            NDArray mixed = declared
+                    ? round.messages().mix(s.tracker, MessageKind.SHARES)
+                    : named ? round.messages().named("tracker").mix(s.tracker) : round.mix(s.tracker);
             NDArray Y = mixed.add(G).sub(s.gradients);
             return new State(round.mix(s.models.sub(Y.mul(0.01))), Y, G);
         }
@@ -303,11 +305,14 @@ class RightDefaultsTest {
 
     @Test
     void aRunSaysOnceThatItTookSeveralLateArraysForModelsUnlessTheirKindsAreDeclared() {
-        Experiment ring = FIVE.topology(Topology.ring(5)).algorithm(new Tracking(false));
+        Experiment ring = FIVE.topology(Topology.ring(5)).algorithm(new Tracking(false, false));
         assertSaysOnce("all taken for models", ring.channel(c -> c.staleness(2)));
         assertSaysOnce("all taken for models", ring.channel(c -> c.reorder(0.2)));
+        assertSaysOnce(
+                "all taken for models",
+                ring.algorithm(new Tracking(false, true)).channel(c -> c.staleness(2)));
         assertLacks("taken for", ring);
-        assertLacks("taken for", ring.algorithm(new Tracking(true)).channel(c -> c.staleness(2)));
+        assertLacks("taken for", ring.algorithm(new Tracking(true, false)).channel(c -> c.staleness(2)));
     }
 
     @Test

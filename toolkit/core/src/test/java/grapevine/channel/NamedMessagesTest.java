@@ -76,7 +76,9 @@ class NamedMessagesTest {
 
     private static Experiment occasional(boolean named) {
         return SIXES.algorithm(new Steps((X, round) -> {
-            UnaryOperator<NDArray> mix = named ? round.messages().named("extra")::mix : round::mix;
+            UnaryOperator<NDArray> mix = named
+                    ? round.messages().named("extra", MessageKind.MODEL)::mix
+                    : A -> round.messages().mix(A, MessageKind.MODEL);
             if (round.local().t() % 5 == 0) mix.apply(X.add(1000)).toDoubleArray();
             return round.mix(X);
         }));

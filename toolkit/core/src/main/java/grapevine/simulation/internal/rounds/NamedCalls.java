@@ -3,7 +3,6 @@ package grapevine.simulation.internal.rounds;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import grapevine.core.Consensus;
-import grapevine.core.MessageKind;
 import grapevine.core.MessageReference;
 import grapevine.core.Messages.Message;
 import grapevine.core.NamedMessage;
@@ -27,7 +26,7 @@ record NamedCalls(StepMessages view) implements NamedMessage {
 
     @Override
     public NDArray mix(NDArray A) {
-        return once().average(A, view.spec.kinds().isEmpty() ? view.spec.of(MessageKind.MODEL) : view.spec);
+        return view.spec.kinds().isEmpty() ? once().mix(A) : once().average(A, view.spec);
     }
 
     @Override
