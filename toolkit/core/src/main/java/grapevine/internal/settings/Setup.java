@@ -56,6 +56,7 @@ import grapevine.simulation.Training;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.ShareWeights;
 import grapevine.simulation.internal.cost.LinkSpeeds;
+import grapevine.simulation.internal.links.FaultDraws;
 import grapevine.simulation.internal.plan.OnlineTimes;
 import grapevine.simulation.internal.plan.Timeline;
 import grapevine.tasks.Agreement;
@@ -479,8 +480,11 @@ public record Setup(
     /** A server replies in the same round, using only what it received in that round. */
     private void checkServer() {
         String needs = "federated(clients, participants) needs ";
-        Channel allowed =
-                channel.legacy(false).legacyUploads(false).drop(0).download(0).bandwidth(Double.POSITIVE_INFINITY);
+        Channel allowed = FaultDraws.withoutLosses(channel)
+                .legacy(false)
+                .legacyUploads(false)
+                .download(0)
+                .bandwidth(Double.POSITIVE_INFINITY);
         String faults = Text.changes(new Channel(), allowed.compress(null));
         require(
                 faults.isEmpty(),

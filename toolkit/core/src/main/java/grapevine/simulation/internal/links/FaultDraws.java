@@ -19,10 +19,19 @@ public final class FaultDraws {
 
     /** @param path the numbers of the exchange; the same numbers give the same faults */
     public FaultDraws(Channel channel, RandomStreams streams, long... path) {
+        this(channel, streams, streams.of("loss", path), path);
+    }
+
+    private FaultDraws(Channel channel, RandomStreams streams, RandomGenerator drops, long... path) {
         this.channel = channel;
         this.streams = streams;
         this.path = path;
-        drops = streams.of("loss", path);
+        this.drops = drops;
+    }
+
+    /** The channel without the faults that {@link #drops} draws. Servers, cohorts and protocols allow just these. */
+    public static Channel withoutLosses(Channel channel) {
+        return channel.drop(0);
     }
 
     /** The same faults, drawn from the first message again. */
@@ -31,17 +40,18 @@ public final class FaultDraws {
     }
 
     /**
-     * Whether a message never arrives. Every fault that loses messages is drawn here, for links, pairs and uploads alike.
-     * It is asked once for each message, receiver by receiver.
+     * Whether a message never arrives. Every fault that loses messages is drawn here, for links, pairs, uploads and
+     * protocols alike. It is asked once for each message, receiver by receiver. In a pair or in a cohort on a graph,
+     * the numbers count only the clients of that exchange.
      */
     boolean drops(int receiver, int sender) {
         return channel.drop() > 0 && drops.nextDouble() < channel.drop();
     }
 
-    /** Whether the k-th message of a sampling protocol never arrives. */
-    public static boolean dropsInProtocol(RunPlan plan, long k) {
-        return plan.streams().of("protocol drop", k).nextDouble()
-                < plan.channel().drop();
+    /** Whether the k-th message of a sampling protocol never arrives. Each of them is an exchange of its own. */
+    public static boolean dropsInProtocol(RunPlan plan, long k, int receiver, int sender) {
+        return new FaultDraws(plan.channel(), plan.streams(), plan.streams().of("protocol drop", k), k)
+                .drops(receiver, sender);
     }
 
     /** Whether a message arrives twice. */

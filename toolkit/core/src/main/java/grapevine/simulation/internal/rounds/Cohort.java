@@ -14,6 +14,7 @@ import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.machine.internal.rows.RowCopies;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.States;
+import grapevine.simulation.internal.links.FaultDraws;
 import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.local.DivergenceSearch;
 import grapevine.simulation.internal.local.SharedWeights;
@@ -72,7 +73,7 @@ record Cohort(int[] clients, int all, boolean served) {
     /** Messages that are remembered, or whose faults depend on the numbers of their clients, need all rows. */
     static boolean allowedIfSeparable(RunPlan plan) {
         Channel channel = plan.channel();
-        boolean plain = channel.drop(0).reliable() && plan.lateness() == 0 && !plan.keepsBroadcasts();
+        boolean plain = FaultDraws.withoutLosses(channel).reliable() && plan.lateness() == 0 && !plan.keepsBroadcasts();
         return plain
                 && !plan.pairwise()
                 && !plan.mixing().complete()

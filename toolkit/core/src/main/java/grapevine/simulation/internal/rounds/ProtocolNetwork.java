@@ -72,7 +72,7 @@ final class ProtocolNetwork implements SamplingProtocol.Network {
             models++;
             largest = Math.max(largest, size);
         }
-        if (FaultDraws.dropsInProtocol(plan, number)) return Double.POSITIVE_INFINITY;
+        if (FaultDraws.dropsInProtocol(plan, number, to, from)) return Double.POSITIVE_INFINITY;
         return plan.timing().exchanging(plan.streams(), from, to, number);
     }
 

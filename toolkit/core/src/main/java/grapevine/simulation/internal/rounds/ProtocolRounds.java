@@ -5,6 +5,7 @@ import grapevine.graph.SamplingProtocol;
 import grapevine.graph.SamplingProtocol.Outcome;
 import grapevine.graph.Topology;
 import grapevine.simulation.internal.cost.Traffic;
+import grapevine.simulation.internal.links.FaultDraws;
 import grapevine.simulation.internal.plan.MixingSchedule;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.rounds.ProtocolNetwork.Counts;
@@ -38,8 +39,7 @@ public final class ProtocolRounds implements RunPlan.RunningProtocol {
     public static RunPlan started(RunPlan plan) {
         if (!(plan.mixing().graphs() instanceof SamplingProtocol protocol)) return plan;
         MixingSchedule mixing = Records.with(plan.mixing(), "graphs", new ProtocolRounds(plan, protocol));
-        return Records.with(
-                Records.with(plan, "mixing", mixing), "channel", plan.channel().drop(0));
+        return Records.with(Records.with(plan, "mixing", mixing), "channel", FaultDraws.withoutLosses(plan.channel()));
     }
 
     private void restart() {

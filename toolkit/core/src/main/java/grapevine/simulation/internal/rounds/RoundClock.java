@@ -14,6 +14,7 @@ import grapevine.simulation.internal.SavedRunChecks;
 import grapevine.simulation.internal.cost.JobCosts;
 import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.cost.TrafficTotals;
+import grapevine.simulation.internal.links.FaultDraws;
 import grapevine.simulation.internal.local.LocalRound;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.Timeline;
@@ -216,7 +217,7 @@ public final class RoundClock {
         return Arrays.asList(
                 of.timing().compute(),
                 of.timing().link(),
-                of.channel().drop(0),
+                FaultDraws.withoutLosses(of.channel()),
                 of.mixing().availability().trace(),
                 of.training().localParameters(),
                 unfinished.stream().map(job -> of.steps(job.client())).toList());
