@@ -45,7 +45,6 @@ import grapevine.internal.Arguments;
 import grapevine.internal.ChosenLearningRate;
 import grapevine.internal.cards.ExperimentCard;
 import grapevine.internal.cards.LoadedData;
-import grapevine.internal.code.Text;
 import grapevine.internal.settings.DeprecatedValues;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Given;
@@ -54,6 +53,7 @@ import grapevine.internal.settings.Saving;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.StartingWeights;
 import grapevine.internal.tensorboard.RunFolder;
+import grapevine.internal.warnings.ReplacedTasks;
 import grapevine.simulation.Attackers;
 import grapevine.tasks.Agreement;
 import grapevine.tasks.Architectures;
@@ -123,9 +123,7 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     Experiment with(String axis, Object value) {
         Setup next = setup.with(axis, value);
         if (setup.learning() instanceof OwnTask own && next.learning() instanceof FromData from)
-            System.err.println("The choice of " + axis + " replaces the task " + own.task()
-                    + ", so the clients train on " + Text.of(from.data())
-                    + "; a task has no data or model, so leave out one of the two calls");
+            ReplacedTasks.tell(own, axis, from);
         boolean chosen = axis.equals("partition") || (partitionChosen && next.learning() instanceof FromData);
         if (chosen && axis.equals("data"))
             next = next.with("partition", setup.data("data(source)").partition());

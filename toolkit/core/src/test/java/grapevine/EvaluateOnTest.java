@@ -87,6 +87,18 @@ class EvaluateOnTest {
         assertEquals(0.8, (double) frequent / size, 2 * Math.sqrt(0.8 * 0.2 / size));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000, 200, 5, 100", "1800, 200, 1, 100", "1000, 500, 2, 200", "3000, 70, 9, 300"})
+    void theRoundingsOfManyRareClassesCancel(int frequent, int classes, int each, int size) {
+        int[] labels = IntStream.range(0, frequent + classes * each)
+                .map(k -> k < frequent ? 0 : 1 + (k - frequent) / each)
+                .toArray();
+        long drawn = Arrays.stream(StratifiedSample.positions(labels, size))
+                .filter(k -> labels[k] == 0)
+                .count();
+        assertEquals((double) size * frequent / labels.length, drawn, 2);
+    }
+
     /** The classes of the test sets of MNIST, CIFAR-10 and CIFAR-100. */
     @Test
     void theSamplesOfEvenClassesAreThoseOfEarlierReleases() {

@@ -19,6 +19,7 @@ import grapevine.graph.Topology;
 import grapevine.inference.TrainedModel;
 import grapevine.tasks.Models;
 import grapevine.tasks.internal.FixedInputBlock;
+import grapevine.training.LocalAdam;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -65,6 +66,7 @@ class StatedAssumptionsTest {
             0,1 / 2,3 / 4,5                         | 6 | 3 | 1
             0,1 / 1,2 / 0,1                         | 3 | 2 | 0
             0,1 / 1,a / a,b                         | 4 | 3 | 1
+            0 1 / a b / b c / c a                   | 3 | 3 | 0
             0 1 / 0 2 / 2 1 / 1 3                   | 4 | 4 | 0
             source,target / 0,1 / 0,2 / 2,1 / 1,3   | 4 | 4 | 0
             """)
@@ -114,6 +116,9 @@ class StatedAssumptionsTest {
         Experiment averaging = Experiment.ring(4).consensusOnly();
         assertSaid(1, "replaces the task", () -> averaging.dirichlet(0.1).model("softmax"));
         assertSaid(1, "replaces the task", () -> averaging.data(new Digits(20, 20, 0)));
+        assertSaid(1, "replaces the task", () -> Sweep.of(Experiment.ring(4).consensusOnly())
+                .vary("alpha", (e, alpha) -> e.dirichlet(alpha), 0.1, 1.0)
+                .run(1));
         assertSaid(0, "replaces", () -> assertTrue(averaging.batch(2).toString().contains("consensusOnly()")));
     }
 
@@ -184,7 +189,7 @@ class StatedAssumptionsTest {
     void adamOnRawPhotosNamesTheRemedy() {
         Npz photos = new NpzFiles(folder).write(20, List.of(3, 6, 6), k -> random.nextDouble(), List.of(), k -> k % 2);
         Experiment raw = Experiment.complete(2).data(photos), adam = raw.euclideanAdam();
-        for (Experiment told : List.of(adam, raw.klAdam()))
+        for (Experiment told : List.of(adam, raw.klAdam(), raw.gossipSgd(0.01).trainWith(new LocalAdam())))
             assertSaid(1, "new Standardised(source)", () -> told.run(1).run(1).close());
         for (Experiment quiet : List.of(raw, adam.data(new Standardised(photos)), adam.data(new Digits(20, 20, 0))))
             assertSaid(0, "Standardised", () -> quiet.run(1).close());

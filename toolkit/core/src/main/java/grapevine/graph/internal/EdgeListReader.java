@@ -26,17 +26,16 @@ final class EdgeListReader {
 
     /** Pandas numbers columns without names. Above numbered clients that may be a link too, and a note says so. */
     private static boolean isPandasHeader(Line first, List<Line> rest, NamedGraph graph) {
-        if (rest.isEmpty()
-                || !PANDAS.contains(first.fields())
-                || !SEPARATOR.matcher(first.text()).find()) return false;
+        if (rest.isEmpty() || !PANDAS.contains(first.fields())) return false;
         if (rest.stream().flatMap(row -> row.fields().stream().limit(2)).noneMatch(NamedGraph::isNumber)) {
             graph.note("line " + first.number() + " is read as a header");
             return true;
         }
-        if (rest.stream()
-                .noneMatch(row -> row.width() > 1
-                        && row.name(0).equals("0")
-                        && row.name(1).equals("1")))
+        if (SEPARATOR.matcher(first.text()).find()
+                && rest.stream()
+                        .noneMatch(row -> row.width() > 1
+                                && row.name(0).equals("0")
+                                && row.name(1).equals("1")))
             graph.note("line " + first.number() + " is read as a link from 0 to 1; if it is the header of pandas,"
                     + " name the columns source and target, and otherwise put that header above it");
         return false;

@@ -26,6 +26,7 @@ import grapevine.metrics.OwnTestScores;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.plan.Timeline;
+import grapevine.training.LocalAdam;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -117,7 +118,10 @@ public final class OptionWarnings {
      * scale its inputs itself.
      */
     private static Optional<String> rawPhotos(Setup setup) {
-        if (!(setup.algorithm() instanceof EuclideanAdam || setup.algorithm() instanceof KlAdam)
+        boolean adam = setup.algorithm() instanceof EuclideanAdam
+                || setup.algorithm() instanceof KlAdam
+                || setup.training().trainWith().stream().anyMatch(LocalAdam.class::isInstance);
+        if (!adam
                 || !(setup.learning() instanceof FromData from)
                 || !(from.model() == null || from.model() instanceof FromData.Named)) return Optional.empty();
         Dataset data = from.source().forSeed(setup.seed()).load();
@@ -127,7 +131,7 @@ public final class OptionWarnings {
         new SplittableRandom(0).ints(SAMPLED_PIXELS, 0, pixels.length).forEach(k -> some.addValue(pixels[k]));
         if (some.getMean() <= some.getStandardDeviation()) return Optional.empty();
         return Optional.of(
-                "The pixels of " + data.name() + " are not centred, from which Adam learns slowly or not at all;"
+                "The pixels of " + data.name() + " are not centred, from which Adam can learn much more slowly;"
                         + " data(new Standardised(source)) centres them.");
     }
 
