@@ -83,7 +83,7 @@ public final class MessageQueue {
         List<Kept> waiting = new ArrayList<>(), due = new ArrayList<>();
         for (Kept one : exchange.store.queue(key))
             if ((pair || isDue(one))
-                    && (!shares || exchange.outcome.present(one.receiver()))
+                    && (!shares || exchange.outcome.contributes(one.receiver()))
                     && row(one.sender()) >= 0
                     && row(one.receiver()) >= 0) due.add(one.with(Rows.copies(one.parts(), scope)));
             else waiting.add(one);

@@ -241,7 +241,7 @@ public final class Mixer {
                         rows,
                         encoded.id().call(),
                         exchange.now.round(),
-                        Rows.mask(plan.clients(), exchange.outcome::present));
+                        Rows.mask(plan.clients(), exchange.outcome::contributes));
     }
 
     /** Each client merges only its own rows. */
