@@ -95,12 +95,22 @@ class OptionWarningsTest {
     void ordinaryRunsSayNothing() {
         for (Experiment ordinary : List.of(
                 RING,
-                RING.klAdam().channel(c -> c.drop(0.1).staleness(3).compress(new TopK(0.5))),
+                RING.klAdam().channel(c -> c.drop(0.1).staleness(3)),
+                RING.klAdam().channel(c -> c.staleness(3).compress(new TopK(0.5))),
                 RING.schedule(new CosineDecay(9)).availability(a -> a.crash(3, 1)),
                 RING.algorithm(new MessageKindsTest.EveryThirdRound()).channel(c -> c.drop(0.1)),
                 RING.algorithm(new NonlinearGossip(1, 0.1)).channel(c -> c.delay(3)),
                 RING.graphs(new RandomEdges(0.1)).channel(c -> c.delay(1))))
             assertEquals(List.of(), said(ordinary), ordinary.toString());
+    }
+
+    @Test
+    void droppedDifferencesGetOneNoteAndNoWarning() {
+        assertEquals(
+                List.of(
+                        "With drop(0.1), compress(new TopK(0.5)) lets clients catch up for free on the messages that they have"
+                                + " missed; on a real network, these would have to be sent again."),
+                said(RING.klAdam().channel(c -> c.drop(0.1).staleness(3).compress(new TopK(0.5)))));
     }
 
     @Test

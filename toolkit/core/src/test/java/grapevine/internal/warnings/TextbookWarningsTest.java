@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fifty experiments that a course or a paper would run, and which of them warn before the first round. */
+/** Experiments that a course or a paper would run, and which of them warn before the first round. */
 class TextbookWarningsTest {
     private static final Agreement MEAN = Agreement.from(0, 1, 2, 3, 4, 5, 6, 7);
     private static final Experiment
@@ -77,7 +77,7 @@ class TextbookWarningsTest {
                 RING.algorithm(new QuasiGlobalMomentum(0.05)).channel(c -> c.drop(0.1)),
                 RING.klAdam().channel(c -> c.drop(0.1)),
                 RING.topology(Topology.tree(8, 2)).algorithm(new RelaySum(0.1)).channel(c -> c.drop(0.1)),
-                PUSH_SUM.channel(c -> c.drop(0.1)),
+                PUSH_SUM,
                 RING.asynchronous().task(MEAN),
                 FED_AVG,
                 FED_AVG.channel(c -> c.drop(0.2)),
@@ -106,6 +106,7 @@ class TextbookWarningsTest {
                 Arguments.of(
                         "error feedback may diverge", RING.channel(c -> c.compress(new Choco(new Quantized(1), 0.1)))),
                 Arguments.of("not guaranteed with drop(0.1)", TRACKING.channel(c -> c.drop(0.1))),
+                Arguments.of("real clients would have to estimate it", PUSH_SUM.channel(c -> c.drop(0.1))),
                 Arguments.of("not guaranteed with crash(30, 3)", TRACKING.availability(a -> a.crash(30, 3))),
                 Arguments.of(
                         "not guaranteed with drop(0.1)",
