@@ -29,10 +29,12 @@ import grapevine.core.MessageKind;
 import grapevine.core.Round;
 import grapevine.data.Digits;
 import grapevine.fixtures.StoredFiles;
+import grapevine.graph.MixingMatrix;
 import grapevine.graph.Participants;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.ServerWeights;
 import grapevine.graph.Topology;
+import grapevine.graph.UniformWeights;
 import grapevine.tasks.Quadratic;
 import grapevine.training.LocalEpochs;
 import grapevine.training.Momentum;
@@ -313,6 +315,16 @@ class RightDefaultsTest {
                 ring.algorithm(new Tracking(false, true)).channel(c -> c.staleness(2)));
         assertLacks("taken for", ring);
         assertLacks("taken for", ring.algorithm(new Tracking(true, false)).channel(c -> c.staleness(2)));
+    }
+
+    @Test
+    void uniformWeightsOnAnIrregularGraphSayThatClientsCountUnequally() {
+        Experiment star = FIVE.topology(Topology.star(5)).gossipSgd(0.1), uniform = star.mixing(new UniformWeights());
+        assertSaysOnce("count for more", uniform);
+        assertLacks("count for more", star);
+        assertLacks("count for more", star.mixing(MixingMatrix.uniform(Topology.star(5))));
+        assertLacks("count for more", uniform.topology(Topology.ring(5)));
+        assertLacks("count for more", uniform.consensusOnly());
     }
 
     @Test

@@ -73,6 +73,7 @@ public final class OptionWarnings {
         target.flatMap(forged -> forged.note(setup)).ifPresent(notes::add);
         new CompressionWarnings(setup, run).note().ifPresent(notes::add);
         new VoidedGuarantees(setup, run).note().ifPresent(notes::add);
+        new VoidedGuarantees(setup, run).weightedLosses().ifPresent(notes::add);
         sizeCountsTwice(setup).ifPresent(notes::add);
         ArrayCallNotes.of(setup).forEach(notes::add);
         honestStatistics(setup, run).ifPresent(notes::add);

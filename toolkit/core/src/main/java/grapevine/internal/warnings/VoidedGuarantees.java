@@ -7,6 +7,7 @@ import grapevine.core.internal.Condition;
 import grapevine.core.internal.Guarantee;
 import grapevine.graph.RandomEdges;
 import grapevine.graph.Topology;
+import grapevine.graph.UniformWeights;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.OwnTask;
 import grapevine.internal.settings.Setup;
@@ -116,6 +117,23 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
                 .map(drops ->
                         "With " + drops + ", the clients of " + algorithm() + " are told the counter of each share"
                                 + " that they have missed; real clients would have to estimate it.");
+    }
+
+    /** Other rules whose columns do not sum to 1 are chosen for just that effect. */
+    Optional<String> weightedLosses() {
+        boolean weighted = setup.mixing() instanceof UniformWeights
+                && setup.graphs() == null
+                && !setup.centralized()
+                && !setup.served()
+                && setup.timing().clocks() == null
+                && run.usage().weighted()
+                && run.usage().any(message -> !message.shares())
+                && !setup.weights().columnsSumToOne()
+                && voided().isEmpty();
+        if (!weighted) return Optional.empty();
+        return Optional.of(
+                "Under UniformWeights, clients with more neighbours count for more, so training minimises a weighted"
+                        + " sum of the losses; leave out mixing(weights) to count all alike, or keep these with mixing(MixingMatrix.uniform(graph)).");
     }
 
     private Optional<String> voided(String goal, Condition... conditions) {
