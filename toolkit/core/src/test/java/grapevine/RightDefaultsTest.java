@@ -256,6 +256,7 @@ class RightDefaultsTest {
         assertLacks("for free", sparse.topology(Topology.federated(5, 5)));
         assertLacks("for free", lossy.channel(c -> c.compress(new Quantized(8))));
         assertSaysOnce("are told the counter of each share", lossy.algorithm(new PushSum(0.1)));
+        assertSaysOnce("are told the counter", lossy.algorithm(new PushSum(0.1)).channel(c -> c.duplicate(0.3)));
         assertLacks("counter", lossy.algorithm(new PushSum(0.1)).channel(c -> c.drop(0)));
     }
 

@@ -113,7 +113,9 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
     /** Says that the simulator keeps the counter of push-sum from draining, unless the run has warned of the drops. */
     Optional<String> note() {
         return Optional.ofNullable(new ConditionCalls(setup, run).call(Condition.DROPS))
-                .filter(drops -> run.usage().any(this::repaired) && voided().isEmpty())
+                .filter(drops -> run.usage().any(this::repaired))
+                .filter(drops ->
+                        voided().filter(warning -> warning.contains(drops)).isEmpty())
                 .map(drops ->
                         "With " + drops + ", the clients of " + algorithm() + " are told the counter of each share"
                                 + " that they have missed; real clients would have to estimate it.");
