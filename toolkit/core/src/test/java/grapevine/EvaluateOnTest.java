@@ -96,7 +96,7 @@ class EvaluateOnTest {
         long drawn = Arrays.stream(StratifiedSample.positions(labels, size))
                 .filter(k -> labels[k] == 0)
                 .count();
-        assertEquals((double) size * frequent / labels.length, drawn, 2);
+        assertEquals((double) size * frequent / labels.length, (double) drawn, 2);
     }
 
     /** The classes of the test sets of MNIST, CIFAR-10 and CIFAR-100. */

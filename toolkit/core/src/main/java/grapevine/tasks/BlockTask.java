@@ -163,6 +163,12 @@ abstract sealed class BlockTask
         return further.differ();
     }
 
+    /** @deprecated a run calls this itself; {@code Experiment.publicExamples(share)} chooses the examples */
+    @Deprecated
+    public final void prepareFurtherNetworks(int[] publicExamples, boolean pyTorchInitialisation) {
+        prepareFurtherNetworks(publicExamples, false, pyTorchInitialisation);
+    }
+
     @Override
     public final void prepareFurtherNetworks(int[] publicExamples, boolean validation, boolean pyTorchInitialisation) {
         further.publish(publicExamples, validation);
@@ -220,6 +226,12 @@ abstract sealed class BlockTask
     /** The task on whose test examples an attack's success is measured; null: none. */
     BlockTask attackGoal() {
         return null;
+    }
+
+    /** @deprecated a run calls this itself; {@code Experiment.evaluateOn(examples)} chooses the size */
+    @Deprecated
+    public final void drawTestSample(int examples) {
+        drawTestSample(examples, false);
     }
 
     @Override
