@@ -82,7 +82,7 @@ public final class TargetSearch {
         return watched.values().containsKey(target.metric()) && !target.reachedBy(watched.mean(target.metric()));
     }
 
-    /** A measurement reduced to the number that the target needs, since files hold one for every round. */
+    /** Keeps only the target's metric, because a saved file stores such a measurement for every round. */
     private Measurement reduced(Measurement row, TargetCost target) {
         double score = metrics.with(row, target.metric()).mean(target.metric());
         return new Measurement(

@@ -23,7 +23,7 @@ final class GossipRound extends RoundOutcome {
         return present[client];
     }
 
-    /** All rows are computed at once and those of absent clients discarded, unless each gradient costs privacy. */
+    /** Absent clients' gradients are computed and discarded, except in private runs, which pay for each one. */
     @Override
     public boolean computes(int client) {
         if (peer.isPresent()) return client == peer.getAsInt();
