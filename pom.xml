@@ -34,7 +34,7 @@
     <tablesaw.version>0.44.4</tablesaw.version>
     <jjava.version>1.0-a8</jjava.version>
     <junit.version>5.13.4</junit.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <mathjax.version>3.2.2</mathjax.version>
     <asm.version>9.10.1</asm.version>
     <!-- Most tests are over before Java's second compiler pays off. -->
@@ -105,21 +105,21 @@
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
-        <version>1.4.1</version>
+        <version>1.4.2</version>
         <scope>test</scope>
       </dependency>
       <dependency>
         <!-- Windows' paths, for tests on any system -->
         <groupId>com.google.jimfs</groupId>
         <artifactId>jimfs</artifactId>
-        <version>1.3.1</version>
+        <version>1.3.2</version>
         <scope>test</scope>
       </dependency>
       <dependency>
         <!-- Tablesaw's own version calls sun.misc.Unsafe, of which JDK 24 and later warn -->
         <groupId>io.github.classgraph</groupId>
         <artifactId>classgraph</artifactId>
-        <version>4.8.201</version>
+        <version>4.8.202</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -157,7 +157,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <version>3.14.1</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
@@ -172,7 +172,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.3</version>
+          <version>3.5.6</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
             <reportsDirectory>${test.reports}</reportsDirectory>
@@ -253,7 +253,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
-          <version>3.11.2</version>
+          <version>3.11.3</version>
           <configuration>
             <doclint>all,-missing</doclint>
             <sourceFileExcludes>

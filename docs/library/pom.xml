@@ -18,7 +18,7 @@
     <dependency> <!-- discards log messages; slf4j-simple would print them -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <version>2.0.17</version>
+      <version>2.0.20</version>
     </dependency>
   </dependencies>
 </project>

@@ -22,7 +22,7 @@
     <dependency>
       <groupId>com.uber.nullaway</groupId>
       <artifactId>nullaway</artifactId>
-      <version>0.12.10</version>
+      <version>0.12.15</version>
     </dependency>
     <dependency>
       <groupId>com.github.siom79.japicmp</groupId>

@@ -31,7 +31,7 @@
       <!-- Asks for the same version of jna as above. -->
       <groupId>com.github.oshi</groupId>
       <artifactId>oshi-core</artifactId>
-      <version>6.8.1</version>
+      <version>6.8.3</version>
     </dependency>
     <dependency>
       <groupId>ai.djl.mxnet</groupId>
@@ -63,23 +63,22 @@
       <!-- Apache Spark 4.3 refuses any other than 2.21. -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>2.21.2</version>
+      <version>2.21.10</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
-      <version>2.21.2</version>
+      <version>2.21.10</version>
     </dependency>
     <dependency>
-      <!-- The same version as tablesaw asks for. -->
       <groupId>it.unimi.dsi</groupId>
       <artifactId>fastutil</artifactId>
-      <version>8.5.13</version>
+      <version>8.5.19</version>
     </dependency>
     <dependency>
       <groupId>org.jgrapht</groupId>
       <artifactId>jgrapht-core</artifactId>
-      <version>1.5.2</version>
+      <version>1.5.3</version>
     </dependency>
     <dependency>
       <groupId>org.jfree</groupId>
@@ -264,7 +263,7 @@
                 <artifactItem>
                   <groupId>net.sf.jasperreports</groupId>
                   <artifactId>jasperreports-fonts</artifactId>
-                  <version>7.0.6</version>
+                  <version>7.0.8</version>
                   <includes>**/dejavu/DejaVuSans.ttf,**/dejavu/LICENSE</includes>
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>

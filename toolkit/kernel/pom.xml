@@ -13,7 +13,7 @@
   <description>Java in Jupyter: a JShell kernel on the library of the JJava project</description>
 
   <properties>
-    <mima.version>2.4.45</mima.version>
+    <mima.version>2.4.48</mima.version>
     <forkCount>1</forkCount> <!-- test classes share a kernel -->
     <skip.kernel.tests>false</skip.kernel.tests> <!-- ./lab test sets it when it needs only the classes -->
     <maven.test.skip>${skip.kernel.tests}</maven.test.skip>
