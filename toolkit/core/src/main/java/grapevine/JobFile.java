@@ -41,6 +41,7 @@ record JobFile(Path file) implements Cluster {
                             && take(StoredPaths.asEarlierOnWindows(ready), answers, answered))) jobs = ready.get();
             if (jobs.isEmpty()) return;
             List<ByteBuffer> waiting = jobs.stream().map(ByteBuffer::wrap).toList();
+            System.out.print(JobParcel.javaNeeds(jobs).note());
             FileLocks.update(file, () -> write(waiting));
         } catch (IOException e) {
             throw new UncheckedIOException(
@@ -98,6 +99,7 @@ record JobFile(Path file) implements Cluster {
         Object[] jobs = Parcel.unpack(Files.readAllBytes(file));
         require(n < jobs.length, "job needs N in 0 .. " + (jobs.length - 1) + ", got " + n);
         byte[] job = (byte[]) jobs[n];
+        JobParcel.of(job).javaNeeds().requireHere("job " + n); // no answer, so it waits for another machine
         String batch = Long.toString(Files.getLastModifiedTime(file).toMillis(), Character.MAX_RADIX);
         SavedRuns.Whole answer =
                 SavedRuns.Whole.parse(Job.answer(job)).inBatch(batch); // the jobs that one cell has written

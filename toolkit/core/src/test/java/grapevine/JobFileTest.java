@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.Gson;
 import grapevine.core.Schedule;
 import grapevine.tasks.Quadratic;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +14,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A sweep in a job file, done by the commands that it prints. */
 class JobFileTest {
     /** Does what sbatch does with an array of one task. */
-    private static final String SBATCH = "sbatch() { SLURM_ARRAY_TASK_ID=${1#--array=} sh -c \"$3\"; }\n";
+    private static final String SBATCH = "sbatch() { SLURM_ARRAY_TASK_ID=${1#--array=} sh -c \"$6\"; }\n";
 
     private static final Sweep BOWL = Sweep.of(
             Experiment.ring(3).task(Quadratic.of(new double[][] {{1}, {1}, {1}}, new double[][] {{0}, {1}, {2}})));
@@ -33,7 +35,7 @@ class JobFileTest {
     private String printed;
 
     private Path file() {
-        return Path.of("").toAbsolutePath().relativize(folder.resolve("it's my $weep.jobs"));
+        return Path.of("").toAbsolutePath().relativize(folder.resolve("it's my $$weep.jobs"));
     }
 
     private Results run(Sweep sweep) {
@@ -52,8 +54,20 @@ class JobFileTest {
     private String paste(int command, int status) throws IOException, InterruptedException {
         String line =
                 printed.lines().filter(some -> some.startsWith("    ")).toList().get(command);
-        Process shell = new ProcessBuilder("sh", "-c", SBATCH + line)
-                .directory(Files.createDirectories(folder.resolve("a/b/c/d/e/f/g/h"))
+        return start(new ProcessBuilder("sh", "-c", SBATCH + line), status);
+    }
+
+    /** Does what Kubernetes does with the printed command in the pod of an index. */
+    private String startPod(int index, int status) throws IOException, InterruptedException {
+        String[] words = new Gson().fromJson(printed.split("command: ", 2)[1].split("\n", 2)[0], String[].class);
+        ProcessBuilder pod = new ProcessBuilder(
+                Stream.of(words).map(word -> word.replace("$$", "$")).toList());
+        pod.environment().put("JOB_COMPLETION_INDEX", Integer.toString(index));
+        return start(pod, status);
+    }
+
+    private String start(ProcessBuilder command, int status) throws IOException, InterruptedException {
+        Process shell = command.directory(Files.createDirectories(folder.resolve("a/b/c/d/e/f/g/h"))
                         .toFile())
                 .redirectErrorStream(true)
                 .start();
@@ -75,6 +89,21 @@ class JobFileTest {
         assertTrue(paste(1, 1).contains("job 1 failed: "));
         assertEquals("failed", run(sweep).table().getString(0, 1));
         assertTrue(run(sweep).hasChart(), "nothing waits, so the cell reports that no run succeeded");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it needs a POSIX shell")
+    @Tag("slow")
+    void thePodsOfAnIndexedJobDoJustTheWaitingJobs() throws Exception {
+        Sweep sweep = BOWL.algorithm("SGD", e -> e.gossipSgd()).seeds(0, 1, 2, 3, 4);
+        run(sweep);
+        assertTrue(printed.contains("completions: 5\n"), printed);
+        assertEquals("", startPod(1, 0));
+        run(sweep);
+        assertTrue(printed.contains("waiting: 0,2-4.") && printed.contains("completions: 4\n"), printed);
+        startPod(2, 0);
+        run(sweep);
+        assertTrue(printed.contains("waiting: 0,2,4."), printed);
     }
 
     /** Fails while a file exists. */

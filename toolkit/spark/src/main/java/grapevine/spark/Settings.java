@@ -1,6 +1,7 @@
 package grapevine.spark;
 
 import grapevine.machine.internal.gpu.Devices;
+import grapevine.spark.internal.WorkerCleanup;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -25,6 +27,8 @@ final class Settings {
     private static final String OPTIONS = "-XX:+UseSerialGC -XX:ActiveProcessorCount=1 -Dai.djl.offline=true"
             + " -DOPT_OUT_TRACKING=true -Dfile.encoding=UTF-8";
     private static final String SPARKS_OWN = "(spark|scala|hadoop|rocksdbjni)[-_].*"; // the largest ones
+    private static final URL MODULE =
+            Settings.class.getProtectionDomain().getCodeSource().getLocation();
 
     private Settings() {}
 
@@ -43,13 +47,34 @@ final class Settings {
                 .ifPresent(device ->
                         settings.setIfMissing("spark.executorEnv.GRAPEVINE_DEVICE", Devices.shortName(device)));
         if (isEmbedded(master)) return embedded(settings);
+        settings.setIfMissing("spark.executor.extraJavaOptions", OPTIONS + " -DDJL_CACHE_DIR=" + WorkerCleanup.ENGINES);
+        if (!sendsJars(master)) return new JavaSparkContext(settings);
+        settings.set("spark.jars", MODULE.toString());
+        if (master.startsWith("spark://"))
+            settings.set("spark.plugins", WorkerCleanup.class.getName() + "," + settings.get("spark.plugins", ""));
+        ClassLoader cells = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(Settings.class.getClassLoader()); // which has the plugin
+        try {
+            return new JavaSparkContext(settings);
+        } finally {
+            Thread.currentThread().setContextClassLoader(cells);
+        }
+    }
+
+    /** Whether the workers get the jars of this process: this module at the start, and later {@link #jars}. */
+    static boolean sendsJars(String master) {
+        return !isEmbedded(master) && System.getProperty("spark.jars") == null;
+    }
+
+    /** The jars of this process that workers lack. */
+    static Collection<String> jars() {
         Map<String, String> jars = new LinkedHashMap<>(); // by name, since Spark refuses a second one
         for (String path : classPath()) {
             String name = new File(path).getName();
             if (name.endsWith(".jar") && !name.matches(SPARKS_OWN)) jars.putIfAbsent(name, path);
         }
-        return new JavaSparkContext(settings.setIfMissing("spark.jars", String.join(",", jars.values()))
-                .setIfMissing("spark.executor.extraJavaOptions", OPTIONS + " -DDJL_CACHE_DIR=djl"));
+        jars.remove(new File(URI.create(MODULE.toString())).getName());
+        return jars.values();
     }
 
     /**
@@ -58,6 +83,7 @@ final class Settings {
      */
     private static JavaSparkContext embedded(SparkConf settings) {
         settings.set("spark.executorEnv.SPARK_SCALA_VERSION", "2.13")
+                .setIfMissing("spark.executorEnv.JAVA_HOME", System.getProperty("java.home"))
                 .set("spark.executor.extraClassPath", String.join(File.pathSeparator, classPath()))
                 .setIfMissing("spark.executor.extraJavaOptions", OPTIONS)
                 .set("spark.authenticate", "true") // other users of this machine can reach its ports

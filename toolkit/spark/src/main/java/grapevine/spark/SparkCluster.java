@@ -1,12 +1,12 @@
 package grapevine.spark;
 
 import grapevine.Cluster;
+import grapevine.internal.saving.JobParcel;
+import java.nio.file.Path;
 import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map.Entry;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -46,8 +46,11 @@ public final class SparkCluster implements Cluster {
             System.out.println(jobs.size() + " runs are ready for " + master + "; Spark takes some seconds to start.");
             JavaSparkContext spark = Settings.start(master);
             try {
-                if (!Settings.isEmbedded(master) && System.getProperty("spark.jars") == null) sendNativeJars(spark);
-                for (; !jobs.isEmpty(); jobs = ready.get()) run(spark, jobs, answered);
+                int java = prepareWorkers(spark);
+                for (; !jobs.isEmpty(); jobs = ready.get()) {
+                    JobParcel.javaNeeds(jobs).require("on(cluster)", "the workers", java);
+                    run(spark, jobs, answered);
+                }
             } finally {
                 stopping = new Thread(spark::close, "stopping Spark"); // takes a second or two
                 stopping.start();
@@ -57,17 +60,21 @@ public final class SparkCluster implements Cluster {
         }
     }
 
-    /** Asks the workers that are there for their platforms. */
-    private void sendNativeJars(JavaSparkContext spark) throws InterruptedException {
-        int tasks = spark.defaultParallelism();
-        CollectionAccumulator<String> platforms = spark.sc().collectionAccumulator();
-        JavaFutureAction<Void> asking = spark.parallelize(Collections.nCopies(tasks, 0), tasks)
-                .foreachAsync(task -> platforms.add(NativeJars.platform()));
+    /** Asks the workers that are there what they are, and names the jars that come with their first run. Returns their oldest version of Java. */
+    private int prepareWorkers(JavaSparkContext spark) throws InterruptedException {
+        if (Settings.isEmbedded(master)) return Runtime.version().feature();
+        CollectionAccumulator<Entry<String, Integer>> answers = spark.sc().collectionAccumulator();
+        JavaFutureAction<Void> asking = WorkerProbe.ask(spark, answers);
         boolean answered = false;
         while (!answered) answered = done(spark, asking);
-        for (String platform : Set.copyOf(platforms.value()))
+        int java = answers.value().stream().mapToInt(Entry::getValue).min().orElseThrow();
+        if (!Settings.sendsJars(master)) return java;
+        for (String jar : Settings.jars()) spark.addJar(Path.of(jar).toUri().toString());
+        for (String platform :
+                answers.value().stream().map(Entry::getKey).distinct().toList())
             for (NativeJars.Artifact jar : NativeJars.missing(platform, Settings.classPath()))
                 NativeJars.find(jar).ifPresent(path -> spark.addJar(path.toUri().toString()));
+        return java;
     }
 
     /** Does some jobs. Entries have their positions as keys, since Spark can read them without this module. */

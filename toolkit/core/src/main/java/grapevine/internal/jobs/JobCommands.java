@@ -1,5 +1,6 @@
 package grapevine.internal.jobs;
 
+import com.google.gson.JsonPrimitive;
 import grapevine.machine.internal.gpu.Devices;
 import java.io.File;
 import java.net.URISyntaxException;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 /** The commands that do the jobs in a file. They can be pasted into the system's shell in any folder. */
 public final class JobCommands {
     private static final int LONGEST_ARRAY = 1000; // Slurm's default allows the indices 0 to 1000
+    private static final String RESOURCES = " --cpus-per-task=2 --mem=4G --time=4:00:00";
 
     private JobCommands() {}
 
@@ -53,16 +55,28 @@ public final class JobCommands {
                 .filter(device -> device.isGpu())
                 .map(gpu -> " --gpus=" + (gpu.getDeviceId() + 1))
                 .orElse("");
-        StringBuilder text = new StringBuilder(
-                "This does one:\n    " + command + " " + waiting.get(0) + "\nOn Slurm, this does all:\n");
+        StringBuilder text = new StringBuilder("This does one:\n    " + command + " " + waiting.get(0)
+                + "\nOn Slurm, this does all; adjust its cores, memory and time:\n");
         waiting.stream()
                 .collect(Collectors.groupingBy(n -> n - n % LONGEST_ARRAY, TreeMap::new, Collectors.toList()))
                 .forEach((first, some) -> {
                     String n = first == 0 ? "$SLURM_ARRAY_TASK_ID" : "$((SLURM_ARRAY_TASK_ID + " + first + "))";
-                    text.append("    sbatch --array=" + ranges(some, first) + options + " --wrap "
+                    text.append("    sbatch --array=" + ranges(some, first) + RESOURCES + options + " --wrap "
                             + Shell.POSIX.quoted(command + " " + n) + "\n");
                 });
-        return text.toString();
+        return text + onKubernetes(command, waiting);
+    }
+
+    /** An indexed Job counts from 0, so a shell picks the number. Kubernetes itself reads $$ as $, and expands $(NAME). */
+    private static String onKubernetes(String command, List<Integer> waiting) {
+        String start = "exec " + command.replace("$", "$$");
+        String script = waiting.get(waiting.size() - 1) == waiting.size() - 1
+                ? start + " $JOB_COMPLETION_INDEX"
+                : "set -- " + ranges(waiting, 0).replace(',', ' ').replaceAll("(\\d+)-(\\d+)", "`seq $1 $2`")
+                        + "; shift $JOB_COMPLETION_INDEX; " + start + " $1";
+        return "On Kubernetes, an indexed Job with backoffLimitPerIndex and these two fields does all:\n"
+                + "    completions: " + waiting.size() + "\n"
+                + "    command: [\"sh\", \"-c\", " + new JsonPrimitive(script) + "]\n";
     }
 
     /** Passes on this process's device, and the folders that it was told to keep models and features in. */
@@ -124,6 +138,7 @@ public final class JobCommands {
                 .collect(Collectors.joining(File.pathSeparator));
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 classPath,
                 "grapevine.JobFile");

@@ -2,6 +2,7 @@ package grapevine.internal.saving;
 
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
+import grapevine.internal.code.JavaNeeds;
 import grapevine.internal.code.NamedFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -36,6 +37,7 @@ public final class JobParcel {
      * @param renamed whether its key covers more than that of releases up to 0.6.0
      * @param files see {@link RunIdentity#files}
      * @param compiled the name that release 0.7.0 gave the answer of a user's code; else null
+     * @param java the uses of {@link JavaNeeds}; null if there are none
      */
     @Persistent("job files")
     public record Label(
@@ -44,7 +46,8 @@ public final class JobParcel {
             Set<String> pieces,
             boolean renamed,
             Map<String, String> files,
-            @Added("null") String compiled) {}
+            @Added("null") String compiled,
+            @Added("null") Map<String, Integer> java) {}
 
     private JobParcel(Label label, byte[] bytes, byte[] parcel, byte[] constants) {
         this.label = label;
@@ -54,6 +57,9 @@ public final class JobParcel {
     }
 
     public static byte[] pack(StoredKey key, Map<String, String> files, Object... values) {
+        Parcel packer = new Parcel("on(cluster) needs");
+        byte[] parcel = packer.packed(values), constants = packer.constants();
+        Map<String, Integer> java = packer.javaNeeds().uses();
         StoredKey hashed = key.map(StoredKey::hash);
         Label label = new Label(
                 hashed.name(),
@@ -61,14 +67,13 @@ public final class JobParcel {
                 new TreeSet<>(key.pieces()),
                 key.isRenamed(),
                 files,
-                hashed.compiled().get());
-        Parcel packer = new Parcel("on(cluster) needs");
-        byte[] parcel = packer.packed(values);
+                hashed.compiled().get(),
+                java.isEmpty() ? null : java);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.write(MARK);
-            for (byte[] part : List.of(
-                    SavedRuns.GSON.toJson(label).getBytes(StandardCharsets.UTF_8), parcel, packer.constants())) {
+            for (byte[] part :
+                    List.of(SavedRuns.GSON.toJson(label).getBytes(StandardCharsets.UTF_8), parcel, constants)) {
                 out.writeInt(part.length);
                 out.write(part);
             }
@@ -81,7 +86,7 @@ public final class JobParcel {
     /** Reads a job of any release, without loading its code. */
     public static JobParcel of(byte[] job) {
         if (!Arrays.equals(MARK, Arrays.copyOf(job, MARK.length)))
-            return new JobParcel(new Label(null, null, Set.of(), false, Map.of(), null), job, job, new byte[0]);
+            return new JobParcel(new Label(null, null, Set.of(), false, Map.of(), null, null), job, job, new byte[0]);
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(job, MARK.length, job.length))) {
             Label label = SavedRuns.GSON.fromJson(new String(part(in), StandardCharsets.UTF_8), Label.class);
             return new JobParcel(label, job, part(in), part(in));
@@ -94,8 +99,18 @@ public final class JobParcel {
         return in.readNBytes(in.readInt());
     }
 
-    /** Loads the code, and rejects files and constants that differ from the notebook's. */
+    /** What some jobs need of Java, as their sender found. */
+    public static JavaNeeds javaNeeds(List<byte[]> jobs) {
+        return JavaNeeds.all(jobs.stream().map(job -> of(job).javaNeeds()).toList());
+    }
+
+    public JavaNeeds javaNeeds() {
+        return new JavaNeeds(label.java == null ? Map.of() : label.java);
+    }
+
+    /** Loads the code, and rejects an old Java, and files and constants that differ from the notebook's. */
     public Object[] unpack() {
+        javaNeeds().requireHere("a job");
         try {
             NamedFiles.requireSame(label.files);
         } catch (IOException e) {

@@ -15,6 +15,7 @@ import grapevine.graph.internal.NamedGraph;
 import grapevine.internal.code.CellCode;
 import grapevine.internal.code.Constants;
 import grapevine.internal.code.Fields;
+import grapevine.internal.code.JavaNeeds;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.Setup;
@@ -33,6 +34,7 @@ import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +50,7 @@ public final class Parcel {
     private static final String FORMAT = "0.1.0";
 
     private final CellCode code = new CellCode();
+    private final Set<Class<?>> types = new LinkedHashSet<>(); // of all that was written
     private final String needs;
 
     Parcel(String needs) {
@@ -129,6 +132,11 @@ public final class Parcel {
         return all.isEmpty() ? new byte[0] : written(all.toArray());
     }
 
+    /** What the code that was packed needs of Java. */
+    JavaNeeds javaNeeds() {
+        return JavaNeeds.of(code.classes, types);
+    }
+
     /** Paths would arrive absolute, and so look changed. */
     private boolean canBeSent(Object value) {
         try {
@@ -173,7 +181,7 @@ public final class Parcel {
         require(
                 parts[0].equals(FORMAT),
                 "a job needs the format " + FORMAT + ", got " + parts[0] + "; update Grapevine on this machine");
-        ClassLoader loader = new Typed((Map<String, byte[]>) parts[1], toolkit);
+        ClassLoader loader = new Typed(JavaNeeds.loadable((Map<String, byte[]>) parts[1], toolkit), toolkit);
         for (byte[] variable : (List<byte[]>) parts[2]) set(read(loader, variable));
         Object[] states = constants.length == 0 ? new Object[0] : read(loader, constants);
         for (int k = 0; k < states.length; k += 3) Constants.restore(field(states[k], states[k + 1]), states[k + 2]);
@@ -240,6 +248,7 @@ public final class Parcel {
 
         @Override
         protected void annotateClass(Class<?> type) {
+            types.add(type);
             code.add(type);
         }
     }

@@ -83,6 +83,9 @@ class JobCommandsTest {
     @Test
     void jobsGetTheChosenDevice() {
         System.setProperty("grapevine.device", "gpu");
-        assertTrue(instructions(2).contains("--array=0-1 --gpus=1 --wrap 'env GRAPEVINE_DEVICE=gpu:0 "));
+        assertTrue(
+                instructions(2)
+                        .contains(
+                                "--array=0-1 --cpus-per-task=2 --mem=4G --time=4:00:00 --gpus=1 --wrap 'env GRAPEVINE_DEVICE=gpu:0 "));
     }
 }

@@ -1,0 +1,2 @@
+/** What Spark loads by name. */
+package grapevine.spark.internal;
