@@ -51,7 +51,7 @@ public final class Comparison implements AutoCloseable, Drawable {
 
     private Comparison(Map<String, Run> runs) {
         this.runs = runs;
-        runs.forEach((label, run) -> run.events.label(label));
+        runs.forEach((label, run) -> run.events.label(label, runs.keySet()));
     }
 
     static Comparison of(Experiment... experiments) {

@@ -24,11 +24,14 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +66,7 @@ class TensorBoardTest {
         return files().stream()
                 .map(Path::getParent)
                 .distinct()
-                .map(run -> logs().relativize(run).toString().replace('\\', '/').replaceFirst("-\\w{10}$", ""))
+                .map(run -> logs().toUri().relativize(run.toUri()).getPath().replaceFirst("-\\w{10}/$", ""))
                 .sorted()
                 .toList();
     }
@@ -107,8 +110,31 @@ class TensorBoardTest {
         first.run(4);
         first.experiment().run(6);
         assertEquals(1, runs().size());
-        assertEquals(
-                List.of(List.of(0, 2), List.of(0, 2, 4), List.of(0, 2, 4, 6), List.of(0, 2, 4, 6)), steps("cost/time"));
+        assertEquals(List.of(List.of(0, 2), List.of(0, 2, 4, 6), List.of(0, 2, 4, 6)), steps("cost/time"));
+    }
+
+    @Test
+    void twoCopiesOfARunShareTheNewerFileAndWriteEachRoundOnce() {
+        Experiment watched = RING.evaluateEvery(1).tensorBoard(logs());
+        Run one = watched.run(1), other = watched.run(1);
+        for (int k = 0; k < 5; k++) {
+            one.run(1);
+            other.run(1);
+        }
+        Stream.of(one, other)
+                .map(run -> CompletableFuture.runAsync(() -> run.run(40), task -> new Thread(task).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+        one.run(2);
+        assertEquals(List.of(List.of(0, 1), IntStream.rangeClosed(0, 48).boxed().toList()), steps("cost/time"));
+    }
+
+    @Test
+    void aFileThatWasCutOffIsNotContinued() throws IOException {
+        Run run = RING.tensorBoard(logs()).run(2);
+        Files.write(files().get(0), new byte[] {90, 0, 0}, StandardOpenOption.APPEND);
+        run.run(2);
+        assertEquals(List.of(0, 2, 4), steps(files().get(1), "cost/time"));
     }
 
     @Test
@@ -159,10 +185,56 @@ class TensorBoardTest {
         assertEquals(
                 labels.size(),
                 files().stream()
-                        .map(file -> file.getParent().toString().toLowerCase(Locale.ROOT))
+                        .map(file -> file.getParent().toUri().toString().toLowerCase(Locale.ROOT))
                         .distinct()
                         .count());
-        for (String run : runs()) assertTrue(run.matches("(?!nul)\\w[\\w.,=]{0,90}"), run);
+        for (String run : runs()) assertTrue(run.matches("(?!nul|\\.)[^<>:\"/\\\\|?*]{1,90}"), run);
+    }
+
+    private static Sweep settings(Sweep sweep, String... labels) {
+        for (String label : labels) sweep = sweep.setting(label, e -> e.batch(1 + Math.floorMod(label.hashCode(), 50)));
+        return sweep;
+    }
+
+    @Test
+    void namesKeepTheLettersAndSignsOfAllScripts() {
+        settings(Sweep.of(RING), "α = 0.1", "β = 0.1", "V < 1", "V > 1", "V ≤ ∞", "学习率", "50 % + 🍇")
+                .seeds(0)
+                .tensorBoard(logs())
+                .run(1);
+        assertEquals(
+                Stream.of("50_%_+_🍇", "V_≤_∞", "V_＜_1", "V_＞_1", "α=0.1", "β=0.1", "学习率")
+                        .map(name -> name + ",seed=0")
+                        .toList(),
+                runs());
+    }
+
+    @Test
+    void longNamesKeepWhatTellsThemApartAndTheirFolders() {
+        String shared = "一样的".repeat(40);
+        Sweep two = settings(Sweep.of(RING), shared + "A" + shared, shared + "B" + shared)
+                .vary("drop", (e, q) -> e.channel(c -> c.drop(q)), 0.1, 0.2)
+                .seeds(0)
+                .tensorBoard(logs());
+        two.run(1);
+        List<String> before = runs();
+        assertEquals(
+                List.of("A,drop=0.1", "A,drop=0.2", "B,drop=0.1", "B,drop=0.2"),
+                before.stream().map(run -> run.replaceAll("[一样的…]|,seed=0", "")).toList());
+        settings(two, shared.substring(60) + "C" + shared).run(1);
+        assertEquals(6, runs().size());
+        assertTrue(runs().containsAll(before), runs().toString());
+    }
+
+    @Test
+    void aRunKeepsItsFolderAndAColumnItsTypeWhenAFactorGetsOtherValues() throws IOException {
+        Sweep sweep = Sweep.of(RING).seeds(0).tensorBoard(logs());
+        sweep.vary("H", Experiment::localSteps, 2, 3).run(1);
+        sweep.vary("H", Experiment::localSteps, 2, 3, null).run(1);
+        assertEquals(List.of("H=2,seed=0", "H=3,seed=0", "no_H,seed=0"), runs());
+        assertEquals(
+                List.of(0, 0, 0, 0, 1),
+                steps("H (text)").stream().map(List::size).toList());
     }
 
     @Test
@@ -251,7 +323,12 @@ class TensorBoardTest {
         assertEquals(0, python.waitFor(), Files.readString(folder.resolve("errors")));
         Map<String, Read> all = new Gson().fromJson(json, new TypeToken<Map<String, Read>>() {});
         assertEquals(4, all.size());
-        Map<String, Object> factors = Map.of("α", 0.5, "steps", "2", "seed", 3.0, "learningRate", 0.1, "tuning", false);
+        assertEquals(
+                2,
+                all.values().stream()
+                        .filter(one -> "none".equals(one.factors().get("steps (text)")))
+                        .count());
+        Map<String, Object> factors = Map.of("α", 0.5, "steps", 2.0, "seed", 3.0, "learningRate", 0.1, "tuning", false);
         Read read = all.values().stream()
                 .filter(one -> one.factors().equals(factors))
                 .findAny()

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 
 /**
@@ -44,6 +45,22 @@ final class Events {
         Message metadata = new Message().message(1, plugin);
         Message value = new Message().text(1, "_hparams_/session_start_info").message(9, metadata);
         return event(time, 0).message(5, new Message().message(1, value)).framed();
+    }
+
+    /** The highest step of some events from this class, or -1; empty if they are not whole. */
+    static OptionalInt lastStep(byte[] events) {
+        int last = -1;
+        for (ByteBuffer in = ByteBuffer.wrap(events).order(ByteOrder.LITTLE_ENDIAN); in.hasRemaining(); ) {
+            long length = in.remaining() < 16 ? -1 : in.getLong();
+            if (length < 0 || length > in.remaining() - 8) return OptionalInt.empty();
+            byte[] event = new byte[(int) length];
+            if (in.position(in.position() + 4).get(event).getInt() != maskedCrc(event)) return OptionalInt.empty();
+            int step = 0;
+            for (int k = 10; k < event.length && (k == 10 || event[k - 1] < 0); k++) // a varint after the time
+            step |= (event[k] & 127) << (7 * (k - 10));
+            last = Math.max(last, step);
+        }
+        return OptionalInt.of(last);
     }
 
     /** A {@code google.protobuf.Value}. */

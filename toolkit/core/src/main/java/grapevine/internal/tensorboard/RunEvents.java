@@ -3,12 +3,14 @@ package grapevine.internal.tensorboard;
 import grapevine.core.NotFinite;
 import grapevine.internal.running.Runner;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
 
 /** Does what {@code tensorBoard} asks of a run outside sweeps. Nothing is written until it is told to run. */
 public final class RunEvents {
     private final Path root;
     private final Runner run;
-    private String label;
+    private FolderNames.Word label;
     private EventWriter writer;
 
     /** Without a root, it writes nothing. */
@@ -17,9 +19,9 @@ public final class RunEvents {
         this.run = run;
     }
 
-    /** Names its folder, unless it has one already. */
-    public void label(String label) {
-        this.label = label;
+    /** Names its folder, unless it has one already, so that it is told from the others of a comparison. */
+    public void label(String label, Collection<String> all) {
+        this.label = new FolderNames.Word(label, List.copyOf(all));
     }
 
     public void afterRound() {

@@ -9,29 +9,43 @@ import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.Saved;
 import grapevine.internal.settings.Choice;
 import grapevine.internal.settings.DataFiles;
+import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Lineage;
+import grapevine.internal.settings.OwnTask;
 import grapevine.internal.settings.Setup;
+import grapevine.internal.tensorboard.FolderNames.Word;
+import grapevine.simulation.Observation;
+import grapevine.simulation.Training;
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Where one run writes its events. The name ends in a hash of its labels and of all that its numbers depend on, so only
  * the same run comes back to it.
  *
+ * @param path whose last name is escaped as in a URI; see {@link #locate}
  * @param factors numbers, flags and texts for the HParams tab
  */
 @Persistent("job files")
 public record RunFolder(Path path, Map<String, Object> factors) {
     static final String UNWRITABLE = "tensorBoard(folder) needs a folder that can be written, got ";
-    private static final String RATE = "learningRate";
-    private static final int LONGEST = 80; // characters of labels in a name, since Windows allows a path 260
+    private static final String RATE = "learningRate", TUNING = "tuning";
+    private static final Map<String, String> TYPES = types(); // of the columns for an experiment's own settings
 
     /** The user's folder as an absolute path, if it can be written or made. This writes nothing. */
     public static Path root(Path folder) {
@@ -50,22 +64,22 @@ public record RunFolder(Path path, Map<String, Object> factors) {
      *
      * @param label in a comparison; null: its factors name it
      */
-    public static RunFolder ofRun(Path root, String label, Setup setup, String data, Lineage lineage) {
+    static RunFolder ofRun(Path root, Word label, Setup setup, String data, Lineage lineage) {
         Map<String, Object> factors = new LinkedHashMap<>();
-        List<String> words = new ArrayList<>();
+        List<Word> words = new ArrayList<>();
         for (Choice choice : Choice.all(setup.unsaved().with("seed", 0L))) {
             String text = DataFiles.withoutFolders(choice.label(), setup);
             boolean plain = choice.value() instanceof Number || choice.value() instanceof Boolean;
             factors.merge(choice.axis(), plain ? choice.value() : text, (one, next) -> one + ", " + next);
-            words.add(choice.axis().equals("algorithm") ? 0 : words.size(), text);
+            words.add(choice.axis().equals("algorithm") ? 0 : words.size(), new Word(text, List.of()));
         }
         String forks = lineage.isEmpty() ? "" : lineage.code("", lineage.lastRound());
         String end = lineage.isEmpty() ? "" : ",fork=" + lineage.lastRound();
-        return of(root, Objects.requireNonNullElse(label, String.join(",", words)), end, factors, setup, data + forks);
+        return of(root, label == null ? words : List.of(label), end, factors, setup, data + forks);
     }
 
     /**
-     * The folder of a run of a sweep. A factor is a number only if all its values are, since a column has one type.
+     * The folder of a run of a sweep.
      *
      * @param levels by the key of their factor
      * @param rest its data and its length
@@ -73,21 +87,17 @@ public record RunFolder(Path path, Map<String, Object> factors) {
     public static RunFolder ofSweep(
             Path root, List<Factor> all, Map<String, Level> levels, boolean tuning, Setup setup, String rest) {
         Map<String, Object> factors = new LinkedHashMap<>();
-        List<String> words = new ArrayList<>();
+        List<Word> words = new ArrayList<>();
         for (Factor factor : all) {
             Level level = levels.get(factor.key());
             if (level == null || level.name().isEmpty()) continue;
-            factors.put(factor.name(), typed(level, factor.levels()));
-            words.add(level.name());
+            factors.put(factor.name(), level.number() != null ? level.number() : level.label());
+            words.add(new Word(level.name(), factor.names()));
         }
-        if (words.isEmpty()) words.add(setup.algorithm().getClass().getSimpleName());
-        factors.putIfAbsent("tuning", tuning);
+        if (words.isEmpty()) words.add(new Word(setup.algorithm().getClass().getSimpleName(), List.of()));
+        factors.putIfAbsent(TUNING, tuning);
         String end = tuning && rate(setup) instanceof Double rate ? ",rate=" + rate : "";
-        return of(tuning ? root.resolve("tuning") : root, String.join(",", words), end, factors, setup, rest);
-    }
-
-    private static Object typed(Level level, List<Level> all) {
-        return all.stream().allMatch(one -> one.number() != null) ? level.number() : level.label();
+        return of(tuning ? root.resolve("tuning") : root, words, end, factors, setup, rest);
     }
 
     private static Object rate(Setup setup) {
@@ -95,20 +105,64 @@ public record RunFolder(Path path, Map<String, Object> factors) {
     }
 
     private static RunFolder of(
-            Path root, String label, String end, Map<String, Object> factors, Setup setup, String rest) {
+            Path root, List<Word> words, String end, Map<String, Object> factors, Setup setup, String rest) {
         if (rate(setup) instanceof Double rate) factors.putIfAbsent(RATE, rate);
         factors.putIfAbsent("seed", setup.seed());
         String key = Objects.requireNonNullElseGet(
                 RunIdentity.key(setup, rest, "").name(), () -> Saved.write(setup, "") + rest);
+        String label = words.stream().map(Word::label).collect(Collectors.joining(","));
         String hash = DigestUtils.sha256Hex(label + "\0" + factors + "\0" + key).substring(0, 10);
-        return new RunFolder(root.resolve(portable(label) + end + ",seed=" + setup.seed() + "-" + hash), factors);
+        return new RunFolder(
+                root.resolve(escaped(FolderNames.of(words)) + end + ",seed=" + setup.seed() + "-" + hash), factors);
     }
 
-    /** The start of a file name on any system and in any locale: short, ASCII, not hidden, and no device of Windows. */
-    private static String portable(String label) {
-        String name = label.replaceAll(" *([=,]) *", "$1")
-                .replaceAll("[^A-Za-z0-9.,=()+-]+", "_")
-                .replaceFirst("(?i)^(?=[.-]|(con|prn|aux|nul|com\\d|lpt\\d)\\.)", "_");
-        return name.substring(0, Math.min(name.length(), LONGEST));
+    private static String escaped(String name) {
+        StringBuilder text = new StringBuilder();
+        for (byte b : name.getBytes(StandardCharsets.UTF_8))
+            if (b > 0 && (Character.isLetterOrDigit(b) || "._,=()+-".indexOf(b) >= 0)) text.append((char) b);
+            else text.append('%').append(HexFormat.of().toHexDigits(b));
+        return text.toString();
+    }
+
+    /**
+     * The folder on this machine. Through a URI, Java reaches any name in any locale. If the run has a folder already,
+     * it keeps that, though further labels would shorten its name in another way.
+     */
+    Path locate() throws IOException {
+        String name = path.getFileName().toString(), hash = name.substring(name.lastIndexOf('-'));
+        if (!name.contains("%")) return path;
+        Path root = path.getParent();
+        Path named = Path.of(URI.create(root.toUri().toString().replaceFirst("/?$", "/") + name));
+        if (Files.exists(named) || !Files.isDirectory(root)) return named;
+        try (Stream<Path> all = Files.list(root)) {
+            return all.filter(folder -> folder.toString().endsWith(hash))
+                    .findAny()
+                    .orElse(named);
+        }
+    }
+
+    /**
+     * The factors by their columns. TensorBoard cannot sort numbers among texts, and any sweep may join the folder later.
+     * So the name of a column decides its type, and a value of another type stands under a name such as "alpha (text)".
+     */
+    Map<String, Object> columns() {
+        Map<String, Object> columns = new LinkedHashMap<>();
+        factors.forEach((name, value) -> {
+            String type = typeOf(value.getClass());
+            columns.put(type.equals(TYPES.getOrDefault(name, "number")) ? name : name + " (" + type + ")", value);
+        });
+        return columns;
+    }
+
+    private static Map<String, String> types() {
+        Map<String, String> types = new HashMap<>(Map.of(Factor.SETTING, "text", TUNING, "flag"));
+        for (Class<?> group : List.of(Setup.class, FromData.class, OwnTask.class, Training.class, Observation.class))
+            for (RecordComponent axis : group.getRecordComponents()) types.put(axis.getName(), typeOf(axis.getType()));
+        return types;
+    }
+
+    private static String typeOf(Class<?> type) {
+        if (type == boolean.class || type == Boolean.class) return "flag";
+        return type.isPrimitive() || Number.class.isAssignableFrom(type) ? "number" : "text";
     }
 }
