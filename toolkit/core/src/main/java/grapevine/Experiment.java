@@ -328,7 +328,17 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
         return with("model", new FromData.Named(name));
     }
 
-    /** Your own model: a supplier of uninitialised DJL blocks with one output per class, pixel or target. */
+    /**
+     * Your own model: a supplier of uninitialised DJL blocks with one output per class, pixel or target.
+     *
+     * <p>The block may have more outputs than the data have classes. If the labels are whole numbers, label k then
+     * belongs to output k. Other classes keep their positions, and the spare outputs follow. The loss, predictions and
+     * attacks treat each output as a class, while the macro AUC leaves spare ones out. With exactly one output for each
+     * class, output k is the class at position k, whatever its label.
+     *
+     * <p>For two classes, it may return one logit z, which metrics and algorithms see as (0, z). {@code Bristle},
+     * {@code FedGela} and {@code Kafal} refuse such a model, since they need an output for each class.
+     */
     public Experiment model(Supplier<? extends Block> block) {
         return with("model", new FromData.Own(Arguments.required("model", block)));
     }
@@ -341,6 +351,10 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     /**
      * Each client's batch normalisation uses the statistics of its own training examples, and does not send them. By
      * default they are those of all clients' examples, and count as traffic.
+     *
+     * <p>Shared statistics are what averaging would approach on any connected graph. Each client's first message of a
+     * round carries them as uncompressed float32. The mean model always uses the statistics of all clients. There is no
+     * running average, so a layer's momentum has no effect. {@code run.model()} and its file contain the statistics.
      */
     public Experiment localStatistics() {
         return with("localStatistics", true);
@@ -358,6 +372,14 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     /**
      * Starts all clients at the weights in a safetensors file, from {@code run.model().save(path)} or from PyTorch. If
      * the file names its model, that is the default for {@code model(name)}.
+     *
+     * <p>It reads float32, float16, bfloat16 and float64. For another table with the same columns and units, the first
+     * and last layers of a named model are rewritten for the new order and scaling, so that it starts by predicting as
+     * it did. New categories start with the weight 0. Your own block needs the same features in the same order. With
+     * any other data, the weights stay as they are, and you get a warning if the scaling or the classes differ. The
+     * same classes in another order are refused.
+     *
+     * <p>A saved run resumes without the file. New runs, sweeps, jobs and {@code Run.from(picture)} need it unchanged.
      *
      * @throws IllegalArgumentException if the file cannot be used; {@code run} rejects weights that do not fit the model
      */
@@ -529,6 +551,11 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
      * Saves time by measuring the history, and so curves and stopping rules, on a stratified sample of this many test
      * examples, which is the same for all seeds and algorithms. {@link Run#accuracy}, {@link Run#value} and a sweep's final
      * scores still use the whole test set. {@code run} rejects a {@link #task}.
+     *
+     * <p>{@code history()}, {@code table()}, the round that {@code best()} chooses and added metrics use the sample
+     * too, and tables have the column {@code test_sample}. Validation examples and the rows of {@code OwnTestScores}
+     * are never sampled. A very rare class may get no example. Regression and segmentation use ranges of the targets as
+     * classes. A test set that is no larger than the sample is used whole.
      */
     public Experiment evaluateOn(int examples) {
         return with("evaluateOn", examples);
@@ -552,6 +579,8 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     /**
      * The tensor engine: by default {@code PyTorch}, but {@code Java} for {@code consensusOnly()}, {@code Quadratic}
      * and {@code GaussianMean}. {@code Java} cannot train models; {@code MXNet} can, 2 to 10 times more slowly.
+     *
+     * <p>The system property {@code grapevine.engine} changes the default.
      */
     public Experiment engine(String name) {
         return with("engine", Engines.require(Arguments.required("engine", name)));
@@ -564,6 +593,17 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
      *
      * <p>{@code Run.resume(path)} goes on saving to the file that it is given. If the file cannot be written, the run stops
      * after the current round, and the previous file stays.
+     *
+     * <p>That folder keeps the three newest runs, and of the others the two with most rounds and the two that took
+     * longest. Damaged and foreign files are never deleted. If several calls continue one run, the last checkpoint of
+     * each call is kept, so that running the cells again repeats few rounds. In a loop of {@code run(20)}, choose an
+     * interval that divides 20, since a call that has done less than an interval leaves no checkpoint. Up to 100 of
+     * these stay within 1 GB, but at least three.
+     *
+     * <p>A lambda is recognised by the whole statement in which it stands. So if the experiment has one, put {@code
+     * run(200)} into another statement, or raising the rounds will start the run again. A run whose code cannot be
+     * recognised goes on only by {@code resume(path)}, and so does one from before a correction of Grapevine. Two
+     * kernels may share the file. Claims and {@code play()} write no checkpoints.
      */
     public Experiment checkpointEvery(int rounds, Path path) {
         return with("checkpointEvery", new Saving(rounds, path));

@@ -46,6 +46,12 @@ import tech.tablesaw.api.Table;
 /**
  * The results of a {@link Sweep} so far. A score is the mean over clients after the last round. Each cell shows the
  * mean and sample standard deviation over seeds, or says that a seed diverged or failed.
+ *
+ * <p>Seeds are also missing if the sweep was interrupted or waits for a cluster, or if their metric is not finite.
+ * Tables then count the seeds that have a score, and {@code mean}, {@code deviation}, {@code values} and {@code
+ * difference} give NaN. Curves, {@code average} and {@code csv} use the runs that ended, and say so. Dots, heat maps
+ * and ranks leave such a cell out, with a note. A run whose loss explodes but stays finite keeps its score, with a
+ * warning.
  */
 public final class Results implements Drawable {
     private final Sweep sweep;
@@ -485,7 +491,13 @@ public final class Results implements Drawable {
         return latexTable(metric, label, null);
     }
 
-    /** The same with another text for each number, such as {@code x -> String.format("%.1f", 100 * x)} for percentages. */
+    /**
+     * The same with another text for each number, such as {@code x -> String.format("%.1f", 100 * x)} for percentages.
+     *
+     * <p>Names and formatted numbers are text, so % and $ are printed as they are. Greek letters and common signs
+     * become commands for pdfLaTeX. For other letters, a comment above the table names the package or engine that they
+     * need.
+     */
     public String latex(String metric, String label, DoubleFunction<String> format) {
         Arguments.required("latex", format);
         return latexTable(metric, label, format);

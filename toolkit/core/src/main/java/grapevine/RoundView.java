@@ -8,6 +8,23 @@ import grapevine.charts.internal.card.Cards;
  * notebook shows it as a card, and {@link #toString} has the same tables as text. It stays as it is when its run goes on.
  *
  * <pre>{@code Experiment.complete(9).attack(4, new SignFlip()).consensus(new CoordinateMedian()).run(20).inspect(0)}</pre>
+ *
+ * <p>The parts are measured as follows:
+ *
+ * <ul>
+ *   <li>Recall is that of the network which the client uses, on the whole test set. It is left out if the experiment
+ *       has a {@code shift}.
+ *   <li>The gradient is that of the task's loss on the client's first mini-batch, without clipping, noise or penalties.
+ *       It is taken where the matrix form took it, and otherwise at the model before the round.
+ *   <li>What the client sent is shown after compression, and before an attacker forges it.
+ *   <li>A message's share is the mean over its numbers of how far the result follows a tiny change. A number counts as
+ *       capped or discarded if such a change has no effect. An iterative defence can give shares below 0 or above 100
+ *       %. If messages are equal, chance decides how they divide their share.
+ *   <li>Without a message, a defence also discards other messages or forms other buckets. So even a discarded message
+ *       can move the result.
+ * </ul>
+ *
+ * <p>A defence is not measured if its messages are very many and large.
  */
 public final class RoundView {
 

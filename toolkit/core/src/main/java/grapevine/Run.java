@@ -124,7 +124,13 @@ public final class Run implements AutoCloseable, Drawable {
         }
     }
 
-    /** Runs this many more rounds, >= 0, and shows progress; an interrupt stops it after the last complete round. */
+    /**
+     * Runs this many more rounds, >= 0, and shows progress; an interrupt stops it after the last complete round.
+     *
+     * <p>A cell shows one line and one chart for a run, however often it continues it, while a Java program prints a
+     * line for each call. If you continue a long run for a few rounds, that chart has 1,000 of its measurements, and
+     * {@code chart()} has all. If testing takes most of the time, the line says so.
+     */
     public synchronized Run run(int rounds) {
         Arguments.requireRounds(rounds);
         int end = (int) Math.min(Integer.MAX_VALUE, (long) loop.round() + rounds);
@@ -140,6 +146,10 @@ public final class Run implements AutoCloseable, Drawable {
     /**
      * Runs as long as all clients together have sent at most this many bytes since the first round, >= 0: for
      * comparisons at equal cost. It never sends more.
+     *
+     * <p>It ends with an error after 10,000 rounds in a row without a message, or after 1,000 if the run has never sent
+     * one. An asynchronous run gets that many events for each client. Rounds during a temporary split or a pause in a
+     * trace do not count.
      */
     public synchronized Run untilBytes(double bytes) {
         Arguments.requireBytes(bytes);
@@ -182,6 +192,9 @@ public final class Run implements AutoCloseable, Drawable {
      * A copy of the run as it was at its best measurement since the last fork, by the rule of {@code until(new
      * EarlyStopping(patience))}. Its {@link #model()} is the best model. If that round was done outside such a call, the
      * run is repeated up to it.
+     *
+     * <p>It is also repeated if the best round lies before the checkpoint from which it went on. After {@code resume}
+     * or a fork, call {@code until} first, since only that looks for the best round.
      */
     public synchronized Run best() {
         return new Run(runner.best());
@@ -194,6 +207,24 @@ public final class Run implements AutoCloseable, Drawable {
      * <p>Anything may change but the number of clients, their data and model, the seed, the engine, the test sample, and whether rounds
      * are asynchronous. Another algorithm keeps the models and starts with a new state. Schedules and availability count
      * their rounds from the start of the first run. The fork does not write to this run's {@code checkpointEvery} file.
+     *
+     * <p>The rarer cases are:
+     *
+     * <ul>
+     *   <li>A hyperparameter that changes the shape of an array starts the state anew. Another algorithm also counts
+     *       its {@code local().t()} from 0.
+     *   <li>Messages in transit take a new staleness or delay, and if that is shorter, the oldest are lost. Shares
+     *       still arrive in the round for which they were sent.
+     *   <li>Messages in transit are lost if an option of the algorithm changes that is not a {@code double}, since it
+     *       may decide what is sent. Compression then forgets its errors and copies, and the fork says so.
+     *   <li>Under another attack, messages in transit from rounds without an attack arrive as they were sent. The
+     *       others get the new attack.
+     *   <li>An attack on updates, or compressed uploads, need the earlier messages from which updates are measured. To
+     *       find these, the run may be repeated once.
+     *   <li>In an asynchronous run, another graph or other clocks abandon the exchanges that have begun.
+     *   <li>Another optimizer, or {@code Muon} with other matrices, starts with buffers of zero.
+     *   <li>Under {@code ModestProtocol}, the network cannot change.
+     * </ul>
      *
      * @throws IllegalArgumentException if the run cannot go on with the change
      */
@@ -412,7 +443,36 @@ public final class Run implements AutoCloseable, Drawable {
         return runner.device;
     }
 
-    /** How its gradients are computed: {@code computed directly}, the fastest way, or else how, and which layer prevents that. */
+    /**
+     * How its gradients are computed: {@code computed directly}, the fastest way, or else how, and which layer prevents that.
+     *
+     * <p>A network is computed directly if it meets all of these conditions:
+     *
+     * <ul>
+     *   <li>Its layers are dense layers on flat inputs, 2-d convolutions without groups and with equal padding on both
+     *       sides, group normalisation with its scale and shift, dropout, layers in a row, and branches that are added.
+     *   <li>An embedding is the first layer. An LSTM runs in one direction, with the batch first and without dropout,
+     *       and one step of its output is taken, as by {@code x.get(":, -1")}.
+     *   <li>Its activations are ReLU, leaky ReLU, tanh, sigmoid, GELU or swish. Its other functions reshape, pool
+     *       globally by the average, or pool squares of up to 8 x 8 without overlap or padding.
+     *   <li>It has up to 16 million parameters, none of them frozen or shared. One example has up to 500,000 numbers in
+     *       all layers' outputs, and 130,000 in the overlapping windows of convolutions. Those with a stride of 1, at
+     *       least 32 channels in and out, and at least 64 output pixels do not count.
+     *   <li>The task is classification, several labels, regression or a variational autoencoder.
+     *   <li>The engine is PyTorch on the CPU: Linux for x86 with AVX2 or for ARM, Windows for x86, or macOS on Apple
+     *       silicon.
+     * </ul>
+     *
+     * <p>A function is recognised by the operations that it calls, so {@code Activation::relu} will do, but {@code
+     * x.maximum(0)} will not. Nor will a subclass of a layer, a lambda that reads its input's shape and has a condition
+     * or a loop, or one that uses a variable, an array, another object or random numbers. Such a lambda also rules out
+     * the others of its statement or class.
+     *
+     * <p>A run first compares the direct outputs for two random examples with the engine's, and leaves the network to
+     * the engine if they differ. The engine also computes an algorithm's own loss. {@code
+     * -Dgrapevine.deviceNeutral=true} switches off this path and the fusion of algebra. The results then agree up to
+     * rounding, except that dropout draws other masks in small networks.
+     */
     public synchronized String gradientPath() {
         return loop.task() instanceof ModelTask task ? task.gradientPath() : "computed by the task itself";
     }
@@ -478,7 +538,13 @@ public final class Run implements AutoCloseable, Drawable {
         return value("accuracy");
     }
 
-    /** X, shape (n, d): row i is the model of client i. */
+    /**
+     * X, shape (n, d): row i is the model of client i.
+     *
+     * <p>Like {@code state(name)}, it copies all rows, and is refused for more than 268 million numbers, or if they do
+     * not fit into Java's heap twice. {@code model(client)} gives one client's model. In a metric, read single rows of
+     * a large state, as in {@code snapshot.state("own").get(client)}.
+     */
     public synchronized double[][] models() {
         return loop.models();
     }
@@ -498,7 +564,12 @@ public final class Run implements AutoCloseable, Drawable {
         return RunTables.stateNames(loop);
     }
 
-    /** A row for each client: its examples and neighbours, whether it attacks or is absent, and its current scores. */
+    /**
+     * A row for each client: its examples and neighbours, whether it attacks or is absent, and its current scores.
+     *
+     * <p>It has scores for at most 100 clients, and none for attackers. For that reason, {@code film} and {@code
+     * trajectories} need a run without attackers.
+     */
     public synchronized Table clients() {
         return ClientTable.of(experiment.setup(), loop);
     }
@@ -510,6 +581,11 @@ public final class Run implements AutoCloseable, Drawable {
      *
      * <p>Runs keep no messages until they are asked for some. So the first call repeats the run on a copy, which takes as
      * long as the run did; after further rounds the answer is there at once. Nothing is counted twice.
+     *
+     * <p>The columns {@code message}, {@code array} and {@code name} tell several messages over one link apart, and the
+     * sender -1 is the server. If {@code TopK} or {@code Choco} compresses on a graph, a message is the receiver's copy
+     * of the sender's array after the update. In an asynchronous run, the last round is one exchange between two
+     * clients.
      */
     public synchronized Table received(int client) {
         String title = "received by client " + client + " in round " + rounds();
@@ -547,6 +623,15 @@ public final class Run implements AutoCloseable, Drawable {
     /**
      * Draws each client's path and its local steps over the contours of the mean loss, with each client's own optimum and the
      * common one. The run is repeated on a copy for it.
+     *
+     * <p>It takes up to 1,000 clients, and draws the first 200 honest ones. The contours are those of the honest
+     * clients' mean loss on all their examples, with a server's weights and without penalties. A table's parameters
+     * refer to its standardised columns. If a task has no {@code losses}, its gradients are integrated, which needs
+     * them without noise.
+     *
+     * <p>Optima are the lowest points that a numerical search finds, and the clients' own are marked for up to 32
+     * clients. Local steps are drawn in the first three rounds and the last one; without a common model, only for up to
+     * 8 clients.
      *
      * @throws IllegalArgumentException unless a model has two parameters, as in a {@code Quadratic} with two columns
      */
@@ -669,7 +754,12 @@ public final class Run implements AutoCloseable, Drawable {
                 .removeColumns("run");
     }
 
-    /** Writes {@link #table()} to a CSV file, completely or not at all. */
+    /**
+     * Writes {@link #table()} to a CSV file, completely or not at all.
+     *
+     * <p>In all CSV files, a text that begins with =, +, - or an at sign gets an apostrophe in front, so that no
+     * spreadsheet takes it for a formula. Other readers, such as pandas, keep that apostrophe.
+     */
     public Run csv(Path path) {
         Tables.save(table(), path);
         return this;
@@ -722,6 +812,9 @@ public final class Run implements AutoCloseable, Drawable {
      * Repeats the run shown in a PNG, PDF or SVG that {@code run.chart().save(path)} wrote. The numbers are the same:
      * bit for bit on the same system and processor, and up to rounding elsewhere. It prints which versions differ from
      * the picture's, and how near the final numbers came. Other data files are rejected.
+     *
+     * <p>A figure of several panels can be repeated only if all of them show the same runs. Between Windows and Linux,
+     * MXNet draws other initial weights from the same seed, so its pictures are reported as different.
      */
     public static Run from(Path picture) {
         Origin origin = Origin.from(Run.class, picture);

@@ -64,6 +64,11 @@ import java.util.stream.Stream;
  * held-out fifth of the training examples, never on the test examples. If the best rate lies at an end of the grid, the
  * next one beyond it is tried, up to four times; {@link Results#rates} marks those still at an end. Of equally good
  * rates the middle one is taken, or the higher of two. One that diverges is never taken; if all do, lower ones are tried.
+ *
+ * <p>The factor {@code setting} applies before the factor {@code algorithm}, and tuned factors apply last. A factor
+ * that never changes a run, or that a tuned one undoes, is refused. Each value of a tuned factor gets its own search
+ * for a rate, and the first of equally good values wins. If all rates miss a target, the one that ends nearest to it
+ * wins, with a warning.
  */
 public final class Sweep {
 
@@ -278,6 +283,12 @@ public final class Sweep {
      * Publishes these statistics over the clients, or costs until a target, beside the means: {@code keep("accuracy_min",
      * "rounds until accuracy >= 0.8")}. Published runs without them are computed again. Runs watch for these targets, so
      * they need not be repeated to find them.
+     *
+     * <p>Percentiles go from {@code _p1} to {@code _p99}. {@code spectralGap} is that of the weights without faults,
+     * {@code degree} is the mean, and a graph that changes has neither. If a seed never reaches a target, the table
+     * gives no mean. With {@code evaluateEvery}, and for published or cluster runs that did not know the target, the
+     * cost is that of the first measurement at the target. So readers of a published file get a target only from this
+     * call or from {@code publishCurves}.
      */
     public Sweep keep(String... metrics) {
         for (String metric : Arguments.required("keep", metrics))
@@ -357,7 +368,11 @@ public final class Sweep {
         return with("budgets", budgets);
     }
 
-    /** The same for a sweep without settings. */
+    /**
+     * The same for a sweep without settings.
+     *
+     * <p>The sweep warns if a run leaves more than a tenth of the bytes unspent.
+     */
     public Sweep untilBytes(double bytes) {
         require(
                 !hasSettings(),
@@ -448,6 +463,8 @@ public final class Sweep {
     /**
      * Reuses the learning rates that another sweep chose for cells of the same names, instead of tuning. Other cells
      * keep their own, and a note names them.
+     *
+     * <p>It takes only the rates, and not the values that {@code tune} chose there.
      */
     public Sweep ratesOf(Results other) {
         return ratesOf(other, new Results[0]);
@@ -499,6 +516,12 @@ public final class Sweep {
     /**
      * Tunes learning rates for the highest value of this metric, such as {@code dice}. The default is the best value
      * of the main metric. For a metric of your own, this also tells tables and rankings which value is best.
+     *
+     * <p>The main metric is {@code accuracy}, {@code dice} or {@code macroAuc} if the run measures one, and otherwise
+     * the task's first score. {@code ranks} always orders by it. Shipped metrics know their direction: accuracies, F1,
+     * AUC and alignments should be high, while losses, errors, distances, {@code epsilon}, {@code membershipAuc} and
+     * {@code attackSuccess} should be low. For any other main metric, the sweep takes the highest value if the name
+     * ends in accuracy, dice or iou, and otherwise the lowest, and it warns of that guess.
      */
     public Sweep highest(String metric) {
         return with("goal", new Goal(Arguments.required("highest", metric), true))

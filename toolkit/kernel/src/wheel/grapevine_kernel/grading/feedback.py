@@ -1,4 +1,8 @@
-"""What students get back: their graded notebooks, and a zip of these with the marks, under the platform's names."""
+"""What students get back: their graded notebooks, and a zip of these with the marks, under the platform's names.
+
+The zip has a notebook for each student or group whose mark is uploaded or is in the worksheet already. Canvas takes a
+file only under the exact name of the upload, so a student who handed in a zip gets a zip back.
+"""
 
 from __future__ import annotations
 

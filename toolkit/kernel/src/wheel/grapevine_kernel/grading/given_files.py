@@ -1,4 +1,12 @@
-"""The files beside the assignment. If it lies among the submissions, some of them may be a student's."""
+"""The files beside the assignment. If it lies among the submissions, some of them may be a student's.
+
+A loose file lies at the top of a plain folder, or in a folder there without a notebook. If there is only one notebook
+at the top, or no assignment, every notebook outside a zip gets it. If the assignment lies elsewhere, nobody does. If
+the assignment lies beside it, everybody gets it provided that a cell mentions its name, or that the solution misses
+points while the unmentioned files hold nonsense. Otherwise only a notebook that does better in a second run with these
+files gets them, with a note. If a loose file has replaced a student's own and the notebook loses points, it runs again
+with its own, and the better run counts.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Puts graded notebooks into a course folder, where nbgrader's form shows them, and exchanges marks with that form."""
+"""Puts graded notebooks into a course folder, where nbgrader's form shows them, and exchanges marks with that form.
+
+The form gets the students of a zip if the assignment lies in a course folder and has been generated. Their ids there
+are like moodle-101. Extra credit from the form is part of the total.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Makes tests use the methods and types of the teacher's locked cells, even if a student declares the same names."""
+"""Makes tests use the methods and types of the teacher's locked cells, even if a student declares the same names.
+
+What the teacher's own solution redefines, students may redefine too. A student's class cannot replace Math, Experiment,
+Laws or Check. Before a test that prints a ranking, the helpers are always declared once more, which can reset variables
+of their types.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Decides the points of a test from its result and its checks. Printed text decides nothing."""
+"""Decides the points of a test from its result and its checks. Printed text decides nothing.
+
+A test earns 0 after an error, a failed assert, false as its last line, or a failed check or broken law without points.
+It also earns 0 if its last line leaves out a failed check with points, so that it would earn everything. Otherwise a
+number as the last line gives that many points, from 0 up to the cell's, and any other test earns all.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Puts a student's answers and added cells into the assignment, whose order, tests and points stay the teacher's."""
+"""Puts a student's answers and added cells into the assignment, whose order, tests and points stay the teacher's.
+
+Cells are recognised by their metadata, then by their id, then by their text, and answers by their place. A copied test
+counts once. An edited copy runs as an added cell, and is the answer if the original is not filled in. What a student
+typed into a question stays, as an added cell. Stored outputs are discarded. An answer is missing if it is deleted,
+empty or unchanged, or if only its comments or its placeholder were edited.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Keeps the pictures of a student's answers in the graded notebook, so that they can be marked."""
+"""Keeps the pictures of a student's answers in the graded notebook, so that they can be marked.
+
+Charts are drawn anew as still pictures, except in tests and locked cells. A picture that a student has pasted into a
+text stays, and so does a file that the text refers to, if it lies in or below the notebook's folder.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Writes ranking.csv from the numbers that a test prints, such as a score on hidden seeds."""
+"""Writes ranking.csv from the numbers that a test prints, such as a score on hidden seeds.
+
+The highest first number ranks first, and equal ones share a rank. An entry has no rank if the test ended with an error,
+or if the teacher's mark for it is 0. Of several versions, the one that counts for the points is ranked. nbgrader's own
+commands write no ranking.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Finds the rows of the worksheet that each submission's mark belongs in: a student's, or those of a group's members."""
+"""Finds the rows of the worksheet that each submission's mark belongs in: a student's, or those of a group's members.
+
+A group has one row in points.csv, and its mark goes to all whom the worksheet's column Group puts into it. Moodle's
+"Default group", and groups whose folders get the same name, such as A_B and A B, are named and not filled in. Their
+members get rows of their own.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,12 @@
-"""Collects what was handed in, from a zip file or a folder, so that every file belongs to a student or is named."""
+"""Collects what was handed in, from a zip file or a folder, so that every file belongs to a student or is named.
+
+A platform's download has a row for each student, by the platform's number. Any other zip has one for each folder or
+file at its top, and any other folder has one for each notebook and each zip with notebooks. A notebook is recognised by
+its content. Checkpoints and the hidden files of macOS and Windows are passed over.
+
+A class may unpack to 50,000 files and 5,000 MB, a student to 2,000 files and 250 MB, and zips may be nested three deep.
+What lies past a limit is named and stays packed, as do links, files with a password, and other methods than Deflate.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Fills in Moodle's grading worksheet and Canvas's gradebook file, as the importers in their source code read them."""
+"""Fills in Moodle's grading worksheet and Canvas's gradebook file, as the importers in their source code read them.
+
+A mark is the total, scaled to the platform's points and rounded to two decimals. Moodle takes no mark above its
+maximum, so extra credit ends there. Canvas's other assignments and Moodle's comments are left out, so that an upload
+cannot bring old ones back. Canvas's export does not say which marks a closed grading period has locked.
+"""
 
 from __future__ import annotations
 

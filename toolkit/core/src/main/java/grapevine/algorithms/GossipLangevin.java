@@ -75,6 +75,8 @@ import java.util.function.IntToDoubleFunction;
  * Distributed Bayesian Learning</a>. Differs: the paper has no temperature T. We derived the weights in (5) and
  * (6) ourselves, without the paper's text.
  *
+ * <p>The samples do not follow the posterior during a network partition, or with late messages between clients.
+ *
  * @param learningRate a in (2), > 0
  * @param decay delta in (2), >= 0
  * @param beta beta in (3), in (0, 1/2]

@@ -108,7 +108,15 @@ public record Availability(
         return Records.with(this, "away", rounds);
     }
 
-    /** These clients are gone from this round on, counted from 0. */
+    /**
+     * These clients are gone from this round on, counted from 0.
+     *
+     * <p>With {@code crash(10, 3)}, client 3 does ten rounds, so it counts in the scores after {@code run(10)}, but not
+     * after {@code run(11)}. From then on, {@code table()} has the column {@code clients_left_out}, a measurement's
+     * {@code counted(metric)} leaves the client out, and {@code maxEpsilon} still covers it. If all honest clients have
+     * crashed, the last ones count. A sample of tested clients is drawn among the survivors. Charts of published runs
+     * do not mention crashes, since their file has only the means.
+     */
     public Availability crash(int round, int... clients) {
         return Records.with(this, "crash", more(crash, new Crash(round, list(clients))));
     }

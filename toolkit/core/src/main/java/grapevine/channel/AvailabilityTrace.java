@@ -64,6 +64,20 @@ public record AvailabilityTrace(String label, List<String> names, List<List<Doub
      * a column; an interval without times is never online. A note says how the file was understood. It is read now, and
      * a saved run contains its times.
      *
+     * <p>An interval includes its start but not its end, and has no end if {@code to} is empty. Events are words such
+     * as join and leave, add and remove, up and down, or fault_start and fault_end. Unclear files are read as follows:
+     *
+     * <ul>
+     *   <li>A client whose first event is a departure is online from time 0. With 0 and 1, a client is offline before
+     *       its first line.
+     *   <li>A join and a departure at the same time change nothing, and neither does a repeated event.
+     *   <li>Under overlapping faults, a client is offline until all have ended.
+     *   <li>The last event or time step holds from then on.
+     *   <li>If the first cell of a matrix of 0 and 1 names neither time nor clients, labels such as {@code t0} are
+     *       times, and other words are clients. Without either, each line is a client.
+     *   <li>Three numeric columns without a header are intervals.
+     * </ul>
+     *
      * @throws IllegalArgumentException if the file is missing or holds something else
      */
     public static AvailabilityTrace read(Path file) {
@@ -97,6 +111,11 @@ public record AvailabilityTrace(String label, List<String> names, List<List<Doub
     /**
      * Says whether the trace's numbers are virtual times or rounds. By virtual time, a round waits until somebody is
      * online, and a server loses the upload of a client that leaves before it has finished.
+     *
+     * <p>A client joins with its initial model, or with the server's. On a graph, whoever is online at the start of a
+     * round finishes it. Crashes, churn and splits of a synchronous run always count rounds. {@code until(time)} stops
+     * at the end of the trace. After that, {@code run(rounds)} ends an asynchronous run with an error, while a
+     * synchronous one warns and does empty rounds.
      */
     public AvailabilityTrace timed(boolean on) {
         return new AvailabilityTrace(FileLabels.then(label, ".timed(" + on + ")"), names, changes, on);

@@ -232,6 +232,10 @@ public record Channel(
     /**
      * Messages arrive this many rounds late. In every algorithm, a client merges its current model with those that were
      * sent then, and keeps its own until the first ones arrive.
+     *
+     * <p>Averaging stays stable on every graph, but old models pull the clients back, and on an uneven graph plain
+     * averaging misses the mean. {@code GradientTracking}, {@code Extra}, {@code D2} and {@code AdomPlus} still reach
+     * the exact optimum if their steps are small enough, and {@code PushSum} still finds the mean.
      */
     public Channel staleness(int rounds) {
         return Records.with(this, "staleness", rounds);
@@ -254,12 +258,23 @@ public record Channel(
      * Messages arrive this many rounds late, under the rule of the paper on nonlinear gossip: X(t) + (W - I) X(t - tau).
      * It is stable up to {@link grapevine.graph.LinearGossip#criticalDelayInRounds}, and only plain averages and couplings
      * follow it. To compare algorithms, use {@link #staleness(int)}.
+     *
+     * <p>It is unstable on {@code ring(8)} already for one round, and a run warns of that. Other merges take the
+     * current model. {@code PushSum} follows the rules for shares if you combine this with reordering, compression or
+     * changing links.
      */
     public Channel delay(int rounds) {
         return Records.with(this, "delay", rounds);
     }
 
-    /** Compresses what clients send, such as by {@code new Quantized(8)} or {@code new TopK(0.1)}. */
+    /**
+     * Compresses what clients send, such as by {@code new Quantized(8)} or {@code new TopK(0.1)}.
+     *
+     * <p>On a graph, the consensus step size of {@code Choco} applies under every merge, also in KL-Adam and with a
+     * defence. With a server it has no use, and an upload is compressed as its difference from its reference. Unless
+     * you give that as an array, {@code mix} sends a piece of a model in full the first time, and {@code toServer}
+     * compresses a piece as it is until {@code fromServer} has sent one of that size.
+     */
     public Channel compress(Compression compression) {
         return Records.with(this, "compress", compression);
     }
@@ -270,6 +285,15 @@ public record Channel(
      * messages that it has missed, or the whole model if that is smaller.
      *
      * <pre>{@code Experiment.federated(8, 8).channel(c -> c.compress(new Quantized(4)).compressAnswers(new Quantized(4)))}</pre>
+     *
+     * <p>{@code shareModel}, an array from {@code weights()} and by default {@code fromServer} send a model. Shares,
+     * and messages with a reference, are updates. The answer to a {@code mix} is the uploads' reference plus the
+     * compressed mean update, from which an outer optimizer then steps. Integers and counters are sent in full, and for
+     * models an unbiased compression is scaled as in {@code Choco}.
+     *
+     * <p>The copy of the server's model starts at the clients' common first model. The first message of any other model
+     * is sent in full, as is one of another size than the last. Missed updates are not made up for. After {@code
+     * shareModel}, clients end the round with their copy, unless the server has changed these weights since.
      */
     public Channel compressAnswers(Compression compression) {
         return Records.with(this, "compressAnswers", compression);
@@ -280,6 +304,11 @@ public record Channel(
      * only bytes and time. A mean of B bytes is an all-reduce: 2 (k - 1) steps, in which each client sends B / k bytes. A server's
      * uploads are its first half, and the answers its second. On a graph, messages that are compressed, defended or read one by
      * one are an all-gather instead: k - 1 steps of B bytes.
+     *
+     * <p>The ring follows the clients' numbers, and a step lasts as long as its slowest message, with the whole time of
+     * its link. Uploads that a {@code ClientAlgorithm} reads one by one are an all-gather too. After an all-gather, all
+     * clients have the same mean of the compressed messages; only models under {@code TopK} or {@code Choco} take
+     * CHOCO's step instead. Messages to chosen clients go straight to their receivers.
      */
     public Channel allReduce(boolean used) {
         return Records.with(this, "allReduce", used);
@@ -299,6 +328,9 @@ public record Channel(
     /**
      * Clients receive this many bytes per unit of virtual time, and {@code bandwidth} limits only what they send. 0 takes
      * this back.
+     *
+     * <p>Between two clients, a message has the smaller of its sender's bandwidth and its receiver's download. {@code
+     * ModestProtocol} takes only one bandwidth for all.
      */
     public Channel download(double bytes) {
         return Records.with(Records.with(this, "downloads", null), "download", bytes);

@@ -69,6 +69,19 @@ public record LinkMatrix(String label, List<String> names, List<List<Double>> va
      * and names. Named clients are numbered in the order of their names, and a negative number is a gap. A note says how
      * the file was understood. It is read now, and a saved run contains its values.
      *
+     * <p>An empty cell, 0, a dash or NaN is a gap too. The file may be compressed as {@code .gz}, and the values take 8
+     * bytes for each pair of clients, listed or not. Unclear files are read as follows:
+     *
+     * <ul>
+     *   <li>Several values for a link give their median.
+     *   <li>A link in one direction holds for both if no link has both directions. Otherwise the other direction is a
+     *       gap.
+     *   <li>Three lines of three numbers are a matrix. For links, add the header {@code from,to,value}.
+     *   <li>Fractions as names, with an empty first cell and an empty diagonal, are values without names. Write {@code
+     *       site} into the first cell to keep them as names.
+     *   <li>{@code Oslo} beside {@code OSLO}, or a row {@code Total}, are clients of their own, with a warning.
+     * </ul>
+     *
      * @throws IllegalArgumentException if the file is missing or holds something else
      */
     public static LinkMatrix read(Path file) {

@@ -10,6 +10,13 @@ import java.util.random.RandomGenerator;
  * Timing().clocks(Clocks.edges(0.5)).compute(new ExponentialTime(1))}. A synchronous round takes as long as its slowest
  * client and link; a pairwise exchange as long as the slower of the two.
  *
+ * <p>A round counts at least as many gradients as local steps. If crashes leave nothing that takes time, it counts one
+ * unit. Messages that a client sends in one phase, without a step between them, take the link's time once. A client
+ * waits for a message only at {@code inbox(name)}, after {@code shareModel}, or at the end of {@code whileSending}.
+ *
+ * <p>In an asynchronous run with durations, your {@code step} is computed when its exchange begins, and takes effect
+ * when it ends. Its {@code t()} and {@code time()} are those of the beginning.
+ *
  * @param clocks what starts pairwise exchanges; null: synchronous rounds
  * @param compute how long a client takes for one gradient; null: no time
  * @param link how long one exchange over a link takes; null: no time
@@ -74,7 +81,18 @@ public record Timing(
         return Records.with(this, "trigger", distance);
     }
 
-    /** A server ends each round after this virtual time at the latest, without the clients that have not finished. */
+    /**
+     * A server ends each round after this virtual time at the latest, without the clients that have not finished.
+     *
+     * <p>Under this, {@code waitFor} or {@code buffer}, each client takes the sum of its own downloads, gradients and
+     * uploads, and ties are broken at random. One that goes offline loses its work, which the server notices at once. A
+     * discarded client keeps its earlier state and sends nothing, but its download counts. An upload that the channel
+     * drops still takes one of the places.
+     *
+     * <p>Who is late depends on what is really sent. So a round may call {@code step} with the clients that were drawn,
+     * take that back, and call it again with those that arrive, which doubles the computing. FedAvg and gossip SGD
+     * without compression need this only once.
+     */
     public Timing deadline(double time) {
         return Records.with(this, "deadline", time);
     }
@@ -90,6 +108,12 @@ public record Timing(
      *
      * <p>With {@code FedAvg}, this is Algorithm 1 of FedBuff: Nguyen et al., <a
      * href="https://arxiv.org/abs/2106.06639">Federated Learning with Buffered Asynchronous Aggregation</a>, AISTATS 2022.
+     *
+     * <p>{@code FedProx}, {@code FedFix} and {@code DpFedAvg} work too, and an outer optimizer sets the server's rate.
+     * Your own step starts from {@code round.messages().staleModels(X)}. In a {@code ClientAlgorithm}, the participants
+     * are the clients that finish in this round. Each gets what the server sent before the clients' first phase in the
+     * round in which that client began. So begin each round with the same messages to all, such as {@code
+     * shareModel()}, and upload updates.
      */
     public Timing buffer(int uploads) {
         return Records.with(this, "buffer", uploads);

@@ -30,6 +30,8 @@ import grapevine.machine.internal.rows.LargestChanges;
  * <p>Koloskova, Stich, Jaggi, <a href="https://arxiv.org/abs/1902.00340">Decentralized Stochastic Optimization and
  * Gossip Algorithms with Compressed Communication</a>, ICML 2019, Algorithm 1 (CHOCO-gossip).
  *
+ * <p>Its relative squared error is at most 1 - k / d.
+ *
  * @param fraction in (0, 1]
  * @param gamma in (0, 1]
  * @param feedback whether messages build on earlier ones; if not, each has its k largest numbers, the first too

@@ -7,7 +7,12 @@ import java.util.Collection;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 
-/** The band around the mean over seeds, or over clients. */
+/**
+ * The band around the mean over seeds, or over clients.
+ *
+ * <p>Unless you choose one, up to three curves have their range shaded. More curves have thin lines for the seeds, and
+ * only the mean over the clients.
+ */
 public enum Band {
     /** From the lowest to the highest number. */
     RANGE("mean and range"),

@@ -101,7 +101,12 @@ public final class Chart implements Drawable {
         return joined("row(charts)", charts.length, charts);
     }
 
-    /** Charts in rows and columns, with letters and one legend. Neighbours share an equal axis. */
+    /**
+     * Charts in rows and columns, with letters and one legend. Neighbours share an equal axis.
+     *
+     * <p>It takes only charts of one plot, so no films and no charts that have panels already. An axis is shared if it
+     * has the same title and scale, unless you chose different ranges or ticks.
+     */
     public static Chart grid(int columns, Chart... charts) {
         return joined("grid(columns, charts)", columns, charts);
     }
@@ -219,6 +224,14 @@ public final class Chart implements Drawable {
      * The same chart with other colours of its curves and their bands: {@code chart.colors("black", "#D55E00")}. For a heat
      * map, two or more colours are its scale, from the lowest number to the highest; with numbers of both signs, a middle colour stands for 0.
      *
+     * <p>By default, up to eight curves differ in hue, and dashes and symbols tell more of them apart. An algorithm has
+     * the same colour in every chart, unless an earlier curve has that hue. Three or more curves whose names differ in
+     * one number run from purple for the lowest to yellow.
+     *
+     * <p>Bars and boxes take one colour for all, or one for each; in a {@code Plot}, call {@code colour(x)} first to
+     * give each its own. A graph and a reliability diagram refuse this call. If a style colours the same curve, the
+     * later call wins.
+     *
      * @param colors one for each curve, in the order of the legend, or for each bar or box: {@code #rrggbb}, {@code rgb(r,g,b)} or a basic name
      */
     public Chart colors(String... colors) {
@@ -301,6 +314,12 @@ public final class Chart implements Drawable {
      * <p>The legend names its factor once, and stands in a free corner of the plot if there is one, unless you chose
      * its place. At every size but {@link Size#SLIDE}, the default title and subtitle are left to the {@link #caption}.
      * Your own stay, and so do the titles of panels and notes that limit the result.
+     *
+     * <p>The plots keep at least 45 % of the chosen height. Titles and names break into lines, and names below a plot
+     * slant if they do not fit side by side. An axis leaves out names only if they number clients or classes, or if
+     * there are more than 12 below a plot or 40 beside it. Numbers in a heat map and labels of dots are left out if
+     * they have no room, and {@code save} says so. Calls such as {@code colors} still take the long names of curves, as
+     * in {@code drop = 0.1}.
      */
     public Chart size(Size size) {
         require(size != null, "size(size) needs a size, got null; size(Size.ONE_COLUMN)");
@@ -360,6 +379,9 @@ public final class Chart implements Drawable {
     /**
      * Writes the chart in the format that the file's name ends in, completely or not at all. It warns on {@link
      * System#err} of characters that the font lacks, of a font that had to shrink, and of labels of ticks or dots that have no room.
+     *
+     * <p>Names are never read as markup. The fonts come with Grapevine and are embedded, so every system draws the same
+     * figure. For characters that they lack, such as Chinese ones, SVG and HTML use the viewer's fonts.
      *
      * @param file a name that ends in {@code .pdf}, {@code .svg}, {@code .png}, {@code .html} or {@code .json}
      * @return the file

@@ -51,7 +51,11 @@ public final class ChartAxis {
         return new ChartAxis(Words.text(text), range, log, ticks);
     }
 
-    /** The numbers at the two ends, in the unit that the axis shows. */
+    /**
+     * The numbers at the two ends, in the unit that the axis shows.
+     *
+     * <p>The subtitle counts the dots, curves, bars and boxes that lie wholly outside this range.
+     */
     public ChartAxis range(double low, double high) {
         if (!(low < high) || Double.isInfinite(high - low))
             throw new IllegalArgumentException("range(low, high) needs two numbers, the smaller one first, got " + low
@@ -62,6 +66,8 @@ public final class ChartAxis {
     /**
      * A logarithmic axis. The 0 of a factor gets its own place, before a break in the axis. Other zeros and negative
      * numbers are left out, and the figure says how many. The bins of a histogram get equal ratios.
+     *
+     * <p>The axis has plain numbers such as 0.1, 0.2 and 0.5 if it is short, and powers of ten beyond three decades.
      */
     public ChartAxis log() {
         return new ChartAxis(title, range, true, ticks);

@@ -6,7 +6,13 @@ import grapevine.charts.internal.figure.Theme;
 import grapevine.charts.internal.figure.Words;
 import grapevine.charts.internal.render.Sized;
 
-/** The place of a chart's legend, for {@link Chart#legend}. */
+/**
+ * The place of a chart's legend, for {@link Chart#legend}.
+ *
+ * <p>A colour bar is always at the right, and {@code NONE} removes it. Several panels have one legend, which stands
+ * below them on a screen. It names the panel where different curves look alike, or where the same curve looks
+ * different.
+ */
 public enum Legend {
     /** Beside the plot. */
     RIGHT,

@@ -30,6 +30,9 @@ import tech.tablesaw.api.Table;
  *
  * <p>First say what is drawn and how. Calls such as {@code title}, {@code y} and {@code size} come last, since they
  * return the finished {@link Chart}. Missing and infinite numbers are left out, and the figure counts them.
+ *
+ * <p>It takes ten million values, and draws up to 50,000 dots in a panel, 100,000 cells, 100 colours and 26 panels. A
+ * line of more than 20,000 points keeps the extremes of each stretch, and the figure says so.
  */
 public sealed class Plot implements Drawable permits SweepPlot {
 

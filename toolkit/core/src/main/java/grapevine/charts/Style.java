@@ -99,6 +99,11 @@ public final class Style {
      * Whether TeX between two dollar signs is a formula, in titles and in the names of curves and settings:
      * {@code title("step $\\eta_t$")}. A dollar sign is then written {@code \\$}. Names from data stay text, unless
      * {@link #curves} or {@link #color} names them.
+     *
+     * <p>A percent sign in a formula is {@code \\%}. A dollar sign without a second one in its line stays text, but the
+     * two in "from $5 to $10" make a formula. Formulas are set in Computer Modern as outlines, so they cannot be
+     * searched. Write Greek letters as commands. Commands that read files, define other commands or choose colours are
+     * refused.
      */
     public Style math(boolean formulas) {
         return new Style(face, formulas, grid, fontSize, rules, call("math", formulas));

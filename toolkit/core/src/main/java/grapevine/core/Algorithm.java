@@ -33,6 +33,10 @@ public interface Algorithm<S extends Record & Algorithm.State> {
      * What the next round needs. The components are numbers ({@code int, long, double, boolean}) and NDArrays with a
      * row for each client. Clients that do not take part in a round keep their rows. An array with a single row belongs
      * to the server.
+     *
+     * <p>With a server, a client that sits out still takes its new row of {@code models}, so keep personal models in
+     * another array. A server keeps k models in the shape (1, k, d). Arrays must keep their shapes from round to round,
+     * or a saved run cannot be resumed.
      */
     interface State {
         /** The models X, shape (n, d): row i is the model x_i of client i. */
@@ -107,6 +111,26 @@ public interface Algorithm<S extends Record & Algorithm.State> {
      * {@link Messages#active}. It may if a client's new row depends on the others only through messages, and, with a
      * server, if the round leaves all clients with the same model. The other clients then cost no time. By default
      * false.
+     *
+     * <p>A separable algorithm is refused in a round that leaves a server's clients with different models. With several
+     * local steps, a server's learning rate therefore needs {@code stepsItself()}.
+     *
+     * <p>With a server, the state then takes memory only for the clients that have taken part. For that, {@code init}
+     * has to make its large arrays from X0 with {@code zerosLike}, {@code onesLike}, {@code duplicate}, {@code square},
+     * {@code concat} along the columns, or {@code add}, {@code mul} and {@code div} by a number. Other operations give
+     * all clients their rows at once.
+     *
+     * <p>A round still computes all clients in these cases:
+     *
+     * <ul>
+     *   <li>The model has fewer than 1,024 weights. With a server, this applies only below 50 clients.
+     *   <li>The experiment uses {@code gossipUntil}, or local layers with a server.
+     *   <li>Messages are delayed, duplicated, reordered, corrupted, or compressed with a memory on a graph.
+     *   <li>The clients start at different models, and the server has not answered yet.
+     * </ul>
+     *
+     * <p>All shipped algorithms are separable except AdomPlus, Bristle, Dadao, FoolsGold, Fzoos, JustOneByte,
+     * JustOneByteWithLog, Ocfl, RelaySum, Spes, SpesAdamW and SybilWall.
      */
     default boolean separable() {
         return false;
@@ -117,6 +141,11 @@ public interface Algorithm<S extends Record & Algorithm.State> {
      * and the buffers of its optimizers. Say true for state that is only the client's, such as a personal model. Say false for
      * state that must match what the server got, such as control variates; the client then goes back to before the round.
      * By default false, and a run says so once if that has discarded anything.
+     *
+     * <p>DiLoCo, FineTunedFedAvg, FedGela, CurriculumFedAvg, FederatedActiveLearning and Kafal keep their state.
+     * Scaffold, FedSpeed, FedAmd, FedAu and FedFix go back. The other shipped algorithms keep it if they have local
+     * layers. In any case, the client counts as absent for an attack, and a round without any upload leaves the
+     * server's model as it was.
      */
     default boolean keepsStateIfDropped() {
         return false;
@@ -138,11 +167,22 @@ public interface Algorithm<S extends Record & Algorithm.State> {
         return init(X0);
     }
 
-    /** The same with the clients and random numbers; the round is 0, or that of a fork. Runs call only this. */
+    /**
+     * The same with the clients and random numbers; the round is 0, or that of a fork. Runs call only this.
+     *
+     * <p>Use it for a random start, such as a mask for each client, and let the short form return null. {@code
+     * at.random(row)} has the seeded random numbers of one client, and {@code at.random()} those that all share.
+     */
     default S init(NDArray X0, Layout layout, RoundContext at) {
         return init(X0, layout);
     }
 
-    /** The state after one more step. Must not change {@code state} or its arrays. */
+    /**
+     * The state after one more step. Must not change {@code state} or its arrays.
+     *
+     * <p>It should have no side effects, since a round that was interrupted is repeated, and so are the first rounds of
+     * a stored run before it is reused. If an option does not fit what the step does, the run refuses it in the first
+     * round that shows this, and takes that round back.
+     */
     S step(S state, Round round);
 }

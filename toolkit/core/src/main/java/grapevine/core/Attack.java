@@ -31,7 +31,16 @@ public interface Attack {
         return forge(own, honest, at.random());
     }
 
-    /** The same attack on the clients' updates instead of their models; see {@link OnUpdates}. */
+    /**
+     * The same attack on the clients' updates instead of their models; see {@link OnUpdates}.
+     *
+     * <p>On a graph too, an update is a client's model minus the one that it had from the last exchange. A part of a
+     * model is forged as it is, unless the algorithm gives its reference.
+     *
+     * <p>{@code ParallelSgd} sends gradients, and an update is -eta times a gradient. So between it and FedAvg, the
+     * sizes of noise and of a clipping radius differ by the factor eta, and {@code ALittleIsEnough} shifts the other
+     * way.
+     */
     default Attack onUpdates() {
         return new OnUpdates(this);
     }

@@ -30,7 +30,17 @@ public interface Client extends Party {
     /** Whether its clock started this pairwise exchange. In synchronous rounds it is true for all. */
     boolean initiates();
 
-    /** Sends the same message to all neighbours. A server answers with the mean of all such messages. */
+    /**
+     * Sends the same message to all neighbours. A server answers with the mean of all such messages.
+     *
+     * <p>If all clients send arrays of the same shapes, faults and compression treat this as they treat {@code
+     * round.mix}. The one difference concerns a client that misses the first round: a compressor's copy of it begins at
+     * its initial model, whereas in the matrix form it begins after a step.
+     *
+     * <p>Otherwise the message follows the rules for chosen neighbours. While messages are late or are compressed with
+     * a memory, a name cannot go from the first case to the second. So use {@code sendTo} for a message that is
+     * sometimes left out.
+     */
     SentMessage sendToNeighbors(String name, NDArray... parts);
 
     /**

@@ -23,12 +23,21 @@ import grapevine.core.internal.PhasedRound;
  */
 public interface ClientAlgorithm extends Algorithm<ClientModels> {
 
-    /** One round, with all its local steps. With {@code asynchronous()}, it is one exchange between two clients. */
+    /**
+     * One round, with all its local steps. With {@code asynchronous()}, it is one exchange between two clients.
+     *
+     * <p>It is not called if nobody takes part. Real peers run it if all clients only call {@code sendToNeighbors},
+     * with the same shapes; they refuse {@code predict}, {@code publicBatch} and different architectures. With {@code
+     * LocalLayers}, messages must have the shape of the model, so {@code part} is the more flexible way.
+     */
     void round(Federation all);
 
     /**
      * The outputs with which a client is tested, before any softmax; by default those of its model. The client has its
      * memory and networks here, but no messages, and nothing that it changes is kept.
+     *
+     * <p>It is called for each batch of test examples, also before the first round. All scores of clients follow it,
+     * including {@code trainingLoss}. The mean model remains the mean of the clients' {@code model()}.
      *
      * @param inputs some test examples, shape (b, ...)
      * @return an array shaped like the model's outputs, such as (b, classes)

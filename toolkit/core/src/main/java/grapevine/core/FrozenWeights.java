@@ -18,6 +18,11 @@ import java.util.List;
  * }</pre>
  *
  * <p>Changes belong to the run: it is tested, saved and forked with them, and other runs do not see them.
+ *
+ * <p>The server sees a change at once, and the clients in the next phase. Changes need a server, and refuse {@code
+ * buffer(uploads)} and {@code allReduce(true)}. The run holds one more copy of each changed matrix, and a second during
+ * a round. Forks keep the changes, also with another algorithm. {@code run.model()} has each changed matrix as {@code
+ * LAYER.base_layer.weight}, which {@code save}, {@code load}, {@code startFrom} and PEFT all use.
  */
 public interface FrozenWeights {
 

@@ -18,6 +18,9 @@ public interface Inbox extends Iterable<Messages.Message> {
      * The mean by the mixing weights, or the result of the experiment's defence. A client's includes what it has sent
      * under this name, and is just that if nothing arrived. If nothing reached the server, this call ends the round.
      *
+     * <p>On a graph with compression, a client's mean also makes up for the error of its own compressed message, unless
+     * the channel is an all-reduce. At the server, the weights of what has arrived sum to 1.
+     *
      * @throws IllegalArgumentException if the messages have several parts or different shapes, or the client sent none
      */
     NDArray weightedMean();

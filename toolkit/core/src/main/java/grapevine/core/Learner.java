@@ -12,6 +12,10 @@ import java.util.function.IntFunction;
  *
  * <p>{@link #part}, {@link #with} and the like return another view of the same weights. An optimizer keeps its buffers
  * for each part by itself. Learning rates are multiplied by the experiment's schedule.
+ *
+ * <p>Each network goes through the client's mini-batches at its own pace, and each of a client's steps counts as one
+ * gradient in virtual time. Inside a loss, gradients pass through any network, but only the trained one changes. Batch
+ * normalisation uses the statistics of the batch, except in tests of networks for the experiment's data.
  */
 public interface Learner {
 
@@ -31,6 +35,11 @@ public interface Learner {
      * <p>Any other text is a pattern: its words may stand anywhere between a name's dots, and {@code *} stands for any
      * characters. So {@code "lora_A"}, {@code "bias"} and {@code "layers.*.mlp"} choose from all layers. A suffix such as
      * {@code [0:4]} or {@code [7]} chooses only these rows of each tensor, so {@code "1[0:4]"} is four units of a layer.
+     *
+     * <p>If the model has a layer or block called {@code head}, that is the head. Otherwise it is the last layer that
+     * asks for a trained parameter in a forward pass. In an exported model, it includes any weights that this layer
+     * shares, such as tied embeddings. For {@code Lora}, it is both matrices of the last adapter. {@code LocalLayers}
+     * and {@code pass.features()} count layers in the same order.
      */
     Learner part(String... names);
 
@@ -51,7 +60,13 @@ public interface Learner {
                 "with(name, optimizer) needs a network of a client or a server, got " + this);
     }
 
-    /** A view without the options of a class, such as {@code Momentum.class}; {@code TrainingOption.class} removes all. */
+    /**
+     * A view without the options of a class, such as {@code Momentum.class}; {@code TrainingOption.class} removes all.
+     *
+     * <p>Under {@code DpSgd}, a loss gets one example at a time, and {@code loss()}, {@code classCounts()} and {@code
+     * sameBatch()} are refused. A further network that never leaves the client can train {@code without(DpSgd.class)}.
+     * From then on, only its own loss and {@code predict} can read it.
+     */
     Learner without(Class<? extends TrainingOption> kind);
 
     /** A view that draws mini-batches of this size. */
@@ -60,7 +75,11 @@ public interface Learner {
     /** A view that uses the client's last mini-batch of this round again, whichever network drew it. */
     Learner sameBatch();
 
-    /** A view whose loss also trains another network or part, with that one's own optimizer. */
+    /**
+     * A view whose loss also trains another network or part, with that one's own optimizer.
+     *
+     * <p>The {@code pass} that the loss gets is that of this network.
+     */
     Learner and(Learner other);
 
     /**
@@ -98,7 +117,12 @@ public interface Learner {
         minimize(learningRate, 1, k -> weights().mul(gradient).sum());
     }
 
-    /** The gradient on the client's next mini-batch, shape (d), after clipping, weight decay and momentum. */
+    /**
+     * The gradient on the client's next mini-batch, shape (d), after clipping, weight decay and momentum.
+     *
+     * <p>Each call updates the optimizer's buffers, as a step would. To get a gradient that leaves them alone, call
+     * this on {@code without(Momentum.class)}.
+     */
     NDArray gradient();
 
     /** The gradient of this loss on the client's next mini-batch, after clipping, weight decay and momentum. */

@@ -77,6 +77,10 @@ public interface Local {
      * next one ends. To carry more from step to step, make an array before the loop and change it in place.
      *
      * <p>After every {@link #steps} steps, each client begins its own number of steps again, on new mini-batches.
+     *
+     * <p>To change Y in place, start from {@code X.duplicate()}, since the old state must stay as it is. After a
+     * client's last step, its gradients are zero and its row of Y stays, but your changes to other arrays still apply
+     * to it.
      */
     default NDArray iterate(NDArray X, int steps, BiFunction<NDArray, Integer, NDArray> step) {
         NDArray Y = X;

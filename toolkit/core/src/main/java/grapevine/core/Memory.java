@@ -7,6 +7,10 @@ import ai.djl.ndarray.NDArray;
  * and out as copies, and {@code run.state(name)} shows them.
  *
  * <pre>{@code me.memory().put("momentum", me.memory().get("momentum", g.zerosLike()).mul(0.9).add(g));}</pre>
+ *
+ * <p>{@code run.state("c")} has a row for each client, with NaN where nothing was written. The other names there are
+ * like {@code server.c}, {@code link.c} for what a client keeps about another, {@code network.personal}, and {@code
+ * server.network} for the server's model.
  */
 public interface Memory {
 

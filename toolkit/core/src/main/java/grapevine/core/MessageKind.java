@@ -5,6 +5,20 @@ package grapevine.core;
  * docs/reference/network.md has the table. {@link Round#mix} sends a {@link #MODEL}.
  *
  * <pre>{@code NDArray Y = round.messages().mix(state.tracker(), MessageKind.SHARES);}</pre>
+ *
+ * <p>Let A be what a client has, S its neighbours' compressed copy of that, and gamma the compression's consensus step
+ * size. A model becomes A + gamma (merge(S) - S), and shares become A + gamma (W S - S). A positive quantity becomes A
+ * + gamma (merge(A, the neighbours' S) - A); {@code Choco} sends its first message in full, and it is forged only where
+ * the forgery is positive.
+ *
+ * <p>A defence merges shares as it does models, and so does not keep their sum. At a server, it centres models and
+ * shares on their reference, and other kinds on each client's own. Shares that are in transit wait for an absent
+ * receiver.
+ *
+ * <p>Push-sum divides by its counter, so two rules keep that from draining. With {@code staleness(k)}, a client sends
+ * only 1 / (k + 1) of the usual amount of shares that have a counter. If such a share is dropped, the receiver still
+ * adds the missing counter to its own, and adds its own estimate times that counter to its sums. Compressed copies of
+ * such shares are scaled by the change of their counter.
  */
 public enum MessageKind {
     /** An estimate that receivers merge with their own, such as a model or its momentum. */
@@ -12,6 +26,9 @@ public enum MessageKind {
     /**
      * Amounts whose sum over the clients matters, such as a gradient tracker or an update. The sender gives them up at
      * once, and the receiver adds them when they arrive. Only counters can be sent in the same message.
+     *
+     * <p>Send gradients and updates to a server as shares. With local steps, such an algorithm needs a loop of its own,
+     * so that it sends the update of the whole round.
      */
     SHARES,
     /** An estimate that must stay positive, such as a variance. Its logarithm is compressed. */

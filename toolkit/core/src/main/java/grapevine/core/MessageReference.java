@@ -8,6 +8,17 @@ import java.util.Optional;
  * that difference, and a defence at a server centres on x.
  *
  * <pre>{@code round.messages().relativeTo(MessageReference.ZERO).mix(G)}</pre>
+ *
+ * <p>An array that serves as a reference is neither sent nor counted, so the receivers must know it already. A defence
+ * centres on its first row. Shares are relative to 0 unless they have a counter.
+ *
+ * <p>If an option reads the reference, a run warns of {@code LAST_EXCHANGE} for a piece of a model, and for a model
+ * that is sent in some rounds only, sent several times, or trained after it was mixed.
+ *
+ * <p>Without a reference, the run judges by the numbers. It recognises the result of a gradient step or of a local
+ * loop, and its update. It takes any other array for a model if that lies nearer to the sender's model than to 0,
+ * unless the array only follows the step, as the signs of an update do. Where this matters, the run prints what it
+ * assumed.
  */
 public final class MessageReference {
     /**

@@ -13,6 +13,11 @@ public interface Messages extends DeprecatedMix {
     /**
      * A message with a name, which clients can send in some rounds only, to chosen neighbours, or to a server.
      *
+     * <p>Unnamed messages are known by their order within the round, so a run warns if their number or sizes change. It
+     * cannot notice that two of the same size take turns. Under {@code staleness(k)}, a named {@code mix} gets the
+     * newest message of its name that is at least k rounds old, even if it got that before. Under {@code delay(k)}, it
+     * gets only one of exactly that age.
+     *
      * @param kinds one for each part; by default all are models
      * @throws UnsupportedOperationException by default; the rounds of an experiment support it
      */
@@ -182,6 +187,11 @@ public interface Messages extends DeprecatedMix {
      * The array {@code merged}, but with the {@linkplain LocalParameters local layers} of {@code own}; {@code merged} itself
      * if there are none. Mixing leaves local layers as they are, so only a step that goes on from the result needs this,
      * such as one that gives all clients the server's model. Both arrays have the shape of the models.
+     *
+     * <p>An algorithm that reads an inbox cannot have local layers. With a server, one that declares its messages is
+     * refused unless its models come from a {@code mix} or from this call. If an algorithm does neither and declares
+     * nothing, the run calls {@code step} once more, on trial, to check that no client's local layers reach another
+     * client.
      */
     default NDArray keepLocalLayers(NDArray merged, NDArray own) {
         return merged;

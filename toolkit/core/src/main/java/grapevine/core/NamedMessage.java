@@ -19,6 +19,9 @@ import java.util.function.IntFunction;
  * list of arrays of any shapes and types, which are copied and counted at their true size. Null or an empty list sends
  * nothing. Inboxes are in the order of the senders. They are empty in local steps, and may be so after any fault. A late
  * message is delivered by a later call with its name, even if that call sends nothing.
+ *
+ * <p>Keep the names the same from round to round. A boolean takes one byte, and a sparse model is best sent as its
+ * values and their positions. In an asynchronous run, the two rows are 0 and 1.
  */
 public interface NamedMessage {
     /**
@@ -50,6 +53,19 @@ public interface NamedMessage {
 
     /**
      * Asks for a message for each link of the round, and returns the inbox of each row.
+     *
+     * <p>Messages that cross a link in the same round share their faults. Dropped ones are counted and take their time,
+     * a duplicate is delivered once, and an overtaken one arrives after its successor if the link is still there. To
+     * read a late message that you sent only once, go on calling this with null.
+     *
+     * <p>If you send shares, subtract what you give away yourself. An inbox can have several shares from one sender,
+     * and a dropped share is gone with its counter, unlike in {@code mix}.
+     *
+     * <p>Compression and attacks work part by part, and leave integers, booleans and counters uncompressed. A
+     * compressed message arrives without CHOCO's step. {@code TopK} and {@code Choco} keep a copy for each link, which
+     * starts anew if the size changes. An attack sees one array of the same size from each honest client, so declare
+     * positions and masks as {@code COUNTER} if they must not be forged. An algorithm that merges an inbox itself
+     * refuses {@code consensus(operator)} and local layers.
      *
      * @param message what a sender, the first argument, sends to a receiver
      * @throws IllegalArgumentException with a server

@@ -4,6 +4,9 @@ package grapevine.core;
  * Says when a run has trained enough: {@code run.until(new EarlyStopping(50))}. The rule sees the current measurement,
  * and then one after every round. If the experiment has {@code evaluateEvery}, or once a measurement {@link #improves}, it
  * sees only those of the run's history.
+ *
+ * <p>Its methods should depend only on their arguments, since they also judge the measurements in a checkpoint. On a
+ * comparison, a rule stops each run by itself.
  */
 public interface StoppingRule {
     /** The rounds that one call does at most, unless a rule says otherwise. */

@@ -27,6 +27,10 @@ import org.apache.commons.io.file.PathUtils;
  * Each rebuilt file gets its name by its SHA-256. So the copy may hold whole batches in any order, and any other
  * difference is refused. A result therefore never depends on the source.
  *
+ * <p>It is tried if the first source fails, or if that one's speed over the last 15 seconds leaves more than five
+ * minutes. Its first use also fetches DuckDB. Of the hub's variables only {@code HF_ENDPOINT} applies, and no token is
+ * sent.
+ *
  * @param folder where the official files belong in the data folder
  * @param repository the path of the Parquet files' folder on the hub, at a fixed commit
  * @param labels the columns whose values come before the pixels of a record

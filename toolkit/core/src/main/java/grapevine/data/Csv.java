@@ -483,6 +483,10 @@ public record Csv(
      * those of all sites. A missing number becomes the site's mean. Words and a target stay as they are.
      *
      * <p>Test rows and the new rows of a trained model must name one of these sites.
+     *
+     * <p>They name it in the column of {@code clients(column)}, in a column {@code site} if files named the sites, or
+     * by the name of their file. A column with only one value at a site gets the deviation of all sites. A model file
+     * holds the names, means and deviations of all sites.
      */
     public Csv scaleBySite(boolean own) {
         return Records.with(this, "scaleBySite", own);
@@ -522,7 +526,13 @@ public record Csv(
         return Records.with(this, "decimal", TableSources.given("decimal(mark)", mark));
     }
 
-    /** Whether 01/02/2024 is in February. */
+    /**
+     * Whether 01/02/2024 is in February.
+     *
+     * <p>Names of months must be English. A year of two digits must come last, and is read as 1969 to 2068. Months and
+     * quarters such as {@code 2021-01} are dates, but categories if there are at most 100 of them and they repeat.
+     * {@code 18:30} means hours and minutes. Durations are read in seconds from Parquet, and in days from Excel.
+     */
     public Csv dayFirst(boolean first) {
         return Records.with(this, "dayFirst", first);
     }
@@ -530,6 +540,10 @@ public record Csv(
     /**
      * Replaces cells of a column before anything else is read, such as {@code replace("smoker", "Y", "yes")}. A cell
      * changes at most once, so two calls can swap two codes.
+     *
+     * <p>It ignores letter case and takes 1.0 for 1, except in a column that you named with {@code words}. Test rows
+     * and new rows are corrected in the same way. Their site is the one in the column of sites, or else the name of
+     * their file.
      *
      * @param clients the sites whose rows change; none: all
      */
@@ -603,6 +617,10 @@ public record Csv(
      * Splits by a column of words such as train, val and test, instead of at random. Validation rows are for testing if
      * no others are, and are otherwise left out. The column is no feature unless you {@link #keep} it.
      *
+     * <p>Other cells are refused, and {@code replace("fold", "0", "test")} says what they mean. With {@code
+     * clients(column)}, each site keeps its own test rows. A site that has only test rows is no client, and then no
+     * test row belongs to a client.
+     *
      * @throws IllegalArgumentException together with another choice of test rows
      */
     public Csv splitBy(String column) {
@@ -618,18 +636,41 @@ public record Csv(
      * Chooses the files of a folder by patterns such as {@code *.txt}. A pattern with a slash reaches into subfolders,
      * each of which is a site.
      *
+     * <p>By default, the folder's {@code .csv}, {@code .tsv} and {@code .data} files are read. If there are none, its
+     * tables in other formats are read, or else those in its subfolders, three levels deep. Up to eight folders such as
+     * {@code site=a} do not count as levels. Each site needs a file of its own; the sheets of a workbook are not sites.
+     * {@code model.predict} takes one file, whose folders give it any column such as {@code site}.
+     *
      * @throws IllegalArgumentException if a pattern is no glob
      */
     public Csv files(String... patterns) {
         return Records.with(this, "files", TableSources.and(files, patterns));
     }
 
-    /** Whether east_test.csv beside east_train.csv holds the test rows of the site east. If not, each file is a client. */
+    /**
+     * Whether east_test.csv beside east_train.csv holds the test rows of the site east. If not, each file is a client.
+     *
+     * <p>The words train and training mark training rows, and test, testing and holdout mark test rows. Val, valid and
+     * validation mark test rows if there are no others, and are otherwise left out. Beside training files, so do dev,
+     * devel, eval and evaluation, while tests and heldout mark test rows. {@code train1} and {@code test1}, or {@code
+     * trainA} and {@code testA}, belong to the client 1 or A. Folders such as {@code split=test} mark what their value
+     * says.
+     *
+     * <p>Names such as {@code part-00000}, {@code part.0.parquet} or {@code train-00000-of-00002} are shards of one
+     * table. A test shard is never trained on. Shards of two exports are refused, and a missing one gets a warning. A
+     * file such as {@code test1.csv} without a training file beside it is a client, with a warning.
+     */
     public Csv pairs(boolean pair) {
         return Records.with(this, "pairs", pair);
     }
 
-    /** Tests on this file, or on a folder with a file for each client, instead of on a random fifth. */
+    /**
+     * Tests on this file, or on a folder with a file for each client, instead of on a random fifth.
+     *
+     * <p>Its columns are found by name, and it may be saved in another way than the training file. A word that the
+     * training file lacks is encoded as zeros, with a warning. A label that no training row has is refused, unless you
+     * call {@code dropUnlabelled(true)}.
+     */
     public Csv test(Path file) {
         return Records.with(this, "test", TableSources.given("test(file)", file));
     }
@@ -706,6 +747,10 @@ public record Csv(
     /**
      * The texts in one column with their labels, instead of the other columns. Call it after all other options.
      *
+     * <p>Copies of a text stay on one side of the split. An empty text is refused unless you call {@code
+     * fillMissing(true)}. Without a pretrained model, a text becomes word counts, and a model that was trained on these
+     * cannot encode new texts. {@code source.texts().train().get(0).text()} returns the first training text.
+     *
      * @throws IllegalArgumentException if the column has another use, or the labels are numbers to predict
      */
     public CsvTexts texts(String column) {
@@ -714,6 +759,19 @@ public record Csv(
 
     /**
      * Reads the file, or returns the data from memory.
+     *
+     * <p>Up to 99 lines of titles are skipped, as are a repeated header and empty rows and columns. Numbers may be
+     * written as {@code 1 234}, {@code 1'234} or {@code (12)}, and {@code 12%} is 12. Frequent codes of one or two
+     * letters that differ only in case, such as {@code Aa} and {@code AA}, stay apart. The first 12 guesses and the
+     * first 12 warnings are printed.
+     *
+     * <p>A table has fewer than 100,000 clients, and a folder at most 200,000 files. Reading needs 8 bytes for each
+     * cell and 4 for each feature, or the size of the text if that is more. A workbook may unpack to 100 times its size
+     * or to 10 MB, and to 2 GB at most; it may have 1,000 sheets, and 65,536 characters in a cell. Parquet with 10,000
+     * columns needs a heap of more than 512 MB, and Hadoop's LZ4 is not read. JSON may be nested 100 levels deep, and a
+     * nested object gives columns such as {@code address.city}. A text in JSON or a line in ARFF may have 20 million
+     * characters. A {@code .gz} file may unpack to 10 MB or to 250 times its size, and beyond 2 GB to 20 times its
+     * size.
      *
      * @throws IllegalArgumentException with a line for each column that cannot be used, or if the table cannot fit
      * @throws java.io.UncheckedIOException if a file cannot be read

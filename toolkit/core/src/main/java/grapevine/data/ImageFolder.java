@@ -39,6 +39,10 @@ import java.util.stream.Stream;
  *
  * <p>Unless you choose a size, images have 32 x 32 pixels, and pretrained and exported models read them at their own size.
  *
+ * <p>PNG, JPEG, BMP, GIF and TIFF are read, with up to 64 million pixels and 256 MB. TIFF in CIELAB or with 32 bits per
+ * channel is not. Images are resized by area averaging. Hidden files are ignored, a note names other files that are
+ * left out, and a damaged image is refused.
+ *
  * @param folder with a folder per class, or with {@code train} and {@code test} or {@code val}
  * @param test another folder with a folder per class, for testing; null: none
  * @param size the side of the square in pixels
@@ -132,6 +136,13 @@ public record ImageFolder(
     /**
      * With true, reads {@code folder/site/class/1.jpg}, and each site is a client with its own test images. {@code train}
      * and {@code test} may lie above or below the sites.
+     *
+     * <p>A site may lack some classes. Without a test folder, at least one of a class's two images is for testing. With
+     * {@code test(folder)}, images at {@code folder/site/class} belong to that site. Those at {@code folder/class}
+     * belong to no site, so {@code OwnTestScores} is then refused.
+     *
+     * <p>You get a warning if the names of two classes are nearly the same, if they are two words for yes or for no, or
+     * if some sites number their classes while others name them.
      */
     public ImageFolder clients(boolean clients) {
         return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
@@ -141,6 +152,15 @@ public record ImageFolder(
      * Gives each image the mask of its name in this folder instead of a class: {@code 7.png} or {@code 7_mask.png} for
      * {@code 7.jpg}. The object is 1 or 255, and the background 0. This may be the folder of the images, if the masks
      * have such names or lie in folders called {@code masks}.
+     *
+     * <p>Words such as {@code _mask}, {@code _segmentation}, {@code _gt} or {@code img_} at either end of a name are
+     * ignored. The background may also be transparent, and the object may have any one colour in all files. Soft edges
+     * are thresholded at half. A mask has the size of its upright image. After resizing, a pixel belongs to the object
+     * if the object covers half of it, and a warning counts the objects that vanish.
+     *
+     * <p>An image without a mask, a mask without an image, and masks with several classes are refused. For partitions
+     * by label, an image's class is the size of its object: {@code empty}, {@code small}, {@code medium} or {@code
+     * large}.
      */
     public ImageFolder masks(Path masks) {
         return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);

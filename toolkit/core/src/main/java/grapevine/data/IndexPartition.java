@@ -23,6 +23,10 @@ import org.apache.commons.codec.digest.DigestUtils;
  * <p>The file has {@code [[0, 2], [1, 3]]} or {@code {"0": [0, 2], "1": [1, 3]}}. Indices count the training examples
  * from 0, in the order in which {@link Npz#write} writes them. Lists may overlap and leave examples out.
  *
+ * <p>Numbered keys are sorted, and other keys keep their order. If the source has its own test data, the indices follow
+ * the order of its training file; otherwise they follow the order after the test split. {@code centralized()} trains on
+ * the union of the lists. The file may be compressed as {@code .gz}.
+ *
  * @param file the JSON file; if it has changed, it is read again
  */
 public record IndexPartition(Path file) implements Partition {

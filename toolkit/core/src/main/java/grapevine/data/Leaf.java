@@ -29,6 +29,10 @@ import java.util.Set;
  *
  * <p>Caldas et al., <a href="https://github.com/TalwalkarLab/leaf">LEAF: A Benchmark for Federated Settings</a>.
  *
+ * <p>Users become clients in the order of {@code user_data}, and each is tested on the test examples of all chosen
+ * users. Labels that are whole numbers below 1,000 are classes by default. 784 features are an image of 28 x 28 pixels.
+ * A text of fixed length becomes ASCII codes, for a model with an embedding. Files may be compressed as {@code .gz}.
+ *
  * @param path a JSON file, a folder of them, or a folder with such folders {@code train} and {@code test}
  * @param test another file or folder, for testing; null: none
  * @param users how many users are read, the first in the files; 0: all

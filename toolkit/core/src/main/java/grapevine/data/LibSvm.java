@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  *
  * <p>Chang and Lin: LIBSVM Data, <a href="https://www.csie.ntu.edu.tw/~cjlin/libsvmtools/datasets/">data sets page</a>.
  *
+ * <p>Indices count from 0 if either file has that index, or if scikit-learn's header says so. Comments and {@code qid}
+ * are ignored.
+ *
  * @param train the file of the training rows, original or gzip'ed; a relative path may also start in the data folder
  * @param test the file of the test rows, if there is one
  * @param seed of the split into training and test rows, if there is no test file

@@ -35,6 +35,19 @@ import java.util.Set;
  * <p>Features stay as they are, except that images get their channels first, and uint8 images are divided by 255.
  * Without test arrays, a random fifth is for testing. A file that has changed is read again.
  *
+ * <p>Features are found under the names {@code x}, {@code data}, {@code features}, {@code images}, {@code inputs},
+ * {@code input_ids} or {@code tokens}, or as the first of two unnamed arrays. Labels are {@code y}, {@code label},
+ * {@code labels}, {@code target}, {@code targets}, {@code mask} or {@code masks}. These names may have {@code train},
+ * {@code test} or {@code val} in them. An array of strings named {@code classes}, {@code class_names} or {@code
+ * target_names} names the classes. Pickled objects, sparse matrices and NaN are refused.
+ *
+ * <p>The channels of images are taken to be last if the last axis has 1, 3 or 4 entries, and the second axis has
+ * neither 1 nor 3. An exported model in the shape of the examples gets them with the file's own axes, and so does a
+ * block that begins with {@code Conv1d} or a recurrent layer.
+ *
+ * <p>There may be 10,000 labels for each example, or 300,000 classes of tokens. Tags of tokens that are only 0 and 1
+ * need {@code target(Target.CLASSES)}. Masks hold 0 and 1, or 0 and 255.
+ *
  * @param file the .npz file
  * @param arrays the names of the features and labels, and perhaps of those for testing; empty: the usual names
  * @param target what the labels mean

@@ -10,6 +10,15 @@ import grapevine.core.Records;
  *   new Csv(Path.of("hourly.csv"), "level").holdOutLatest("time").window(new Window(24).horizon(1))
  * }</pre>
  *
+ * <p>Rows are ordered by the columns of {@code holdOutLatest}, or else as in the file. A window counts rows and not
+ * time, so a note says if the time jumps. The table's {@code holdOutGroups} divides a series as {@code per} does, and a
+ * test file is a series of its own. A held-out example may read rows of the training period, but a training example
+ * never reads held-out rows.
+ *
+ * <p>{@code model.predict(file)} gives a prediction for each row that ends a whole window, which is for {@code horizon}
+ * rows later. The column {@code row} of its table counts the file's rows from 0. So to forecast, end the file with the
+ * last row that you know.
+ *
  * @param length the number of rows, >= 1
  * @param horizon how many rows after the window's last one the label is taken, >= 0
  * @param per the column that tells several series apart, or null

@@ -156,6 +156,8 @@ public record MixingMatrix(String name, Topology topology, double[][] weights)
      *
      * <p>Row i belongs to the client that receives. Rounded weights are corrected with a note, so that they sum to 1.
      *
+     * <p>Rounding may have moved the sums by up to 0.025, and the matrix may have 2,000 clients.
+     *
      * @throws IllegalArgumentException if the file has no matrix whose rows or columns sum to 1
      */
     public static MixingMatrix read(Path file) {

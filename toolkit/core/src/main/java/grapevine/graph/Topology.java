@@ -282,6 +282,22 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
      * Clients are numbered from 0 in the order of their numbers or {@link #names}. The file is read now, and a saved run
      * contains the graph. {@link MixingMatrix#read} also keeps the weights of a matrix.
      *
+     * <p>Comments begin with #. Names are ordered with {@code n2} before {@code n10}. In GML, a node's name is its
+     * {@code label} or {@code name}, or its {@code id} if those repeat; in GraphML it is the {@code id}. Weights and
+     * self-loops are left out, with a note. A file may have 64 MB of text after unpacking gzip, which GML reaches
+     * before a million clients. Some files can be read in two ways:
+     *
+     * <ul>
+     *   <li>Three lines of three numbers are weighted links if each line links two different whole numbers. Otherwise
+     *       they are a matrix if that is binary, symmetric, stochastic or zero on the diagonal. A header, or names of
+     *       rows and columns, decides.
+     *   <li>A first line such as {@code 5 6} holds the counts of clients and links if it fits them, but is a link if it
+     *       has fewer links than clients. Put the header {@code source target} above a link, or # before the counts.
+     *   <li>The first line {@code 0,1} is pandas' header if the clients below it have names, and otherwise a link.
+     *   <li>In a matrix with one-way links, a row sends to the columns. Transpose it for the other reading.
+     *   <li>A triangular matrix has links that go both ways, unless you call {@code readDirected}.
+     * </ul>
+     *
      * @throws IllegalArgumentException if the file is missing or no graph; the message names the line
      */
     public static Topology read(Path file) {

@@ -45,6 +45,13 @@ import tech.tablesaw.api.Table;
  * }</pre>
  *
  * <p>It is immutable, stays the same when its run continues or is closed, and need not be closed itself.
+ *
+ * <p>It knows the range of its training inputs. It warns if a tenth of the new values lie beyond that range by more
+ * than its width, if one lies beyond it by ten widths, or if most of ten or more values lie outside it. If your own
+ * {@code Derived} source changes the features, the model cannot repeat that change, and takes only {@code Samples}.
+ *
+ * <p>Five named models, trained for 50 rounds on MNIST, gave logits within 1e-6 of PyTorch 2.7.1 for 100 test digits.
+ * {@code TrainedModelTest} checks the other direction, with weights and outputs that PyTorch wrote.
  */
 public final class TrainedModel {
     private static final String LOAD = "TrainedModel.load(path) needs a saved model";
@@ -65,6 +72,10 @@ public final class TrainedModel {
 
     /**
      * Loads a model that {@link #save} wrote. It needs no training data, and runs no code from the file.
+     *
+     * <p>A file is also refused if its weights are NaN or plus infinity, if its header exceeds 32 MiB, if it has more
+     * than 2^24 features or weights above half of Java's heap, or if a convolution's channels times the pixels of an
+     * image exceed 2^29.
      *
      * @throws IllegalArgumentException if the file is missing, damaged or something else
      */
@@ -290,6 +301,10 @@ public final class TrainedModel {
      * The epsilon that a real site had spent on its own examples when it made this model; infinite without noise. Other
      * sites have their own. For peers on one machine, it is the largest of theirs. {@link #toString} gives its delta, and
      * what it does not cover.
+     *
+     * <p>It does not cover the encoding of the inputs, which comes from the plan's sample, and {@code startFrom} does
+     * not pass it on. In the file's entry {@code privacy}, {@code epsilon} is a text, {@code notCovered} has a sentence
+     * for each gap, and {@code allPeers} is true for the mean model of {@code onThisMachine}.
      *
      * @return empty without privacy, and for a simulation, whose noise follows from its seed
      */

@@ -24,6 +24,11 @@ import java.util.stream.IntStream;
  *
  * <p>The predicted class is the likeliest, and the first of equally likely ones. A precision, recall or F1 of 0 / 0 is
  * 0. The AUC of a class ranks its examples against all others; it is NaN if either are absent.
+ *
+ * <p>Two examples with the same probability count half in the AUC. If a class has no test example, the macro AUC is NaN
+ * too, while balanced accuracy and weighted averages leave that class out. If it is also never predicted, so do macro
+ * precision, recall and F1. {@code ClassificationScoresTest} holds all scores within 1e-12 of scikit-learn 1.9.1, on 48
+ * random cases.
  */
 public final class ClassificationReport {
 

@@ -22,6 +22,17 @@ import tech.tablesaw.api.Table;
  *
  * <p>The values are reconstructed as in El Mrini, Cyffers, Bellet, <a href="https://arxiv.org/abs/2402.10001">Privacy
  * Attacks in Decentralized Learning</a>, ICML 2024. {@code docs/how-to/leakage.md} explains both attacks.
+ *
+ * <p>Both attacks need synchronous rounds, honest clients and messages without delay. The attack on values takes up to
+ * 1,000 clients and a million numbers, and refuses training options, defences, {@code gossipUntil}, faults other than
+ * duplicates, and forks that change a setting.
+ *
+ * <p>The attack on images needs one class for each image, and a dense first layer with a bias. It takes {@code
+ * GossipSgd} in its default order, {@code DFedSam}, {@code ParallelSgd}, {@code FedAvg}, {@code FedProx}, {@code
+ * FedNova} and {@code DpFedAvg}, whose server sees the updates without noise. Only in round 1, it also takes {@code
+ * Scaffold}, {@code D2}, {@code PushSum}, {@code QuasiGlobalMomentum}, {@code Momentum} without a reset, {@code TopK}
+ * and {@code Choco}. It refuses augmentations, local layers and your own optimizers. It separates at most 128 images,
+ * which takes about ten seconds.
  */
 public interface CuriousClient {
 

@@ -45,6 +45,9 @@ import java.util.Set;
  * their number is fixed. The paper draws each client independently and removes one, which gives a smaller epsilon for the
  * same sigma.
  *
+ * <p>A client that misses a deadline sends nothing and spends nothing. A saved run with refused error feedback opens
+ * with a warning, and only a fork without it can go on.
+ *
  * @param learningRate eta in (1), > 0
  * @param clip C in (2), > 0
  * @param noiseMultiplier sigma in (3), >= 0; with 0, updates are only clipped, and epsilon is infinite

@@ -18,6 +18,11 @@ import java.util.stream.Stream;
  * <p>Weights cannot be averaged then, so this needs a {@link grapevine.core.ClientAlgorithm}, or clients that train alone.
  * Runs measure neither the mean model nor the distance between the models.
  *
+ * <p>For your own blocks, write {@code new Architectures(List.of(() -> block, new Exported(file)))}. A narrow network
+ * computes and sends only its own weights, but every client has a row as wide as the largest model, which {@code
+ * run.models()} fills up with zeros. Batch normalisation has each client's own statistics. {@code server.model()},
+ * {@code startFrom}, {@code LocalLayers}, {@code centralized()} and {@code play()} are refused.
+ *
  * @param names of models, as {@code Experiment.model} takes them
  * @param blocks suppliers of uninitialised DJL blocks, which follow the named models
  */

@@ -31,6 +31,9 @@ import java.util.stream.IntStream;
  *
  * <p>and {@code loss}. (1) leaves out labels that all or no test examples have, and (2) those that are neither there nor
  * predicted. Predicting no label scores 1/2, 0 and 0. There is no accuracy, which that would make look good.
+ *
+ * <p>Partitions by label, {@code labels()} and {@code dataset.classes()} take each example's rarest label, or "(no
+ * label)". {@code scores()}, other metrics for classes and attacks on labels cannot be used.
  */
 public final class MultiLabelClassification extends ScoredTask {
     private static final List<String> SCORES = List.of("macroAuc", "macroF1", "microF1", "loss");

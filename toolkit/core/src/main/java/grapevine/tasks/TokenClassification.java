@@ -27,6 +27,10 @@ import java.util.stream.IntStream;
  * </pre>
  *
  * <p>A client's gradient is that of (1) over its batch. The scores are taken over all test examples.
+ *
+ * <p>The labels -100 and -1 are padding. Padding with the number of a class counts like any class, and gets a warning.
+ * For two classes, the output may have the shape (b, T). Partitions by label use each example's rarest class; above
+ * 1,000 classes, they group the classes into ten ranges.
  */
 public final class TokenClassification extends ScoredTask {
     /** (1); 0 for a batch that is all padding. */

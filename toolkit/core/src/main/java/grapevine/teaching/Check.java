@@ -25,6 +25,12 @@ import java.util.zip.CRC32;
  * is shown, and a graded cell earns 0. Only {@link #points} gives partial credit, and {@link #right} leaves the decision
  * to the caller.
  *
+ * <p>The message names the line of the check. A script prints it at its end and keeps its exit status, so write {@code
+ * assert check.right()} to make a script fail.
+ *
+ * <p>In grading, a check does not count if it stands in a line that the student wrote, or in a static or top-level
+ * method of the teacher's that such a line calls. One in a lambda or an object of the teacher's does count.
+ *
  * @param right whether the answer is right
  * @param sentence what to tell the student
  */

@@ -44,7 +44,24 @@ public final class Laws {
         if (!failures.isEmpty()) FailedChecks.add(this, "Not yet:\n" + failures);
     }
 
-    /** Tries all laws, which takes a second. */
+    /**
+     * Tries all laws, which takes a second.
+     *
+     * <p>The laws are tried on a ring of eight clients. An algorithm whose {@code check} refuses the ring gets a
+     * server, a chain or a complete graph, and one that calls {@code toServer} gets a server. It may exchange many
+     * times in a round or only in some rounds, and its learning rate may be small.
+     *
+     * <p>An algorithm that needs examples or layers is tried on 40 synthetic digits for each client, with {@code
+     * mlp(8)}, so it should take its sizes from the layout. A learning rate of nearly 0 then stands for gradients of 0,
+     * and {@code OPTIMUM} asks only that the loss falls. Other algorithms compute in float64, where the weights {@code
+     * 0.1f} and {@code 0.9f} do not quite sum to 1.
+     *
+     * <p>{@code CONSENSUS_STAYS}, {@code MEAN_STAYS}, {@code AGREEMENT} and {@code OPTIMUM} apply only if the algorithm
+     * promises them. They are tried without the components {@code priorVariance}, {@code weightDecay} and a sampler's
+     * {@code temperature}, which change the objective. {@code SCHEDULE} needs a component named {@code learningRate},
+     * {@code lr}, {@code eta} or {@code stepSize}. {@code CLIENTS_ALIKE} cannot be tried if the clients draw random
+     * numbers.
+     */
     public static Laws of(Algorithm<?> algorithm) {
         if (algorithm == null)
             throw new IllegalArgumentException(
@@ -56,6 +73,17 @@ public final class Laws {
      * A student's algorithm for a contest, in which clients may learn only from their mini-batch gradients and their
      * messages: {@code experiment.algorithm(Laws.isolated(entry))}. It computes the same numbers as the entry. It is no
      * sandbox, since it does not read the code of libraries.
+     *
+     * <p>It looks at all methods of each class of the student's that the entry calls, and refuses:
+     *
+     * <ul>
+     *   <li>the matrix form, and a {@code predict} of its own;
+     *   <li>an array or a map from outside a phase, even if it is only read, an assignment to a notebook's variable,
+     *       and an exception that leaves a phase and is caught;
+     *   <li>{@code loss}, {@code sumOverExamples}, {@code classCounts}, {@code publicBatch}, {@code batch}, {@code
+     *       with}, {@code without}, {@code network}, and a loss of its own;
+     *   <li>experiments, data sets, files, sockets, threads, system properties and reflection.
+     * </ul>
      *
      * @throws IllegalArgumentException here or during the run, if the algorithm is no {@link ClientAlgorithm}, if its
      *     clients share anything that can change, or if its code reads examples, files or other data sets

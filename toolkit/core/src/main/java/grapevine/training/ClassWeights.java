@@ -28,6 +28,8 @@ import java.util.Set;
  *   recipe.trainWith(new ClassWeights(1, 5, 2));       // in the order of the classes
  * }</pre>
  *
+ * <p>Algorithms without gradients get the weighted losses.
+ *
  * @param classes those that the weights belong to; empty: all, in their order
  * @param weights finite and >= 0; empty: balanced
  */

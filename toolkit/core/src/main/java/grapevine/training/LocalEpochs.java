@@ -18,6 +18,8 @@ import grapevine.core.LocalWork;
  * <p>McMahan, Moore, Ramage, Hampson, Agüera y Arcas, <a href="https://arxiv.org/abs/1602.05629">Communication-Efficient
  * Learning of Deep Networks from Decentralized Data</a>, AISTATS 2017, Algorithm 1.
  *
+ * <p>With batch normalisation, a last batch of one example holds that example twice.
+ *
  * @param epochs E in (1), >= 1
  */
 public record LocalEpochs(int epochs) implements LocalWork {

@@ -31,6 +31,21 @@ import java.util.Set;
  * <p>Arivazhagan, Aggarwal, Singh, Choudhary, <a href="https://arxiv.org/abs/1912.00818">Federated Learning with
  * Personalization Layers</a>, 2019.
  *
+ * <p>A client that sits out a round keeps its local layers. The statistics of batch normalisation stay shared unless
+ * you call {@code localStatistics()}. With a server, a round holds the models of all clients in memory. Measurements
+ * treat local layers as follows:
+ *
+ * <ul>
+ *   <li>{@code run.model(client)}, {@code OwnTestScores}, {@code SiteScores} and {@code SiteGains} use each client's
+ *       own model.
+ *   <li>{@code accuracy} tests each client's model on the test examples of all sites.
+ *   <li>{@code run.model()}, {@code run.scores()} and {@code meanModelAccuracy} average the local layers too, which
+ *       gives a model that no client uses.
+ *   <li>{@code consensusDistance}, {@code V}, {@code E_t}, {@code gossipUntil} and {@code trigger} measure only the
+ *       shared layers.
+ *   <li>A fork with other local layers keeps the models, and starts the rest of the algorithm's state anew.
+ * </ul>
+ *
  * @param last how many of the last layers with trained parameters are local; 0: only the named ones
  * @param names of further parameters, such as {@code 3.bias}, or of layers and blocks, such as {@code 3}, or patterns as in {@link grapevine.core.Learner#part}, such as {@code lora_B}
  */

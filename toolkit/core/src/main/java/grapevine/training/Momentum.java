@@ -21,6 +21,9 @@ import grapevine.core.LocalOptimizer;
  *
  * <pre>{@code Experiment.federated(20, 5).localSteps(20).trainWith(new Momentum(0.9).reset(true))}</pre>
  *
+ * <p>FedProx's pull passes through the momentum, but is not clipped. Other terms that an algorithm adds to the
+ * gradient, such as SCAFFOLD's correction, pass through neither.
+ *
  * @param beta beta in (1), in [0, 1)
  * @param nesterov which form of (2)
  * @param reset whether M starts at zero in each round

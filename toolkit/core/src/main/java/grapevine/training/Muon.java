@@ -42,6 +42,9 @@ import java.util.stream.Stream;
  * <p>Jordan et al., <a href="https://kellerjordan.github.io/posts/muon/">Muon: An optimizer for hidden layers in neural
  * networks</a>, 2024.
  *
+ * <p>{@code TensorOptimizersTest} compares it with PyTorch's Muon made to compute in float64. With PyTorch's usual
+ * bfloat16, the weights of that case differ by up to 3 % of the largest.
+ *
  * @param momentum mu in (1), in [0, 1)
  * @param nesterov which form of (1)
  * @param weightDecay lambda in (3), >= 0

@@ -95,6 +95,14 @@ public final class Peer {
     /**
      * A copy that stops before a gradient would take its epsilon above this limit, at the plan's delta. What its key has spent
      * before counts too. It refuses a plan without {@code DpSgd}.
+     *
+     * <p>The limit holds at the plan's delta. Plans that run on one key at the same time share it, if each of them is
+     * given it. A site that reaches it stays for at most the timeout, until its neighbours have its last messages. If
+     * it leaves no room for a round, the site does not connect at all.
+     *
+     * <p>Each row's own content decides whether it is read and whether it is a test row. If one row could decide how
+     * others are read, the site refuses the file or warns before it starts. It also warns if its key has run a plan
+     * without {@code DpSgd}, and accepts no limit with a checkpoint that has no ledger.
      */
     public Peer epsilonLimit(double epsilon) {
         require(

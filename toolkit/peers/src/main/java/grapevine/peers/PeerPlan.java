@@ -118,7 +118,17 @@ public final class PeerPlan {
         return "a plan needs a site for each of the experiment's " + clients() + " clients, got ";
     }
 
-    /** A copy whose peers wait this long for a neighbour's message before it counts as dropped; by default 30 seconds. */
+    /**
+     * A copy whose peers wait this long for a neighbour's message before it counts as dropped; by default 30 seconds.
+     *
+     * <p>Call this time T. Nothing that a neighbour sends extends it. A site does not wait again for a neighbour that
+     * has missed it, until it hears from that neighbour. If the connection is down, it waits only for 0.8 T, so that it
+     * can send its next message before its other neighbours give up on it. At the start, it waits only for T / 2 once
+     * another neighbour has begun. After the last round, it waits for T for each report.
+     *
+     * <p>A peer dials again if a connection is silent for a third of T, but at least 2 and at most 10 seconds, and then
+     * sends again what was not acknowledged. A link has to carry at least 16 KB in that time.
+     */
     public PeerPlan timeout(double seconds) {
         Terms.requireTimeout(seconds);
         return new PeerPlan(experiment, rounds, seconds, allRequired, sites);
@@ -127,6 +137,10 @@ public final class PeerPlan {
     /**
      * A copy in which no round goes on without a site. The others wait for it, and stop at their checkpoints if it stays
      * away. So broken links and restarts cost time, but no message.
+     *
+     * <p>A checkpoint is then saved after every round, and otherwise about every second, or less often for large
+     * models. Without this option, faults change the models, and {@code PushSum} loses a dropped share if the rows of
+     * the mixing matrix do not sum to 1.
      */
     public PeerPlan requireAllSites() {
         return new PeerPlan(experiment, rounds, timeout, true, sites);
@@ -135,6 +149,14 @@ public final class PeerPlan {
     /**
      * Tries the first rounds, and writes the file that every site needs. It prints the file's fingerprint and what the file
      * reveals of the sample, and warns of words that few of its rows have.
+     *
+     * <p>The plan sorts the categories, since the order in which they first appear would give away the sample's first
+     * rows. So the sites start exactly as a simulation does only if the sample shows its categories in sorted order, or
+     * with {@code startFrom}. A plan with a block of your own keeps the order, and says so. Every row at a site needs a
+     * label, and batch normalisation needs {@code localStatistics()} there.
+     *
+     * <p>The trial has three rounds. If an algorithm first does something that peers cannot do after these, the run
+     * stops then, and code that only later reads other clients' rows is not found.
      *
      * @throws IllegalArgumentException if real peers cannot run the experiment, with the reason
      */

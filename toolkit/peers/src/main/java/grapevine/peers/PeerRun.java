@@ -155,7 +155,22 @@ public final class PeerRun implements Drawable {
         return Tables.of(history);
     }
 
-    /** For each peer, how many messages it sent, received and missed, and how many it dropped for each reason. */
+    /**
+     * For each peer, how many messages it sent, received and missed, and how many it dropped for each reason.
+     *
+     * <p>The bytes include headers, encryption, acknowledgements and repeats, but no handshakes or heartbeats. The
+     * other columns count:
+     *
+     * <ul>
+     *   <li>missed: messages without which a round went on;
+     *   <li>late: those that arrived after their round;
+     *   <li>malformed: those of another plan, or with other arrays than the peer sends itself;
+     *   <li>oversized: those more than twice as large as in the first rounds, or too far ahead;
+     *   <li>replayed: those that arrived twice, which also happens after a restart or a broken connection;
+     *   <li>not finite: those with NaN or infinity;
+     *   <li>strangers: connections with a key that is no neighbour's.
+     * </ul>
+     */
     public Table messages() {
         Table table = Table.create("messages", StringColumn.create("peer", ending.peers));
         for (Count what : Count.values())

@@ -39,6 +39,17 @@ import java.util.stream.Stream;
  * Parameters keep their PyTorch names, and frozen ones stay frozen. Nothing in the file is unpickled, and only listed
  * operators run. It needs the engine PyTorch.
  *
+ * <p>Files of other versions of PyTorch are read if they have the schema 8.x and raw weights. {@code nn.EmbeddingBag}
+ * and {@code nn.Unfold} are refused, and so are most uses of an LSTM's final state in files of PyTorch 2.9 or 2.11,
+ * which declare a wrong shape for it. A file may have 1 GB of weights or a quarter of Java's heap, 5,000 tensors, and a
+ * graph of 16 MB. The results of a training batch must fit into half of the machine's memory.
+ *
+ * <p>Parameters that get no gradient are named in a warning. A final softmax or sigmoid gets a warning too. For masks,
+ * several labels or a single logit, it is refused, as is its logarithm, because every output would count as yes.
+ *
+ * <p>In tests, a mask of {@code bernoulli_} is replaced by its mean. A layer that was exported in {@code eval()} mode
+ * stays in it, and a note says so where the file shows that.
+ *
  * @param file written by {@code torch.export.save}
  * @param sha256 the file's checksum, in hexadecimal digits; a file with another one is refused
  * @param legacy whether a model without logits may learn masks, as in runs of release 07a7cf10

@@ -45,6 +45,15 @@ import java.util.function.Function;
  * <p>The features are computed once and kept in {@code grapevine/features} in the user's cache folder, or where {@code
  * GRAPEVINE_FEATURES} says. After an interrupt, the computation goes on where it stopped.
  *
+ * <p>Images are resized bilinearly to a square, without a crop, and their features are the means of the last stage's
+ * channels. Photos that are smaller than the model's size are read at their own, which is the longest side among up to
+ * 256 of them. A smaller size that you chose for the folder stays, with a warning. The photos of a folder without a
+ * size are decoded 32 at a time. Otherwise all pixels must fit into half of Java's heap, at 0.6 MB for a photo of 224
+ * pixels. A data set that you have loaded yourself keeps its pixels.
+ *
+ * <p>Texts are truncated, pooled and normalised as the model's files for sentence-transformers say. Without these
+ * files, the features are the mean over the tokens. While the features are on disk, the model is not needed.
+ *
  * @param source images with 1 or 3 channels in [0, 1], or a {@link TextSource}
  * @param model a ResNet for images, a BERT or DistilBERT for texts
  * @param imageSize the height and width at which the model sees images; 0: their longer side, but from 96 to 224

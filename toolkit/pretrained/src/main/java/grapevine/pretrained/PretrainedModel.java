@@ -28,6 +28,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * cache or their folder, and only if the checksum is the same. The cache is that of the hub's Python client, and so are
  * the variables {@code HF_HOME}, {@code HF_HUB_CACHE}, {@code HF_HUB_OFFLINE}, {@code HF_ENDPOINT} and {@code HF_TOKEN}.
  *
+ * <p>{@code HF_HUB_ETAG_TIMEOUT} sets the seconds to wait for an answer (30), and {@code HF_HUB_DOWNLOAD_TIMEOUT} those
+ * for more data (60). The token is sent to the endpoint alone, and is never saved or printed. If it has expired, a
+ * public model is loaded without it.
+ *
  * @param name the model on the hub, such as {@code timm/resnet18.a1_in1k}; null for a folder
  * @param commit its exact revision, 40 hexadecimal digits; null for a folder
  * @param folder where the files are; null for a model on the hub
@@ -67,6 +71,10 @@ public record PretrainedModel(String name, String commit, Path folder, String sh
     /**
      * The newest revision of a model on the hub. It is downloaded unless it is in the cache; without a network, the
      * cache is used.
+     *
+     * <p>Weights may be float32, float16 or bfloat16, and are used as float32. Other architectures are refused before
+     * their weights are downloaded, and so are sentence-transformers with a dense layer or a default prompt. The
+     * tokenizer is a native library, so a {@code tokenizer.json} that was crafted against it may end the kernel.
      *
      * @throws IllegalArgumentException if there is no such model, or it has another architecture or damaged files
      * @throws java.io.UncheckedIOException if it cannot be downloaded

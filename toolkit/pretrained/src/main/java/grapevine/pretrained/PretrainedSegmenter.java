@@ -31,6 +31,14 @@ import java.util.function.Supplier;
  * beside the {@link Features}. The data stay images, so corruptions and augmentations act before the encoder, and the
  * trained model takes photos. An augmented image is encoded each time that it is drawn, which is far slower.
  *
+ * <p>The decoder projects the three feature maps to the same number of channels, and adds them. Group normalisation, a
+ * ReLU and a 3 x 3 convolution then give logits, which are resized bilinearly to the masks. Each map is scaled to mean
+ * 0 and variance 1 within its image. At the defaults, the maps take 0.23 MB for each image, on disk and in memory, and
+ * augmentations make a round about ten times as long.
+ *
+ * <p>It needs the engine PyTorch, and the pretrained model's files even when the maps are on disk. A saved model holds
+ * only the decoder. Loading it refuses another encoder or size, and it has no {@code gradient}.
+ *
  * @param model the frozen encoder
  * @param size the height and width at which it sees images, 32 to 512; masks keep the size of the data
  * @param channels of the decoder's hidden layer, a multiple of 4 from 4 to 1,024

@@ -17,6 +17,9 @@ import java.util.List;
  *
  * <p>It marks something even if the passage has no answer. The places of answers are kept on disk, in the folder of
  * {@link Features}.
+ *
+ * <p>The model needs an answer head. An answer has up to 30 tokens, and a long passage is read in overlapping windows
+ * of 384 tokens.
  */
 public final class QuestionAnswering {
     private static final int MAX_CHARACTERS = 1_000_000;

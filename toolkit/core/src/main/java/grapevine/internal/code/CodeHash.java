@@ -43,6 +43,15 @@ import org.apache.commons.codec.digest.DigestUtils;
  * Identifies what a user's values do: their {@link CellSource code} and their fields, the variables and constants that
  * this code reads, with all that these hold, and the {@link NamedFiles files that it names}. A value that cannot be read
  * whole is never guessed.
+ *
+ * <p>The hash covers the source of records and lambdas, of the notebook's methods and classes that they use, what their
+ * names import, and the added jars that they use. A lambda or an anonymous class counts with its whole statement, and a
+ * method with all others of its name. Names of files that a {@code StringBuilder} or calls such as {@code replace} make
+ * are not seen.
+ *
+ * <p>Comments, layout, the order of cells and unused imports do not change it. Nor does another name for a local
+ * variable, unless a pattern declares it or an inner class reads it. Any other edit does, even 0.10 for 0.1. One of
+ * several lambdas of a statement, as in {@code flag ? x -> 2 * x : x -> x}, cannot be identified.
  */
 public final class CodeHash {
     private static final int DIGITS = 24;

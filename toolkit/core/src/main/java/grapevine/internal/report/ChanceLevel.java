@@ -9,6 +9,12 @@ import java.util.stream.IntStream;
 /**
  * The test score of the best answer that ignores the input.
  *
+ * <p>That answer is the most frequent class, the mean target, or a mask of all pixels or none. For accuracy, the margin
+ * is two standard errors, but at most 2 points and at most a tenth of that answer's errors. For the Dice score and the
+ * RMSE, it is 0.5 %. With several labels, a macro AUC of up to 0.52 is chance level. Autoencoders, language models and
+ * runs with class weights have no chance level. Personal models that clearly beat it prevent the warning, and so does a
+ * loss of the user's own.
+ *
  * @param goal the score, and whether more is better
  * @param value what that answer scores
  * @param margin how much better a model may be by luck

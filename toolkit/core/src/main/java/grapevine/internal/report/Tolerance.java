@@ -4,7 +4,7 @@ import grapevine.core.internal.MetricTable;
 
 /**
  * How far rounding on another system may move the final numbers of a run. The measurements behind the limits are in
- * {@code docs/reference/stored-files.md}.
+ * {@code toolkit/FORMATS.md}.
  *
  * @param relative the largest relative difference of any number
  * @param distance for distances between models. Once these are as small as the models' last digits, they are all

@@ -16,6 +16,15 @@ import java.util.concurrent.CancellationException;
  * Decides whether the stored runs of a user's code are reused, by computing the {@link FirstRounds} of one run for each
  * piece of that code. A run speaks only for its own batch, since the others may have been computed before or after a
  * change that no hash has seen.
+ *
+ * <p>The run is repeated up to its first measured round, or to round 10 if that comes first. A claim's trial, or a
+ * contender with {@code measuredBy}, is repeated whole, and a checkpoint is checked by each call that goes on from it.
+ * Records of one class that differ only in fractional numbers, such as a rate, are one piece of code. Shipped parts get
+ * no check.
+ *
+ * <p>On the same kind of processor, numbers may differ by rounding. On another one, on a GPU, and for runs of releases
+ * up to 0.6.0, they may differ by 1 %. Published runs whose data are not on this machine are taken by their hash alone,
+ * with a note.
  */
 public final class ReuseCheck {
     /** Stands for whatever an earlier release has left out of a key. */

@@ -30,6 +30,9 @@ import org.apache.commons.codec.digest.DigestUtils;
  * All that the numbers of a run depend on. Two runs with the same identity have the same state after the same round. A
  * checkpoint holds its identity, and the other stores find a run by the {@link #key} of it.
  *
+ * <p>Only these settings do not count, since they cannot change a number: {@code checkpointEvery}, whether a default
+ * was typed out, and the names in a graph or a matrix that nothing reads.
+ *
  * @param settings a hash of {@linkplain Saved#numbers the experiment} and its forks
  * @param code see {@link #code(Setup)}
  * @param data see {@link DataIdentity}

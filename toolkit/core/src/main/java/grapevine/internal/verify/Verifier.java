@@ -26,6 +26,16 @@ import java.util.function.DoubleSupplier;
  * <p>Training can amplify rounding. So a run that differs is repeated with the last digits of its learning rate changed,
  * and those of any pretrained features in a sweep. A difference counts only if it is far larger than what
  * these nudges cause.
+ *
+ * <p>The sample takes one run from each file in turn. Notebooks share the time equally, and one that would not fit is
+ * left out. The time is exceeded only to examine a run that differs, or to check three short runs if nothing else could
+ * be checked. A run is recomputed whole if it takes at most a twentieth of a notebook's time, and so is each run of a
+ * claim. What {@code paper.numbers} saved is not checked.
+ *
+ * <p>There are up to six nudges. A run whose difference they explain agrees if its first score is within 1 %, and is
+ * skipped otherwise. A run is also skipped if this copy of a shipped data set is not the one that it was saved with.
+ * Other copies of Spambase, Tiny ImageNet and the means of MHEALTH are not recognised, and judgements are not told
+ * apart by their copy, except for the one on MHEALTH.
  */
 public final class Verifier {
     static final String NO_TIME = "the time was up; --minutes gives more";

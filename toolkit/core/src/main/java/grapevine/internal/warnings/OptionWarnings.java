@@ -38,7 +38,22 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
-/** Finds the options that do not do what their user expects. Some show only in what the algorithm does in its rounds. */
+/**
+ * Finds the options that do not do what their user expects. Some show only in what the algorithm does in its rounds.
+ *
+ * <p>What follows from the settings is said before the first round, what depends on messages after the round that first
+ * sends them, and that an option was not used when the call ends. The checks have these limits:
+ *
+ * <ul>
+ *   <li>Attackers are counted without dropped messages, and a sweep checks only the experiment's seed. {@code
+ *       CentredClipping}, {@code FoolsGold}, {@code SybilWall} and {@code Bristle} state no limit.
+ *   <li>A compressor's large error is reported only where it is compressed again and can grow: in error feedback, and
+ *       in models on a graph.
+ *   <li>In training on data, the noise of mini-batches hides rounding to 7 bits or more, and the compression of a
+ *       server's updates, so these get no warning.
+ *   <li>There is no warning that an attack may do harm, or that {@code LocalOnly} ignores the network.
+ * </ul>
+ */
 public final class OptionWarnings {
     private static final int LONG_WAIT = 1000; // rounds or units of time
     private static final int SAMPLED_PIXELS = 2000;

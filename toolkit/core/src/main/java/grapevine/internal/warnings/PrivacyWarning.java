@@ -27,6 +27,11 @@ import java.util.stream.Collectors;
 /**
  * Names the steps from the user's data to the clients' examples that epsilon does not cover. A step that declares
  * nothing counts as not covered.
+ *
+ * <p>Where a run is silent, adding or removing a row moves the clipped sums of all clients together by at most one
+ * clipping norm, and changing one by at most two; {@code PrivateRowsTest} checks that. This assumes that the row leaves
+ * alone what counts as public, such as the list of classes. {@code DpFedAvg} warns of the same steps as {@code DpSgd},
+ * except those that stay within a client: windows, passages and the test split of {@code TextFiles}.
  */
 public final class PrivacyWarning {
     private final Setup setup;

@@ -10,7 +10,12 @@ import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.Properties;
 
-/** Opens DuckDB, which decodes Parquet. Unless it is on the class path, it is fetched into a class loader of its own. */
+/**
+ * Opens DuckDB, which decodes Parquet. Unless it is on the class path, it is fetched into a class loader of its own.
+ *
+ * <p>Its driver unpacks about 60 MB into Java's temporary folder, and removes them when Java ends normally. It does not
+ * verify the checksums of pages, which {@code pyarrow.parquet.read_table(file, page_checksum_verification=True)} does.
+ */
 public final class DuckDb {
     /** The tests use the same version, from the module's pom. */
     public static final String COORDINATES = "org.duckdb:duckdb_jdbc:1.5.6.0";

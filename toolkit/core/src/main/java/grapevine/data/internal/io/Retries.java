@@ -13,7 +13,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How often a request is repeated, and after what pause. */
+/**
+ * How often a request is repeated, and after what pause.
+ *
+ * <p>After the HTTP status 408, 429 or 5xx, a download is tried four times in all. It waits as long as {@code
+ * Retry-After} asks, up to a minute. If the Hugging Face Hub asks for a longer pause, the error says when to try again.
+ */
 public final class Retries {
     /** The most attempts without progress. */
     public static final int ATTEMPTS = 4;

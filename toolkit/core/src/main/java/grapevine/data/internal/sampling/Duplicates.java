@@ -16,6 +16,11 @@ import java.util.stream.IntStream;
  * with each id. So measurements with several digits identify a record, while an age and a few answers do not.
  *
  * <p>If all different rows of a site occur a multiple of k times, the site was entered k times, however coarse it is.
+ *
+ * <p>Texts and image files that are equal are always one record. Up to four rows that are far more frequent than all
+ * others are taken for different cases. For {@code validation}, {@code HeldOut}, the tuning of sweeps and peers without
+ * {@code DpSgd}, all equal examples stay together if n examples have at most sqrt(n) equal pairs. A warning says if
+ * there are ten copies of a record on average.
  */
 public final class Duplicates {
     private static final double CHANCE = 0.05;

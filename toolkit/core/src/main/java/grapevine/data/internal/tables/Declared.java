@@ -7,7 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What a file says about the cells of a column, from the weakest statement to the strongest. */
+/**
+ * What a file says about the cells of a column, from the weakest statement to the strongest.
+ *
+ * <p>Nominal attributes of ARFF and categorical columns of pandas are categories as written. Only spaces around a text
+ * never count, and a declared category that no row has is left out. In a column of text, numbers that repeat are
+ * categories, while numbers that hardly repeat are refused. Dates and numbers with a unit are read as in CSV.
+ *
+ * <p>Some programs write every number as text. So such features are read as numbers in a JSON file without any number,
+ * and in a column of Excel that has only numbers stored as text. The other texts of Excel, the columns of a {@code
+ * TableSource}, and a column that became folders are guessed as in CSV.
+ */
 public enum Declared {
     NOTHING,
 

@@ -4,7 +4,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Warns where sites disagree about labels, categories, units or gaps. Such faults look like heterogeneity. */
+/**
+ * Warns where sites disagree about labels, categories, units or gaps. Such faults look like heterogeneity.
+ *
+ * <p>Sites that merely have other classes or values should get no warning, so the checks ask for evidence. They look at
+ * up to 2,000 rows of each of at most 1,000 sites. Swapped codes are not found, and if one site counts its codes from 0
+ * and another from 1, the advised order is a guess. Pounds, inches or Fahrenheit are found only under an English name
+ * such as weight. A factor of 100 is usually found, but a factor of 10 only about half of the time.
+ */
 public final class SiteWarnings {
 
     private SiteWarnings() {}

@@ -24,6 +24,13 @@ import java.util.Set;
  * everywhere else, all methods here return the arrays that they are given.
  *
  * <p>Arithmetic on single {@linkplain RowView rows} is recorded by a second fusion, of shape (1, d), if a row is large.
+ *
+ * <p>It records {@code add}, {@code sub}, {@code mul}, {@code div} and their in-place forms, {@code neg}, {@code abs},
+ * {@code square}, {@code sqrt}, {@code pow} by -1, 0.5 or 2, {@code maximum}, {@code minimum}, {@code clip}, {@code
+ * zerosLike} and {@code duplicate}, with numbers, columns and rows as further operands. Mixing is recorded among up to
+ * 64 clients: with a server, on a complete graph, or if each mixes up to 8 rows on average. This needs d &gt;= 512 and
+ * n d &gt;= 50,000, and single rows need d &gt;= 50,000. Any other operation computes its operands, and runs on the
+ * engine.
  */
 public final class Fusion implements AutoCloseable {
     private static final int LEAST = 50_000; // numbers; with fewer, threads take longer to start than to work

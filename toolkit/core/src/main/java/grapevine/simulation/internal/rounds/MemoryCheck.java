@@ -28,6 +28,15 @@ import java.util.function.Function;
  * Refuses a run whose arrays cannot fit into memory, since Linux would kill the process instead. It counts only a language
  * model's own needs, the copies for compressed answers, and arrays with a row per client that must exist at the same time,
  * so the estimate is a lower bound.
+ *
+ * <p>The limit is the memory and swap space of the machine or its container, or {@code ulimit -v}; the card's memory on
+ * a GPU; and Java's heap, at 8 bytes for each number, in the engine Java. A run that needs more than half of it gets a
+ * warning. macOS and Windows add swap space as needed, so there a run only warns.
+ *
+ * <p>The estimate includes the optimizer's buffers and the other open runs of the process. It leaves out data,
+ * activations, delayed messages, the copies for compressed uploads and for answers to single clients, and the samples
+ * of {@code draws}. With a server, a state that grows from round to round stops the run before the round that cannot
+ * fit; that check leaves out the errors of compression.
  */
 public final class MemoryCheck {
     private static final int SMALL = 64; // if the models fit so many times, the state is not estimated in advance

@@ -12,6 +12,20 @@ import java.util.stream.Stream;
 /**
  * Applies tokenizer_config.json to tokenizer.json as transformers 5 does, or refuses it. Like that library, it ignores
  * add_bos_token, add_eos_token, do_basic_tokenize and never_split.
+ *
+ * <p>The other settings are treated as follows:
+ *
+ * <ul>
+ *   <li>{@code do_lower_case}, {@code strip_accents} and {@code tokenize_chinese_chars} are used for BERT's WordPiece,
+ *       unless {@code tokenizer_class} is generic.
+ *   <li>{@code model_max_length} and {@code truncation_side} are used when a text is cut for its features.
+ *   <li>{@code added_tokens_decoder} and special tokens are added if {@code tokenizer.json} lacks them.
+ *   <li>{@code add_prefix_space} is ignored for the generic classes, and used if ByteLevel is the only pre-tokenizer.
+ *       Otherwise it is refused if it contradicts {@code tokenizer.json}.
+ *   <li>{@code split_special_tokens}, and another {@code cls_token}, {@code sep_token} or {@code unk_token}, are
+ *       refused.
+ *   <li>{@code legacy}, {@code padding_side} and {@code chat_template} are ignored.
+ * </ul>
  */
 final class TokenizerSettings {
     /** The classes that take tokenizer.json as it is. */

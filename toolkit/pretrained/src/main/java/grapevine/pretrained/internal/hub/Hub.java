@@ -24,7 +24,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
-/** Brings one revision of a model into the cache. If the hub cannot be asked, the cache alone is used. */
+/**
+ * Brings one revision of a model into the cache. If the hub cannot be asked, the cache alone is used.
+ *
+ * <p>A model need not have every optional file, so the status 404 can be normal. If the hub's headers or its list of
+ * files confirm that there is no such file, the cache remembers that. What another program has remembered in this way
+ * is checked once, and corrected with a warning. After any other 404, the request is repeated. If the answer stays and
+ * the file is in the hub's list, the download fails. If the server has no list, the model is used without the file,
+ * with a warning each time.
+ */
 public final class Hub {
     private static final int MEGABYTE = 1_000_000, UNKNOWN_MEGABYTES = 100_000;
     private static final int UNAUTHORIZED = 401, FORBIDDEN = 403, NOT_FOUND = 404;

@@ -29,6 +29,17 @@ import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 /**
  * Finds totals, subtotals and other summaries anywhere in a table. A name such as "Average" or "Max" may be a value
  * too, so a row is a sure summary only if its numbers bear the name out, in all rows of that name.
+ *
+ * <p>The name stands in the first three columns, or the first three columns of words. The numbers must be that
+ * statistic of all examples, or of the group above or below, up to the rounding of their cells. A statistic other than
+ * a sum or mean must also stand beside another summary, at the top or end of the table, or with several groups. A
+ * table's only summary stays, with a warning, if it has a label and more than about one example in 1,000 would fit by
+ * chance. A last row that begins with Total, Sum, Mean, Average or All is skipped like a footnote if its label is empty
+ * or its line is too short.
+ *
+ * <p>Nothing is skipped in Parquet, JSON and ARFF, and only a last summary in the file of a peer. For texts, and at a
+ * peer with {@code DpSgd}, no row with a possible label is skipped, since privacy forbids that one row decides whether
+ * another is read.
  */
 final class SummaryRows {
     private static final int NAMING_COLUMNS = 3,
