@@ -10,15 +10,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The guide is one path, and its examples give the results that it shows. */
+/** The guide is one path, and the examples of the guide and the reference give the results that they show. */
 class GuideTest {
     private static final Path DOCS = Path.of("../../docs");
     private static final Pattern FRACTION = Pattern.compile("[-+]?\\d+\\.\\d+");
@@ -26,12 +28,35 @@ class GuideTest {
     /** The guide has three decimals, and another processor's rounding may move a few test examples to another class. */
     private static final double TOLERANCE = 0.005;
 
+    /** A shell command, and what it prints. */
+    private static final Pattern COMMAND = Pattern.compile("```sh\n[^`]*```\\s*```text\n");
+
+    /** Their examples need modules that this one cannot use. */
+    private static final Set<String> OF_OTHER_MODULES = Set.of("reference/peers.md", "reference/pretrained.md");
+
     /** In the order of the index. */
-    static List<String> pages() throws IOException {
-        return Pattern.compile("\\(guide/([\\w-]+\\.md)\\)")
+    private static List<String> pagesIn(String folder) throws IOException {
+        return Pattern.compile("\\((" + folder + "/[\\w-]+\\.md)\\)")
                 .matcher(Files.readString(DOCS.resolve("README.md")))
                 .results()
                 .map(link -> link.group(1))
+                .toList();
+    }
+
+    static List<String> pages() throws IOException {
+        return pagesIn("guide");
+    }
+
+    /** Without the catalogue, which is generated. */
+    static List<String> referencePages() throws IOException {
+        return pagesIn("reference").stream()
+                .filter(page -> !page.endsWith("what-there-is.md"))
+                .toList();
+    }
+
+    static List<String> pagesWithExamples() throws IOException {
+        return Stream.concat(pages().stream(), referencePages().stream())
+                .filter(page -> !OF_OTHER_MODULES.contains(page))
                 .toList();
     }
 
@@ -39,7 +64,9 @@ class GuideTest {
     void eachPageEndsWithALinkToTheNext() throws IOException {
         List<String> pages = pages();
         for (int k = 1; k < pages.size(); k++)
-            assertTrue(text(pages.get(k - 1)).endsWith("(" + pages.get(k) + ").\n"), pages.get(k - 1));
+            assertTrue(
+                    text(pages.get(k - 1)).endsWith("(" + Path.of(pages.get(k)).getFileName() + ").\n"),
+                    pages.get(k - 1));
     }
 
     @ParameterizedTest
@@ -51,10 +78,17 @@ class GuideTest {
                 .forEach(section -> assertTrue(PageExamples.hasResults(section), section));
     }
 
+    @ParameterizedTest
+    @MethodSource("referencePages")
+    void aPageOfTheReferenceOpensWithAnExampleAndItsResult(String page) throws IOException {
+        String opening = text(page).split("(?m)^## ", 2)[0];
+        assertTrue(PageExamples.hasResults(opening) || COMMAND.matcher(opening).find(), page);
+    }
+
     /** The example on MNIST runs only where that needs no download. */
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("pages")
+    @MethodSource("pagesWithExamples")
     void theExamplesGiveTheValuesBelowThem(String page, @TempDir Path folder) throws IOException {
         Files.copy(DOCS.resolveSibling("notebooks/my.csv"), folder.resolve("my.csv"));
         String text = DataFolder.has("mnist") ? text(page) : text(page).replaceAll("```java[^`]*\"mnist\"[^`]*```", "");
@@ -90,6 +124,6 @@ class GuideTest {
     }
 
     private static String text(String page) throws IOException {
-        return Files.readString(DOCS.resolve("guide").resolve(page));
+        return Files.readString(DOCS.resolve(page));
     }
 }

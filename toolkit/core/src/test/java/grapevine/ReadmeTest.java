@@ -2,7 +2,6 @@ package grapevine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,10 +11,9 @@ import grapevine.fixtures.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +28,7 @@ class ReadmeTest {
     private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
     private static final int LARGEST_PICTURE = 100_000, LARGEST_ANIMATION = 1_000_000; // bytes
 
-    /** {@code ManualTest} compiles all pages, so only the long run runs more than the README. The guide has {@link GuideTest}. */
+    /** {@code ManualTest} compiles all pages, so only the long run runs more than the README. The guide and the reference have {@link GuideTest}. */
     static List<String> pages() {
         if (!TestSize.LONG) return List.of("README.md");
         return List.of(
@@ -42,23 +40,13 @@ class ReadmeTest {
                 "docs/how-to/playground.md",
                 "docs/how-to/training.md",
                 "docs/how-to/trained-models.md",
-                "docs/reference/models.md",
                 "docs/how-to/tables-from-sites.md",
-                "docs/reference/performance.md",
                 "docs/how-to/teaching.md",
-                "docs/reference/grading.md",
                 "docs/how-to/drift.md",
                 "docs/how-to/time-series.md",
                 "docs/how-to/special-models.md",
                 "docs/how-to/measured-networks.md",
-                "docs/how-to/paper-style.md",
-                "docs/reference/algorithms.md",
-                "docs/reference/charts.md",
-                "docs/reference/data.md",
-                "docs/reference/experiments.md",
-                "docs/reference/servers.md",
-                "docs/reference/sweeps.md",
-                "docs/reference/table-formats.md");
+                "docs/how-to/paper-figures.md");
     }
 
     /** Two rounds show as much as fifty. */
@@ -73,21 +61,24 @@ class ReadmeTest {
 
     /** Those that {@code GRAPEVINE_PAGES} names, or all. */
     static List<Path> pagesWithPictures() throws IOException {
-        Map<String, Path> pages = new TreeMap<>();
+        List<Path> pages = new ArrayList<>();
         try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
-            for (Path file : files.toList())
+            for (Path file : files.sorted().toList())
                 if (file.toString().endsWith(".md") && PageExamples.hasPictures(Files.readString(file)))
-                    assertNull(pages.put(name(file), file), "pages with pictures need different names");
+                    pages.add(file);
         }
         String chosen = System.getenv().getOrDefault("GRAPEVINE_PAGES", "");
-        if (chosen.isBlank()) return List.copyOf(pages.values());
-        List<String> names = List.of(chosen.strip().split(" +"));
-        assertTrue(pages.keySet().containsAll(names), "pictures needs some of " + pages.keySet() + ", got " + chosen);
-        return names.stream().map(pages::get).toList();
+        if (chosen.isBlank()) return pages;
+        List<String> names = List.of(chosen.strip().split(" +")),
+                known = pages.stream().map(ReadmeTest::name).toList();
+        assertTrue(known.containsAll(names), "pictures needs some of " + known + ", got " + chosen);
+        return pages.stream().filter(page -> names.contains(name(page))).toList();
     }
 
+    /** Such as sweeps, or reference/sweeps for a page of the reference. */
     private static String name(Path page) {
-        return page.getFileName().toString().replace(".md", "");
+        String folder = page.getParent().endsWith("reference") ? "reference/" : "";
+        return folder + page.getFileName().toString().replace(".md", "");
     }
 
     /** With {@code grapevine.record}, as in {@code ./lab pictures}, they replace those in docs/images. */
