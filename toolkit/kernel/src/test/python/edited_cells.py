@@ -44,7 +44,7 @@ class EditedCells(LabCase):
         ran = nbformat.read(next((self.folder / "out").rglob("edited.ipynb")), 4)
         for (code, lines), cell in zip(steps, ran.cells):
             text = "".join(output.text for output in cell.outputs if output.get("name") == "stdout")
-            self.assertEqual(lines or [], [line for line in text.splitlines() if "value " in line or "`" in line], code)
+            self.assertEqual(lines or [], [line.partition(";")[0] for line in text.splitlines() if "value " in line or "`" in line], code)
         return ran
 
     def test_saved_sweeps_and_runs_follow_the_edits_of_what_an_algorithm_uses(self):

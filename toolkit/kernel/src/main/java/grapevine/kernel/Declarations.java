@@ -67,8 +67,8 @@ final class Declarations {
         stale = new StaleValues(linker, tracker);
     }
 
-    void beginCell(String code) {
-        stale.beginCell(code);
+    void beginCell(String label) {
+        stale.beginCell(label);
     }
 
     /** Sets where the notes on stale and lost values go. */

@@ -79,7 +79,7 @@ class EditedCellsTest {
     void anOlderLambdaStaysWithTheLastValueOfATypeThatItCanRead() {
         value("int n = 1; IntSupplier next = () -> ++n;");
         assertEquals(
-                List.of("`next` was computed with the earlier `n`"),
+                List.of("`next` was computed with the earlier `n`; to update it, run cell 1 again"),
                 notebook.notes("double n = 0.5;", "next.getAsInt()"));
         assertEquals(3.5, value("next.getAsInt() + n"));
         assertEquals(16, value("int n = 7;", "next.getAsInt() + n"));
@@ -178,8 +178,9 @@ class EditedCellsTest {
         String type = "class C { static final int TWICE = counted(2 * n); }";
         value("int n = 5;", type, "int n = 1;", "C.TWICE", type, "int n = 5;");
         assertEquals(
-                List.of("The static fields of `C` were computed with the earlier `n`"),
-                notebook.notes("C.TWICE", "C.TWICE + 1"));
+                List.of(
+                        "The static fields of `C` were computed with the earlier `n`; to update them, declare `C` again"),
+                notebook.notes("C.TWICE; C.TWICE + 1"));
         assertEquals(2, value("C.TWICE"));
         assertEquals(1, notebook.counted.get());
         assertEquals(10, value(type, "C.TWICE"));

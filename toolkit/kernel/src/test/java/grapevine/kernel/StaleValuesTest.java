@@ -27,15 +27,35 @@ class StaleValuesTest {
         assertEquals(List.of(), notebook.notes(cells));
     }
 
+    /** The cells have this one note, with any remedy. */
     private void assertNote(String note, String... cells) {
-        assertEquals(List.of(note), notebook.notes(cells));
+        assertEquals(
+                List.of(note),
+                notebook.notes(cells).stream()
+                        .map(said -> said.replaceFirst(";.*", ""))
+                        .toList());
     }
 
     @Test
-    void anEditedAlgorithmIsNamedOnceForEachValueThatIsUsed() {
+    void anEditedAlgorithmIsNamedOnceInEachCellThatUsesAValue() {
         assertQuiet(ALGORITHM.replace("n + rate", "n * rate"), "{ int run = 1; run++; }");
-        assertNote("`run` was computed with the earlier `Edm`", "run", "(run)", "var same = run; same");
-        assertNote("`experiment` was computed with the earlier `Edm`", RUN, "(run)");
+        for (String cell : List.of("run", "(run)", "var same = run;"))
+            assertNote("`run` was computed with the earlier `Edm`", cell);
+        assertNote("`experiment` was computed with the earlier `Edm`", RUN + "run");
+        assertNote("`run` was computed with the earlier `Edm`", "(run)");
+        assertQuiet(EXPERIMENT, RUN, "run");
+    }
+
+    @Test
+    void aNoteNamesTheCellsThatEndIt() {
+        String note = "`run` was computed with the earlier `Edm`; to update it, run ";
+        assertQuiet(ALGORITHM.replace("n + rate", "n * rate")); // cell 5
+        assertEquals(List.of(note + "cell 3 and cell 4 again"), notebook.notes("run"));
+        assertEquals(List.of(note + "cell 4 again"), notebook.notes(EXPERIMENT, "run"));
+        assertQuiet(RUN, "run"); // cells 9 and 10
+        assertEquals(
+                List.of("`run` was computed with the earlier `clients`; to update it, run cell 7 and cell 9 again"),
+                notebook.notes("int clients = 9;", "run"));
         assertQuiet(EXPERIMENT, RUN, "run");
     }
 
@@ -69,15 +89,15 @@ class StaleValuesTest {
         String fill = "for (int i = 0; i < 2; i++) runs.put(i, experiment.get());";
         assertQuiet("var runs = new TreeMap<Integer, StringBuilder>();", fill, EXPERIMENT.replace("clients", "4"));
         assertNote("`runs` and `run` were computed with the earlier `experiment`", "runs.get(0).compareTo(run)");
-        assertQuiet(fill, "int clients = 3;", "runs");
+        notebook.value(fill);
+        assertQuiet("int clients = 3;", "runs");
     }
 
     @Test
     void aNewResultOfAStaleExperimentGetsItsOwnNote() {
         assertNote("`experiment` was computed with the earlier `Edm`", ALGORITHM.replace("n +", "n *"), "experiment");
-        assertNote("`all` was computed with the earlier `Edm`", "List<Object> all = List.of(experiment.get());", "all");
-        assertNote(
-                "`all` was computed with the earlier `Edm`", "List<Object> all = List.of(experiment.get(), 1);", "all");
+        assertNote("`experiment` was computed with the earlier `Edm`", "List<Object> all = List.of(experiment.get());");
+        assertNote("`all` was computed with the earlier `Edm`", "all");
     }
 
     @Test

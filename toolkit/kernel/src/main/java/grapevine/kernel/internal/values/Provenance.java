@@ -1,6 +1,5 @@
 package grapevine.kernel.internal.values;
 
-import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -8,14 +7,18 @@ import java.util.Set;
  *
  * @param inputs the versions of the declarations that were used, directly or not
  * @param code the wrappers of the lambdas and classes that the value may hold; what they use counts once they run
- * @param reported the edits of which the user has been told; it grows
+ * @param cell in which it was computed
  */
-record Provenance(Set<Definition> inputs, Set<String> code, Set<Edit> reported) {
+record Provenance(Set<Definition> inputs, Set<String> code, Cell cell) {
 
     /** The code or the type of a declaration, then and now. */
     record Edit(String name, String before, String after) {}
 
-    Provenance(Set<Definition> inputs, Set<String> code) {
-        this(Set.copyOf(inputs), Set.copyOf(code), new HashSet<>());
+    /** One execution of a cell; later ones have higher numbers. */
+    record Cell(int number, String label) {}
+
+    Provenance {
+        inputs = Set.copyOf(inputs);
+        code = Set.copyOf(code);
     }
 }

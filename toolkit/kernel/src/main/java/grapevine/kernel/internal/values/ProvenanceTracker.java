@@ -1,6 +1,6 @@
 package grapevine.kernel.internal.values;
 
-import grapevine.kernel.internal.values.Provenance.Edit;
+import grapevine.kernel.internal.values.Provenance.Cell;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,9 +22,8 @@ public final class ProvenanceTracker {
     private final Map<String, Definition> latest = new HashMap<>(); // by key
     private final Map<String, Map<String, Definition>> compiled = new HashMap<>(); // by wrapper and key
     private final Map<String, Provenance> ofVariables = new HashMap<>();
-    private final Map<String, Provenance> ofNewestResults = new HashMap<>(); // by variable
-    private final Map<String, String> statements = new HashMap<>(); // the source that last filled each variable
     private final Map<String, StaticFields> ofClasses = new HashMap<>(); // by wrapper
+    private Cell cell = new Cell(0, "");
 
     /** What a static initialiser used, with hashes of the variables' values. */
     private record StaticFields(Provenance provenance, Map<String, Integer> values) {}
@@ -60,6 +59,15 @@ public final class ProvenanceTracker {
         return new Statement(wrapper, source);
     }
 
+    void beginCell(String label) {
+        cell = new Cell(cell.number() + 1, label);
+    }
+
+    /** The cell that runs. */
+    Cell cell() {
+        return cell;
+    }
+
     Definition latest(Definition version) {
         return latest.get(version.key());
     }
@@ -85,7 +93,7 @@ public final class ProvenanceTracker {
         Usage usage = new Usage(null);
         linker.snippet(wrapper).initialiserUses(linker::snippet).forEach(usage::use);
         return new StaticFields(
-                new Provenance(usage.inputs, Set.of()),
+                new Provenance(usage.inputs, Set.of(), cell),
                 usage.read.stream().map(Variable::name).collect(Collectors.toMap(name -> name, this::hash)));
     }
 
@@ -97,10 +105,6 @@ public final class ProvenanceTracker {
 
     /** A statement that runs. */
     public final class Statement {
-
-        /** The edits that its own notes have named. What it computes needs no note on them. */
-        final Set<Edit> reported = new HashSet<>();
-
         private final String wrapper;
         private final String source;
         private final Usage direct;
@@ -152,31 +156,24 @@ public final class ProvenanceTracker {
             List<Object> made = results.unknown(variable);
             if (made.isEmpty()) return;
             Usage usage = new Usage(variable).run(wrapper);
-            if (results.isResult(variable.value())) usage.add(new Provenance(whole.inputs, whole.code));
+            if (results.isResult(variable.value())) usage.add(new Provenance(whole.inputs, whole.code, cell));
             ObjectSearch.classesOfCellsIn(made).forEach(usage::mention);
             usage.withDeferred();
-            results.add(made, store(ofNewestResults, variable.name(), usage.inputs, usage.code));
+            results.add(made, provenance(variable.name(), usage.inputs, usage.code));
         }
 
         /** A result carries its own provenance, and a number holds no code. */
         private void assigned(String name) {
             Object value = linker.variables().value(name);
             if (results.isResult(value)) ofVariables.remove(name);
-            else if (Definition.isPlain(value)) store(ofVariables, name, whole.inputs, Set.of());
-            else store(ofVariables, name, direct.inputs, direct.code);
+            else if (Definition.isPlain(value)) ofVariables.put(name, provenance(name, whole.inputs, Set.of()));
+            else ofVariables.put(name, provenance(name, direct.inputs, direct.code));
         }
 
-        /** A variable's own earlier versions do not make it stale, and an unchanged statement repeats no note. */
-        private Provenance store(Map<String, Provenance> all, String name, Set<Definition> inputs, Set<String> code) {
-            Provenance now = new Provenance(
-                    inputs.stream().filter(input -> !input.key().equals(name)).collect(Collectors.toSet()), code);
-            Provenance earlier = all.put(name, now);
-            if (earlier != null
-                    && source.equals(statements.get(name))
-                    && earlier.inputs().equals(now.inputs())) now.reported().addAll(earlier.reported());
-            now.reported().addAll(reported);
-            statements.put(name, source);
-            return now;
+        /** A variable's own earlier versions do not make it stale. */
+        private Provenance provenance(String name, Set<Definition> inputs, Set<String> code) {
+            return new Provenance(
+                    inputs.stream().filter(input -> !input.key().equals(name)).collect(Collectors.toSet()), code, cell);
         }
     }
 

@@ -1,16 +1,18 @@
 package grapevine.kernel.internal.values;
 
+import grapevine.kernel.internal.values.Provenance.Cell;
 import grapevine.kernel.internal.values.Provenance.Edit;
 import grapevine.kernel.internal.values.ProvenanceTracker.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -23,81 +25,115 @@ import java.util.stream.Stream;
 public final class StaleValues {
     private final Linker linker;
     private final ProvenanceTracker tracker;
-    private final Map<String, Set<Told>> toldByCell = new HashMap<>(); // by the code of the cell
-    private Set<Told> told = new HashSet<>(); // in the cell that runs
-    private Set<Told> toldAgain = new HashSet<>(); // those of its earlier runs, until they are repeated
+    private final Set<Told> told = new HashSet<>(); // in the cell that runs
 
     /** A note on a variable or on the static fields of a class. */
     private record Told(String subject, Edit edit) {}
+
+    /** Variables that are stale for the same reason, and the cells that bring them up to date. */
+    private record Group(List<String> names, Set<Cell> cells) {}
 
     public StaleValues(Linker linker, ProvenanceTracker tracker) {
         this.linker = linker;
         this.tracker = tracker;
     }
 
-    /** A cell is about to run. That erases its output, so it gets its notes again as long as they are true. */
-    public void beginCell(String code) {
-        toldByCell.values().removeIf(Set::isEmpty);
-        told = toldByCell.computeIfAbsent(code, any -> new HashSet<>());
-        toldAgain = new HashSet<>(told);
+    /** A cell with this name is about to run. It gets each note that is true of what it uses, once. */
+    public void beginCell(String label) {
+        tracker.beginCell(label);
+        told.clear();
     }
 
-    /** The notes for a statement that is about to run; each is given in one cell. */
+    /** The notes for a statement that is about to run. */
     public List<String> notes(Statement statement) {
-        Map<Set<String>, List<String>> byCause = new LinkedHashMap<>();
+        Map<Set<String>, Group> byCause = new LinkedHashMap<>();
         for (Variable variable : statement.variables()) {
-            Set<String> causes = causes(variable, statement);
-            if (!causes.isEmpty())
-                byCause.computeIfAbsent(causes, any -> new ArrayList<>()).add(variable.name());
+            Set<String> causes = new TreeSet<>();
+            Set<Cell> cells = new HashSet<>();
+            BiConsumer<Provenance, Predicate<Definition>> check = (value, counts) -> {
+                untold(variable.name(), value, counts).forEach(edit -> causes.add(edit.name()));
+                List<Edit> edits = edits(value, counts).toList();
+                if (!edits.isEmpty()) outdated(value, edits).forEach(cells::add);
+            };
+            Object value = linker.variables().value(variable.name());
+            if (value == null || Definition.isPlain(value)) continue;
+            tracker.ofResultsIn(variable).forEach(result -> check.accept(result, any -> true));
+            tracker.of(variable).ifPresent(own -> check.accept(own, Definition::isType));
+            if (causes.isEmpty()) continue;
+            Group group = byCause.computeIfAbsent(causes, any -> new Group(new ArrayList<>(), new HashSet<>()));
+            group.names().add(variable.name());
+            group.cells().addAll(cells);
         }
         List<String> notes = new ArrayList<>();
-        byCause.forEach((causes, names) -> notes.add(note(listed(names), names.size() > 1, causes)));
-        for (String wrapper : statement.code()) {
-            if (!linker.isCurrent(wrapper)) continue;
-            Set<String> causes = new TreeSet<>();
-            tracker.ofStaticFields(wrapper)
-                    .ifPresent(fields -> report(wrapper, fields, any -> true, statement, causes));
-            if (causes.isEmpty()) continue;
-            for (Definition type : tracker.definitions(wrapper))
-                notes.add(note("The static fields of `" + type.name() + "`", true, causes));
-        }
+        byCause.forEach((causes, group) ->
+                notes.add(note(listed(group.names()), group.names().size() > 1, causes) + remedy(group)));
+        statement.code().stream().filter(linker::isCurrent).forEach(wrapper -> notes.addAll(ofStaticFields(wrapper)));
         return notes;
+    }
+
+    private List<String> ofStaticFields(String wrapper) {
+        Set<String> causes = new TreeSet<>();
+        tracker.ofStaticFields(wrapper)
+                .ifPresent(fields -> untold(wrapper, fields, any -> true).forEach(edit -> causes.add(edit.name())));
+        if (causes.isEmpty()) return List.of();
+        return tracker.definitions(wrapper).stream()
+                .map(type -> note("The static fields of `" + type.name() + "`", true, causes)
+                        + "; to update them, declare `" + type.name() + "` again")
+                .toList();
     }
 
     /** Names as in a sentence: {@code `a`, `b` and `c`}. */
     public static String listed(Collection<String> names) {
-        return ("`" + String.join("`, `", names) + "`").replaceFirst(", (?=[^,]*$)", " and ");
+        return enumerated(names.stream().map(name -> "`" + name + "`").toList());
+    }
+
+    private static String enumerated(List<String> words) {
+        return String.join(", ", words).replaceFirst(", (?=[^,]*$)", " and ");
     }
 
     private static String note(String subject, boolean plural, Set<String> causes) {
         return subject + (plural ? " were" : " was") + " computed with the earlier " + listed(causes);
     }
 
-    private Set<String> causes(Variable variable, Statement statement) {
-        Set<String> causes = new TreeSet<>();
-        Object value = linker.variables().value(variable.name());
-        if (value == null || Definition.isPlain(value)) return causes;
-        for (Provenance result : tracker.ofResultsIn(variable))
-            report(variable.name(), result, any -> true, statement, causes);
-        tracker.of(variable).ifPresent(own -> report(variable.name(), own, Definition::isType, statement, causes));
-        return causes;
+    /** Running the present cell or script again would change nothing. */
+    private String remedy(Group group) {
+        List<String> cells = group.cells().stream()
+                .sorted(Comparator.comparingInt(Cell::number))
+                .map(Cell::label)
+                .filter(label -> !label.equals(tracker.cell().label()))
+                .distinct()
+                .toList();
+        return cells.isEmpty()
+                ? ""
+                : "; to update " + (group.names().size() > 1 ? "them" : "it") + ", run " + enumerated(cells) + " again";
     }
 
-    private void report(
-            String subject, Provenance value, Predicate<Definition> counts, Statement statement, Set<String> causes) {
+    /** The cell of a value, and those of the variables that would carry one of these edits' old versions into it again. */
+    private Stream<Cell> outdated(Provenance value, List<Edit> edits) {
+        Stream<Provenance> inputs = value.inputs().stream()
+                .flatMap(input -> linker.variables().named(input.key()).stream())
+                .flatMap(input -> Stream.concat(tracker.of(input).stream(), tracker.ofResultsIn(input).stream()))
+                .filter(input -> edits(input, any -> true).anyMatch(edits::contains));
+        return Stream.concat(inputs, Stream.of(value)).map(Provenance::cell);
+    }
+
+    /** What this cell has computed from a value with a note needs no note of its own. */
+    private List<Edit> untold(String subject, Provenance value, Predicate<Definition> counts) {
+        boolean fresh = value.cell().equals(tracker.cell());
+        List<Edit> untold = new ArrayList<>();
+        for (Edit edit : edits(value, counts).toList()) {
+            boolean follows =
+                    fresh && told.stream().anyMatch(note -> note.edit().equals(edit));
+            if (!follows && told.add(new Told(subject, edit))) untold.add(edit);
+        }
+        return untold;
+    }
+
+    private Stream<Edit> edits(Provenance value, Predicate<Definition> counts) {
         Stream<Edit> ofCode = value.code().stream()
                 .flatMap(wrapper -> linker.snippet(wrapper).deferredUses.stream())
                 .flatMap(this::notFollowed);
-        for (Edit edit : Stream.concat(edits(value.inputs().stream().filter(counts)), ofCode)
-                .toList()) {
-            Told note = new Told(subject, edit);
-            boolean again = toldAgain.remove(note);
-            if (value.reported().add(edit) || again) {
-                told.add(note);
-                statement.reported.add(edit);
-                causes.add(edit.name());
-            }
-        }
+        return Stream.concat(edits(value.inputs().stream().filter(counts)), ofCode);
     }
 
     /** Code stays with the earlier version of a variable or a method whose types have changed. */
