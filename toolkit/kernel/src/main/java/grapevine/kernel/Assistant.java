@@ -1,5 +1,6 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.advice.CallableMethod;
 import grapevine.kernel.internal.docs.CompletionFilter;
 import grapevine.kernel.internal.docs.Signature;
 import grapevine.kernel.internal.docs.StringChoices;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -168,6 +170,11 @@ final class Assistant {
         List<String> offered = filter.shown(before, typed.substring(anchor[0]), texts);
         long deadline = System.nanoTime() + TimeLimits.nanos(SIGNATURES_NANOS);
         for (String text : offered) ordered.put(text, proposal(before, text, deadline, filter));
+        String prefix = Cursor.name(typed, typed.length());
+        for (Completion.Proposal missed : missed(typed.substring(0, typed.length() - prefix.length()), prefix, texts)) {
+            anchor[0] = typed.length() - prefix.length();
+            ordered.put(missed.text(), missed);
+        }
         Matcher type = TYPE_NAME.matcher(typed);
         if (type.find() && (ordered.isEmpty() || anchor[0] == type.start())) {
             anchor[0] = type.start();
@@ -180,6 +187,24 @@ final class Assistant {
                 .collect(Collectors.toSet());
         List<Completion.Proposal> proposals = expected.first(List.copyOf(ordered.values()), fitting);
         return completion(cursor.code(), cursor.start() + anchor[0], cursor.offset(), proposals);
+    }
+
+    /** The methods after a dot that begin with the prefix, and that JShell has not suggested. */
+    private List<Completion.Proposal> missed(String before, String prefix, List<String> suggested) {
+        Map<String, List<CallableMethod>> byName = evaluator.methodsAfter(before).stream()
+                .filter(method -> method.name().startsWith(prefix))
+                .filter(method -> suggested.stream().noneMatch(text -> text.startsWith(method.name() + "(")))
+                .collect(Collectors.groupingBy(CallableMethod::name, TreeMap::new, Collectors.toList()));
+        return byName.values().stream()
+                .map(overloads -> new Completion.Proposal(
+                        overloads.get(0).name()
+                                + (overloads.stream().anyMatch(CallableMethod::hasParameters) ? "(" : "()"),
+                        "function",
+                        summary(overloads.stream()
+                                .map(CallableMethod::signature)
+                                .sorted(Comparator.comparingInt(String::length))
+                                .toList())))
+                .toList();
     }
 
     /** Proposes a type by its qualified name, unless its simple name or its constructor is proposed. */
@@ -207,14 +232,17 @@ final class Assistant {
         return before.endsWith(".") ? "property" : "instance";
     }
 
-    /** The parameters and type of the first signature, and how many more signatures there are. */
     private String signature(String call, CompletionFilter filter) {
         String open = call.endsWith("()") ? call.substring(0, call.length() - 1) : call;
-        List<String> signatures = evaluator.analysis().documentation(open, open.length(), false).stream()
+        return summary(evaluator.analysis().documentation(open, open.length(), false).stream()
                 .map(Documentation::signature)
                 .filter(filter::offersOverload)
                 .distinct()
-                .toList();
+                .toList());
+    }
+
+    /** The parameters and type of the first signature, and how many more signatures there are. */
+    private static String summary(List<String> signatures) {
         if (signatures.isEmpty()) return "";
         String first = Trace.readable(Signature.withoutComponents(signatures.get(0)));
         int parameters = first.indexOf('(');

@@ -4,6 +4,7 @@ import grapevine.kernel.internal.advice.PythonAdvice;
 import grapevine.kernel.internal.jshell.Failure;
 import grapevine.kernel.internal.jshell.SnippetParser;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,21 +27,19 @@ final class Errors {
 
     /** Describes why code does not compile. */
     Failure compile(Piece piece, List<Diag> problems) {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(), messages = new ArrayList<>();
         Suggestions.ForPiece advice = suggestions.of(piece);
         for (Diag problem : problems) {
             if (!problem.isError()) continue;
             if (lines.isEmpty()) lines.add(Failure.bold("Compile error") + " in " + piece.at(position(problem)));
             lines.addAll(underlined(piece, problem));
-            lines.add(Failure.bold(message(problem)));
-            addOnce(lines, advice.of(problem));
+            Optional<String> instead = advice.instead(problem);
+            messages.add(instead.orElseGet(() -> message(problem)));
+            lines.add(Failure.bold(messages.get(messages.size() - 1)));
+            if (instead.isEmpty()) addOnce(lines, advice.of(problem));
             if (advice.explainsAll(problem)) break;
         }
-        String first = problems.stream()
-                .filter(Diag::isError)
-                .map(Errors::message)
-                .findFirst()
-                .orElse("this cannot be compiled");
+        String first = messages.isEmpty() ? "this cannot be compiled" : messages.get(0);
         if (lines.isEmpty()) lines.add(Failure.bold("Compile error") + " in " + piece.at(0) + ": " + first);
         return new Failure("CompileError", first, lines);
     }
@@ -131,8 +130,22 @@ final class Errors {
         return (int) (start == Diag.NOPOS ? Math.max(0, problem.getPosition()) : start);
     }
 
+    /** The compiler tells of each generic overload why it does not fit. The most deeply nested reason is the telling one. */
+    private static String withOneReason(String message) {
+        if (!message.contains("is not applicable") || !message.contains("cannot infer type-variable")) return message;
+        String reason = message.lines()
+                .max(Comparator.comparingInt(
+                        line -> line.length() - line.stripLeading().length()))
+                .orElseThrow()
+                .strip()
+                .replaceFirst("^\\((argument mismatch; )?", "");
+        long surplus = reason.chars().map(c -> c == ')' ? 1 : c == '(' ? -1 : 0).sum();
+        return message.lines().findFirst().orElseThrow() + ": "
+                + reason.substring(0, reason.length() - (int) Math.max(0, surplus));
+    }
+
     private static String message(Diag problem) {
-        return Trace.readable(problem.getMessage(Locale.ENGLISH)
+        return Trace.readable(withOneReason(problem.getMessage(Locale.ENGLISH))
                 .replaceAll("\n *location: class *(?=\n|$)", "")
                 .strip());
     }

@@ -1,5 +1,6 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.advice.CallableMethod;
 import grapevine.kernel.internal.advice.TrialCompiler;
 import grapevine.kernel.internal.docs.ListedNames;
 import grapevine.kernel.internal.docs.Types;
@@ -40,6 +41,7 @@ final class Evaluator {
     private final Errors errors;
     private final Warnings warnings;
     private final Types types;
+    private final TrialCompiler trials;
     private final Magics magics;
     private final Namesakes namesakes;
     private final FallbackImports fallbacks;
@@ -68,7 +70,7 @@ final class Evaluator {
         magics = new Magics(this, libraries);
         types = new Types(shell, classes.loader(), libraries::added, TimeLimits::of);
         origins = new Origins(shell.sourceCodeAnalysis());
-        TrialCompiler trials = new TrialCompiler(shell, classes.loader(), settings.compilerOptions());
+        trials = new TrialCompiler(shell, classes.loader(), settings.compilerOptions());
         warnings = new Warnings(trials, classes.loader());
         errors = new Errors(
                 origins,
@@ -90,6 +92,11 @@ final class Evaluator {
 
     SourceCodeAnalysis analysis() {
         return shell.sourceCodeAnalysis();
+    }
+
+    /** The methods that can follow unfinished code which ends in a dot. */
+    List<CallableMethod> methodsAfter(String code) {
+        return CallableMethod.after(trials, code);
     }
 
     Pieces pieces() {
@@ -152,7 +159,7 @@ final class Evaluator {
     Optional<Failure> run(String label, String code, Consumer<Object> show) {
         thread.begin();
         try {
-            declarations.beginCell(code);
+            declarations.beginCell(label);
             Optional<Failure> failure = run(label, code, 0, show);
             declarations.reportLosses();
             return failure;

@@ -7,8 +7,9 @@ import grapevine.kernel.internal.docs.SourceFile;
 import grapevine.kernel.internal.docs.Sources;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import jdk.jshell.SourceCodeAnalysis.Documentation;
+import java.util.stream.Stream;
 import org.dflib.jjava.jupyter.kernel.display.DisplayData;
 
 /** Explains the name at the cursor: its signatures, its documentation and, on request, its source. */
@@ -55,24 +56,43 @@ final class Inspector {
     }
 
     private List<Entry> entries(String piece) {
-        return evaluator.analysis().documentation(piece, piece.length(), true).stream()
-                .map(found -> entry(found, piece.endsWith("(")))
-                .distinct()
+        List<Entry> known = evaluator.analysis().documentation(piece, piece.length(), true).stream()
+                .map(found ->
+                        entry(found.signature(), found.javadoc(), piece.endsWith("("), evaluator.types()::meanings))
                 .toList();
+        Stream<Entry> missed = CallSite.around(piece, piece.length()).stream()
+                .filter(call -> call.arguments().get(call.index()).isEmpty())
+                .flatMap(call ->
+                        evaluator
+                                .methodsAfter(call.head()
+                                        .substring(
+                                                0,
+                                                call.head().length()
+                                                        - call.name().length()))
+                                .stream()
+                                .filter(method -> method.name().equals(call.name())))
+                .filter(method -> known.isEmpty() || method.inheritedFromHidden())
+                .map(method -> entry(method.signature(), null, true, any -> List.of(method.owner())));
+        return Stream.concat(known.stream(), missed).distinct().toList();
     }
 
-    private Entry entry(Documentation documentation, boolean called) {
-        Signature signature = Signature.of(documentation.signature());
+    /**
+     * Completes a signature from the sources.
+     *
+     * @param javadoc null if JShell has none
+     * @param meanings gives the qualified names that the signature's type may have
+     */
+    private Entry entry(String text, String javadoc, boolean called, Function<String, List<String>> meanings) {
+        Signature signature = Signature.of(text);
         Signature wanted = called || !signature.member().isEmpty() ? signature : signature.asType();
-        Optional<SourceFile.Declaration> declared = wanted.type().isEmpty()
-                ? Optional.empty()
-                : sources.find(evaluator.types().meanings(wanted.type()), wanted);
-        String comment = documentation.javadoc() != null
-                ? documentation.javadoc()
+        Optional<SourceFile.Declaration> declared =
+                wanted.type().isEmpty() ? Optional.empty() : sources.find(meanings.apply(wanted.type()), wanted);
+        String comment = javadoc != null
+                ? javadoc
                 : declared.map(SourceFile.Declaration::comment).orElse("");
         return new Entry(
                 Trace.readable(named(
-                        Signature.withoutComponents(documentation.signature()),
+                        Signature.withoutComponents(text),
                         declared.map(SourceFile.Declaration::parameters).orElse(List.of()))),
                 Javadoc.html(comment),
                 declared.map(SourceFile.Declaration::source).orElse(""));

@@ -1,5 +1,6 @@
 package grapevine.kernel;
 
+import grapevine.kernel.internal.advice.InferenceAdvice;
 import grapevine.kernel.internal.advice.PythonAdvice;
 import grapevine.kernel.internal.advice.TrialCompiler;
 import grapevine.kernel.internal.advice.WindowsPath;
@@ -70,6 +71,15 @@ final class Suggestions {
             return windowsPath(problem)
                     .map(List::of)
                     .orElseGet(() -> lines(piece, problem, pythonHint(problem.getPosition()), () -> apiHints(problem)));
+        }
+
+        /** The one line that replaces an error's message and its hints, if there is one. */
+        Optional<String> instead(Diag problem) {
+            if (Warnings.GRADED) return Optional.empty(); // it might quote the arguments of a hidden test
+            return ask(
+                    any -> InferenceAdvice.of(
+                            compiler, piece.source(), (int) problem.getPosition(), problem.getMessage(Locale.ENGLISH)),
+                    Optional.empty());
         }
 
         private List<String> apiHints(Diag problem) {

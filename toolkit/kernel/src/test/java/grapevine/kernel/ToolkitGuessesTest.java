@@ -10,6 +10,7 @@ import grapevine.kernel.internal.docs.ListedNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,6 +79,38 @@ class ToolkitGuessesTest {
     void aCallThatOnlyLooksAlikeIsNotProposed(String guess) {
         String error = notebook.failure(guess).plain();
         assertFalse(error.contains("did you mean"), error);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            vary("drop", (e, q) -> e.channel(c -> c.drop(q)), 0, 0.1, 1) | these values need one type; write 0.0, 0.1, 1.0
+            tune("rate", Experiment::gossipSgd, 0.5, null, -1)           | these values need one type; write 0.5, null, -1.0
+            vary("rate", (e, r) -> e.klAdam(r), List.of(0.1, 1))         | these values need one type; write 0.1, 1.0
+            vary("clients", Experiment::ring, 4, 8, 16)                  | Experiment::ring makes a new Experiment instead of changing one; write Experiment::clients
+            vary("size", Experiment::hypercube, 2, 3)                    | Experiment::hypercube makes a new Experiment instead of changing one; write a lambda that changes its first argument
+            """)
+    void whatJavaCannotInferGetsOneLine(String call, String line) {
+        List<String> error =
+                notebook.failure("Sweep.of(experiment)." + call).plain().lines().toList();
+        assertEquals(List.of(line), error.subList(3, error.size()), String.join("\n", error));
+    }
+
+    @Test
+    void ofSeveralGenericOverloadsOnlyOneReasonIsGiven() {
+        assertEquals(
+                "no suitable method found for vary(String,(a)->experiment,int,int): incompatible parameter types in lambda expression",
+                notebook.failure("Sweep.of(experiment).vary(\"a\", a -> experiment, 1, 2)")
+                        .message());
+    }
+
+    @Test
+    void mixedValuesAreNotBlamedForAnotherMistake() {
+        String error = notebook.failure("Sweep.of(experiment).vary(\"H\", (e, h) -> e.localSteps(h), 1, 2.5)")
+                .plain();
+        assertFalse(error.contains("write 1.0"), error);
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.net.URI;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +41,9 @@ public final class TrialCompiler {
     public TrialCompiler(JShell shell, ClassLoader loader, List<String> options) {
         this.shell = shell;
         this.loader = loader;
-        this.options = Stream.concat(options.stream(), Stream.of("-proc:none", "-Xlint:none"))
+        this.options = Stream.concat(
+                        options.stream(),
+                        Stream.of("-proc:none", "-Xlint:none", "-parameters", "-XDshould-stop.ifError=FLOW"))
                 .toList();
     }
 
@@ -70,12 +73,22 @@ public final class TrialCompiler {
 
     /** The code's trees, as yet without types; empty if it has a syntax error. */
     Optional<Compilation> parse(String code) {
+        return forms(code).filter(parsed -> parsed.errors().isEmpty()).findFirst();
+    }
+
+    /** The trees of code whose brackets may still be open, in the form that the parser follows furthest. */
+    Compilation parseUnfinished(String code) {
+        return forms(code)
+                .max(Comparator.comparingInt(parsed -> parsed.errors().stream()
+                        .mapToInt(error -> Math.min(error.caret(), code.length() - 1))
+                        .findFirst()
+                        .orElse(code.length())))
+                .orElseThrow();
+    }
+
+    private Stream<Compilation> forms(String code) {
         String head = "package " + CellFileManager.PACKAGE + ";\n" + imports(code) + "class Trial$ {\n";
-        for (Form form : Form.values()) {
-            Compilation parsed = parse(head + form.before, code, form.after + "}");
-            if (parsed.errors().isEmpty()) return Optional.of(parsed);
-        }
-        return Optional.empty();
+        return Stream.of(Form.values()).map(form -> parse(head + form.before, code, form.after + "}"));
     }
 
     private Compilation parse(String before, String code, String after) {
