@@ -109,19 +109,29 @@ public interface Learner {
 
     /**
      * Takes one step of the optimizer with a gradient that you give, shape (d), such as the mean of all clients'. Clipping
-     * and weight decay apply as in {@link #train}. It takes no virtual time.
+     * and weight decay apply as in {@link #train}, so begin with {@link #rawGradient}. It takes no virtual time.
      *
      * <pre>{@code server.model().with(new AdamW()).step(0.003, server.inbox("gradient").weightedMean());}</pre>
+     *
+     * @throws IllegalArgumentException if {@link #gradient()} has applied one of its options in this round already
      */
     default void step(double learningRate, NDArray gradient) {
         minimize(learningRate, 1, k -> weights().mul(gradient).sum());
     }
 
     /**
+     * The gradient on the client's next mini-batch, shape (d), before clipping, weight decay and the optimizer, which {@link
+     * #step} applies. Privacy and the options' loss still hold.
+     */
+    default NDArray rawGradient() {
+        return without(GradientTransform.class).without(LocalOptimizer.class).gradient();
+    }
+
+    /**
      * The gradient on the client's next mini-batch, shape (d), after clipping, weight decay and momentum.
      *
      * <p>Each call updates the optimizer's buffers, as a step would. To get a gradient that leaves them alone, call
-     * this on {@code without(Momentum.class)}.
+     * {@link #rawGradient()}.
      */
     NDArray gradient();
 

@@ -1,5 +1,6 @@
 package grapevine.machine;
 
+import grapevine.machine.internal.DenormalMode;
 import grapevine.machine.internal.ProductCache;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ final class SpinningWorkers {
         LATEST.set(jobs);
         try {
             wake(jobs.helpers);
-            Denormals.flushedDuring(() -> jobs.work(0));
+            DenormalMode.flushed(() -> jobs.work(0));
         } finally {
             LATEST.compareAndSet(jobs, null);
             jobs.end();

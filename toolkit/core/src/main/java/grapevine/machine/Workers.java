@@ -1,5 +1,6 @@
 package grapevine.machine;
 
+import grapevine.machine.internal.DenormalMode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,7 +46,10 @@ public final class Workers {
 
     /** The same as {@link #each} on all threads, for jobs of less than a millisecond that call no engine. A worker does them alone. */
     public static void eachShort(int jobs, IntConsumer job) {
-        if (Thread.currentThread().getName().equals(NAME)) for (int k = 0; k < jobs; k++) job.accept(k);
+        if (Thread.currentThread().getName().equals(NAME))
+            DenormalMode.flushed(() -> {
+                for (int k = 0; k < jobs; k++) job.accept(k);
+            });
         else SpinningWorkers.each(jobs, job);
     }
 

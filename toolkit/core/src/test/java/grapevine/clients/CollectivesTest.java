@@ -23,6 +23,7 @@ import grapevine.graph.Topology;
 import grapevine.tasks.Quadratic;
 import grapevine.training.AdamW;
 import grapevine.training.Momentum;
+import grapevine.training.WeightDecay;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -78,6 +79,26 @@ class CollectivesTest {
         assertRefusal(
                 "step(learningRate, gradient) needs 3 numbers",
                 PAIR.algorithm(new Phased(all -> all.clients(me -> me.model().step(0.1, me.array(1))))));
+    }
+
+    /** With the mean centre c and the decay 0.5, the optimum is c / 1.5. */
+    @Test
+    void aStepAppliesEachOptionOnceToTheRawGradient() {
+        Phased raw = new Phased(all -> {
+            all.clients(me -> me.sendToNeighbors("g", me.model().rawGradient()).as(MessageKind.SHARES));
+            all.clients(me -> me.model().step(0.1, me.inbox("g").weightedMean()));
+        });
+        Experiment decaying = RING.trainWith(new WeightDecay(0.5), new Momentum(0.5));
+        double[] optimum = {1 / 1.5, 3 / 1.5, 0.3 / 1.5};
+        try (Run run = decaying.algorithm(raw).run(200)) {
+            assertRows(new double[][] {optimum, optimum}, run.models(), 1e-12);
+        }
+        String needs = "step(learningRate, gradient) needs options that gradient() has not applied already, got ";
+        assertRefusal(
+                needs + "WeightDecay twice; take rawGradient() instead",
+                RING.trainWith(new WeightDecay(0.5)).algorithm(DATA_PARALLEL));
+        assertRefusal(
+                needs + "Momentum twice", RING.trainWith(new Momentum(0.5)).algorithm(DATA_PARALLEL));
     }
 
     @Test

@@ -94,8 +94,9 @@ record LearnerView(
         requireAlone(call);
         int size = layout().size();
         if (PhaseArrays.given(call, weights).size() != size)
-            throw new IllegalArgumentException(call + " needs " + size + " numbers for " + Quoted.of(columns.toString())
-                    + ", got the shape " + weights.getShape());
+            throw new IllegalArgumentException(call + " needs " + size + " numbers"
+                    + (columns.isWhole() ? "" : " for " + Quoted.of(columns.toString())) + ", got the shape "
+                    + weights.getShape());
         return LazyCopy.constant(weights, new Shape(1, size), party.manager()).toType(party.round.run().type, false);
     }
 

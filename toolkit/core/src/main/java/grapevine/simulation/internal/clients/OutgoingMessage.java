@@ -17,6 +17,7 @@ import grapevine.simulation.internal.network.MessageLayouts;
 import grapevine.simulation.internal.network.MessageSpec;
 import grapevine.simulation.internal.network.UsageRecorder;
 import grapevine.simulation.internal.plan.LocalColumns;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -52,8 +53,7 @@ final class OutgoingMessage implements SentMessage {
         phase = sender.outsideLoss(call);
         sender.round.router(call);
         require(given != null, call + " needs arrays, got null");
-        for (NDArray part :
-                given.length == 0 ? new NDArray[] {phase.manager.ones(new Shape(1), DataType.INT8)} : given) {
+        for (NDArray part : given.length == 0 ? new NDArray[] {signal()} : given) {
             parts.add(LazyCopy.constant(PhaseArrays.given(call, part), part.getShape(), sender.round.manager()));
             weights.add(phase.origin(part, PhaseArrays.WeightsOf.class));
         }
@@ -63,6 +63,11 @@ final class OutgoingMessage implements SentMessage {
                 && !parts.stream().allMatch(part -> part.getShape()
                         .equals(new Shape(sender.plan.task().layout().size()))))
             throw sender.plan.localLayersRefusal("sends only arrays of the shape of the model", "sends others", false);
+    }
+
+    /** The one byte that stands for a message without arrays. MXNet's {@code ones} lacks this type. */
+    private NDArray signal() {
+        return phase.manager.create(ByteBuffer.wrap(new byte[] {1}), new Shape(1), DataType.INT8);
     }
 
     private LocalColumns columns() {

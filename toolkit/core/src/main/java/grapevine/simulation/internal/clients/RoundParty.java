@@ -17,6 +17,7 @@ import grapevine.core.NotFinite;
 import grapevine.core.Quoted;
 import grapevine.core.internal.RowBuffers;
 import grapevine.core.internal.networks.TaskNetworks;
+import grapevine.machine.internal.DenormalMode;
 import grapevine.simulation.internal.local.ClientMemory;
 import grapevine.simulation.internal.local.ClientMemory.MemoryKey;
 import grapevine.simulation.internal.local.DivergenceSearch;
@@ -61,6 +62,7 @@ abstract class RoundParty {
         final List<Batch> batches = new ArrayList<>();
         final List<double[]> points = new ArrayList<>(); // of its local steps, if the model has two parameters
         final Set<List<?>> optimized = new HashSet<>(); // the networks' parts whose gradient() has used the last batch
+        final List<LearnerView> differentiated = new ArrayList<>(); // those whose gradient() was taken
         final Set<String> assumptions = new LinkedHashSet<>(); // of which the run tells the user
         Optional<Batch> lastBatch = Optional.empty(); // not that of a private gradient
         int gradients, transforms;
@@ -111,7 +113,7 @@ abstract class RoundParty {
         try (PhaseArrays own = new PhaseArrays(round.manager())) {
             arrays = Optional.of(own);
             round.stopIfInterrupted();
-            code.run();
+            DenormalMode.exact(code);
         } finally {
             thread = Optional.empty();
         }

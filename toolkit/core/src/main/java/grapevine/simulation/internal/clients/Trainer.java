@@ -10,11 +10,13 @@ import grapevine.core.GradientTransform;
 import grapevine.core.Layout;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.Task;
+import grapevine.core.TrainingOption;
 import grapevine.core.TrainingPass;
 import grapevine.core.internal.gradients.PassTask;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.core.internal.networks.NetworkTask;
 import grapevine.machine.internal.Autograd;
+import grapevine.machine.internal.DenormalMode;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.local.Descent;
 import grapevine.simulation.internal.local.Directions;
@@ -73,11 +75,15 @@ final class Trainer {
                 && options.optimizer() == null
                 && options.options(GradientTransform.class).isEmpty();
         visited(view.model());
-        party.guard.training(views, true, () -> {
+        training(true, () -> {
             if (plain) party.repeat(1, once -> descend(task, eta, steps));
             else party.repeat(steps, k -> step(gradients(task, loss, privacy), eta));
         });
         visited(view.model());
+    }
+
+    private void training(boolean onData, Runnable steps) {
+        party.guard.training(views, onData, () -> DenormalMode.flushed(steps));
     }
 
     private void visited(NDArray model) {
@@ -99,12 +105,21 @@ final class Trainer {
     void minimize(double learningRate, int steps, IntFunction<NDArray> loss) {
         stepsWithoutData(learningRate, steps, k -> {
             party.work.gradients++;
-            return differentiate(party.random().nextLong(), backward -> backward.accept(loss.apply(k)));
+            return differentiate(
+                    party.random().nextLong(), backward -> backward.accept(DenormalMode.exact(() -> loss.apply(k))));
         });
     }
 
     /** Takes a step with a given gradient, shape (1, p). */
     void step(double learningRate, NDArray G) {
+        for (LearnerView earlier : party.work.differentiated)
+            if (earlier.state() == view.state() && earlier.columns().overlaps(view.columns()))
+                for (TrainingOption option : earlier.options().trainWith())
+                    require(
+                            !(option instanceof GradientTransform || option instanceof LocalOptimizer)
+                                    || !view.options().trainWith().contains(option),
+                            call + " needs options that gradient() has not applied already, got "
+                                    + option.getClass().getSimpleName() + " twice; take rawGradient() instead");
         stepsWithoutData(learningRate, 1, k -> new NDList(G));
     }
 
@@ -116,7 +131,7 @@ final class Trainer {
                 call + " needs options without privacy, since it sees no examples, got "
                         + view.options().privacy());
         if (!round.learning()) return;
-        party.guard.training(views, false, () -> party.repeat(steps, k -> step(gradients.apply(k), eta)));
+        training(false, () -> party.repeat(steps, k -> step(gradients.apply(k), eta)));
     }
 
     NDArray gradient(Optional<Function<TrainingPass, NDArray>> loss) {
@@ -129,7 +144,7 @@ final class Trainer {
         party.guard.reads(view.state());
         party.guard.reads(lasting);
         if (!round.learning()) return view.weights().zerosLike();
-        NDArray G = gradients(task, loss, privacy).head();
+        NDArray G = DenormalMode.flushed(() -> gradients(task, loss, privacy)).head();
         LocalOptimizer optimizer = view.options().optimizer();
         if (optimizer != null
                 && privacy.isEmpty()
@@ -140,8 +155,10 @@ final class Trainer {
                     + " needs one gradient() for each mini-batch, got a second one; take those that make no step without("
                     + name + ".class)");
         }
-        NDArray direction = withOptions(view, lasting, (directions, X) -> directions.of(G, X, ONE_ROW));
+        NDArray direction =
+                DenormalMode.flushed(() -> withOptions(view, lasting, (directions, X) -> directions.of(G, X, ONE_ROW)));
         party.sources.differentiated(view, direction);
+        if (view.state() == lasting && !party.work.differentiated.contains(view)) party.work.differentiated.add(view);
         return direction.reshape(-1);
     }
 

@@ -8,6 +8,7 @@ import ai.djl.nn.Parameter;
 import grapevine.core.TrainingPass;
 import grapevine.core.internal.gradients.PassTask;
 import grapevine.machine.internal.Autograd;
+import grapevine.machine.internal.DenormalMode;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.tasks.internal.blocks.RowParameters;
 import java.util.Map;
@@ -47,7 +48,7 @@ public final class NetworkPass implements TrainingPass {
 
     /** What the function returns. */
     public NDArray value() {
-        NDArray value = request.function().apply(this);
+        NDArray value = DenormalMode.exact(() -> request.function().apply(this));
         if (value == null)
             throw new IllegalArgumentException("a function of a pass needs to return an array, got null");
         return value;
