@@ -46,7 +46,9 @@ public final class Decompositions {
     }
 
     /**
-     * The reduced singular value decomposition A = U diag(s) V', as from NumPy's {@code svd(A, full_matrices=False)}.
+     * The reduced singular value decomposition A = U diag(s) V', as from NumPy's {@code svd(A, full_matrices=False)}. It
+     * takes seconds once both sides are near a thousand. For a thin product B A, as in LoRA, decompose R A instead, where
+     * B = Q R, and multiply its U by Q; that takes milliseconds.
      *
      * @param A shape (m, n)
      * @return U of shape (m, k), the falling singular values s of shape (k), and V' of shape (k, n), for k = min(m, n)

@@ -56,7 +56,10 @@ public record TopK(double fraction, double gamma, @Added("true") boolean feedbac
         this(fraction, fraction);
     }
 
-    /** A copy with or without error feedback. Switch it off for an algorithm that has its own, or needs plain top-k. */
+    /**
+     * A copy with or without error feedback. Switch it off for an algorithm that has its own, and declare its messages as
+     * {@code SHARES}, which then arrive as plain top-k. Neighbours that average models still take the step (2).
+     */
     public TopK feedback(boolean on) {
         return new TopK(fraction, gamma, on);
     }

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import org.junit.jupiter.api.Test;
@@ -210,6 +211,19 @@ class TextSourcesTest {
                 source.texts());
         assertEquals(new Iid(), source.partition());
         assertEquals(new ByClient(), new TextFiles(folder.resolve("missing")).partition());
+    }
+
+    @Test
+    void aFileOfOneLineIsCutBetweenWordsAndLosesNothing() throws IOException {
+        for (String word : List.of("word ", "\uD83C\uDF47")) {
+            Texts texts = new TextFiles(write(word.length() + ".txt", word.repeat(5003))).texts();
+            List<String> all = Stream.concat(texts.train().stream(), texts.test().stream())
+                    .map(Example::text)
+                    .toList();
+            assertEquals(word.repeat(5003), String.join("", all));
+            assertTrue(all.size() >= 10, all.size() + " texts");
+            for (String text : all) assertEquals("", text.replace(word, ""));
+        }
     }
 
     @Test
