@@ -48,6 +48,7 @@ import grapevine.internal.cards.LoadedData;
 import grapevine.internal.settings.DeprecatedValues;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Given;
+import grapevine.internal.settings.GraphFamily;
 import grapevine.internal.settings.OwnTask;
 import grapevine.internal.settings.Saving;
 import grapevine.internal.settings.Setup;
@@ -184,6 +185,18 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
     /** The same experiment on another graph, which may have another number of clients. */
     public Experiment topology(Topology topology) {
         return with("topology", Arguments.required("topology", topology));
+    }
+
+    /**
+     * The same experiment with another number of clients, on the same kind of graph. The graph's other numbers stay, such
+     * as the participants of a federation.
+     *
+     * <pre>{@code Sweep.of(Experiment.ring(8)).vary("clients", Experiment::clients, 4, 8, 16)}</pre>
+     *
+     * @throws IllegalArgumentException if the number does not decide the graph, as for a torus or a graph from a file
+     */
+    public Experiment clients(int clients) {
+        return topology(GraphFamily.resized(topology(), clients));
     }
 
     /** The mixing weights: a rule such as {@code new UniformWeights()}, or your own mixing matrix. */

@@ -19,6 +19,7 @@ import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.NumberText;
 import grapevine.core.internal.TargetCost;
 import grapevine.data.Source;
+import grapevine.graph.Topology;
 import grapevine.internal.Arguments;
 import grapevine.internal.RateSearch;
 import grapevine.internal.cards.LoadedData;
@@ -33,6 +34,7 @@ import grapevine.internal.sweeps.FactorRules;
 import grapevine.internal.sweeps.Pivot;
 import grapevine.internal.sweeps.SeedRuns;
 import grapevine.internal.sweeps.ValueLabels;
+import grapevine.internal.sweeps.WidenedValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -192,6 +194,22 @@ public final class Sweep {
         return vary(name, change, Arrays.asList(Arguments.required("vary", values)));
     }
 
+    /**
+     * Adds a factor whose numbers are widened to the type that a method takes, as in an ordinary call. It also takes a
+     * list or an array of them.
+     *
+     * <pre>{@code sweep.vary("alpha", Experiment::dirichlet, 0.1, 1, 10)}</pre>
+     *
+     * @throws IllegalArgumentException if the method does not take one of the values
+     */
+    public <E extends Experiment & Cloneable, T> Sweep vary(
+            CharSequence name, BiFunction<? super E, T, Experiment> change, Object... values) {
+        // Every parameter is wider than in the typed overload, so the compiler comes here only if that one does not
+        // fit.
+        String factor = Arguments.required("vary", name).toString();
+        return vary(factor, change, widened("vary", plain(change), parts.design.before(parts.base, factor), values));
+    }
+
     /** Adds a factor with the values of a list, such as graphs that a stream has made. */
     public <E extends Experiment & Cloneable, T> Sweep vary(
             String name, BiFunction<? super E, T, Experiment> change, List<T> values) {
@@ -216,6 +234,24 @@ public final class Sweep {
     public final <E extends Experiment & Cloneable, T> Sweep tune(
             String name, BiFunction<? super E, T, Experiment> change, T... values) {
         return tuned(name, plain(change), Arrays.asList(Arguments.required("tune", values)));
+    }
+
+    /** Adds a tuned factor whose numbers are widened to the type that a method takes: {@code tune("V", Experiment::gossipUntil, 0.5, 1)}. */
+    public <E extends Experiment & Cloneable, T> Sweep tune(
+            CharSequence name, BiFunction<? super E, T, Experiment> change, Object... values) {
+        String factor = Arguments.required("tune", name).toString();
+        Experiment subject = parts.tunedFactors.before(parts.design.apply(parts.base, 0), factor);
+        return tuned(factor, plain(change), widened("tune", plain(change), subject, values));
+    }
+
+    @SuppressWarnings("unchecked") // each value is tried
+    private static <T> List<T> widened(
+            String call, BiFunction<Experiment, T, Experiment> change, Experiment subject, Object[] values) {
+        Arguments.required(call, change);
+        return (List<T>) WidenedValues.of(
+                call,
+                value -> Arguments.required(call, change.apply(subject, (T) value)),
+                Arguments.required(call, values));
     }
 
     /** Tunes the hyperparameter of this name in each algorithm that has one, such as FedProx's: {@code tune("mu", 0.01, 0.1, 1)}. */
@@ -601,12 +637,13 @@ public final class Sweep {
     }
 
     /**
-     * Runs every cell until each client has taken this many local steps, >= 0, so that all compute equally much. With
+     * Runs every cell until a client that takes part in all rounds has taken this many local steps, >= 0. With
      * {@code localSteps(H)}, that takes steps / H rounds. Schedules and {@code evaluateEvery} still count rounds.
      *
      * <pre>{@code sweep.vary("H", Experiment::localSteps, 1, 10, 100).runSteps(1000)}</pre>
      *
-     * @throws IllegalArgumentException if the steps do not fill whole rounds, or an experiment has local epochs
+     * @throws IllegalArgumentException if the steps do not fill whole rounds, or the cells would not compute equally much, as
+     *     with local epochs, asynchronous rounds or different shares of participants
      */
     public Results runSteps(int steps) {
         require(steps >= 0, "runSteps(steps) needs steps >= 0, got " + steps);
@@ -621,6 +658,11 @@ public final class Sweep {
                 training.trainWith().stream().noneMatch(LocalWork.class::isInstance),
                 "runSteps(steps) needs the same number of steps for all clients, got " + training.trainWith()
                         + "; use localSteps(H), or run(rounds)");
+        var timing = experiment.setup().timing();
+        require(
+                timing.clocks() == null && timing.buffer() == 0 && timing.waitFor() == 0 && timing.deadline() == 0,
+                "runSteps(steps) needs rounds that wait for all participants, got asynchronous ones, a buffer or a"
+                        + " deadline; compare after equally many uploads with untilBytes(bytes).run(rounds)");
         require(
                 parts.steps % training.localSteps() == 0,
                 "runSteps(steps) needs a multiple of localSteps(" + training.localSteps() + "), got " + parts.steps);
@@ -647,6 +689,7 @@ public final class Sweep {
         List<List<Experiment>> cells = IntStream.range(0, (int) parts.design.size())
                 .mapToObj(this::variants)
                 .toList();
+        if (parts.steps != null) requireEqualParticipation(cells);
         Saving.requireOwnFiles(
                 "run(rounds)",
                 cells.stream()
@@ -663,6 +706,19 @@ public final class Sweep {
                     });
         noteOwnRates();
         return this;
+    }
+
+    private static void requireEqualParticipation(List<List<Experiment>> cells) {
+        Map<Double, Topology> byShare = new LinkedHashMap<>();
+        cells.stream()
+                .flatMap(List::stream)
+                .map(Experiment::topology)
+                .forEach(graph -> byShare.putIfAbsent(
+                        graph.participants() == 0 ? 1 : (double) graph.participants() / graph.clients(), graph));
+        require(
+                byShare.size() == 1,
+                "runSteps(steps) needs the same share of clients to take part in all cells, got "
+                        + byShare.values().stream().limit(2).map(Topology::name).toList() + "; use run(rounds)");
     }
 
     private void noteOwnRates() {

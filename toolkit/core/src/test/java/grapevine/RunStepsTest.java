@@ -1,10 +1,12 @@
 package grapevine;
 
+import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.fixtures.StandardError;
+import grapevine.graph.Topology;
 import grapevine.tasks.Quadratic;
 import grapevine.training.LocalEpochs;
 import java.nio.file.Path;
@@ -44,6 +46,22 @@ class RunStepsTest {
                     results.table("bytes").print(),
                     Results.from(picture).table("bytes").print()));
         }
+    }
+
+    @Test
+    void cellsThatWouldComputeLessAreRefused() {
+        Experiment served = PAIR.topology(Topology.federated(2, 2));
+        for (Experiment early :
+                List.of(PAIR.asynchronous(), served.timing(t -> t.buffer(1)), served.timing(t -> t.deadline(1))))
+            refused(
+                    "runSteps(steps) needs rounds that wait for all participants, got asynchronous ones, a buffer or a deadline;"
+                            + " compare after equally many uploads with untilBytes(bytes).run(rounds)",
+                    () -> Sweep.of(early).runSteps(4));
+        refused(
+                "runSteps(steps) needs the same share of clients to take part in all cells, got [complete(2), federated(2, 1)]; use run(rounds)",
+                () -> Sweep.of(PAIR)
+                        .vary("graph", Experiment::topology, Topology.complete(2), Topology.federated(2, 1))
+                        .runSteps(4));
     }
 
     @Test

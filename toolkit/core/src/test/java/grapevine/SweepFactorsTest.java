@@ -21,6 +21,7 @@ import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,84 @@ class SweepFactorsTest {
             assertEquals(1, row.getDouble("spectralGap"), 1e-12);
         });
         assertEquals(Set.of(0L, 1L), Set.copyOf(all.longColumn("seed").asList()));
+    }
+
+    @Test
+    void wholeNumbersAreWidenedAsInAnOrdinaryCall() {
+        Sweep bowls = Sweep.of(BOWLS).seeds(0);
+        String doubles = tidy(bowls.vary("eta", Experiment::learningRate, 0.5, 1.0, null));
+        assertEquals(doubles, tidy(bowls.vary("eta", Experiment::learningRate, 0.5, 1, null)));
+        assertEquals(doubles, tidy(bowls.vary("eta", Experiment::learningRate, 0.5f, 1L, null)));
+        doubles = tidy(bowls.vary("eta", Experiment::learningRate, 1.0, 2.0));
+        assertEquals(doubles, tidy(bowls.vary("eta", Experiment::learningRate, 1, 2)));
+        assertEquals(doubles, tidy(bowls.vary("eta", Experiment::learningRate, List.of(1, 2))));
+        assertEquals(doubles, tidy(bowls.vary("eta", Experiment::learningRate, new double[] {1, 2})));
+        assertEquals(
+                tidy(bowls.vary("eta", Experiment::learningRate, 1.0, null)),
+                tidy(bowls.vary("eta", Experiment::learningRate, 1, null)));
+        Results tuned = bowls.tune("eta", Experiment::learningRate, 0.5, 1).run(1);
+        assertEquals(0, tuned.tidy().doubleColumn("error").min(), "the rate 1 reaches the optimum in one step");
+    }
+
+    private static String tidy(Sweep sweep) {
+        return sweep.run(1).tidy().removeColumns("seconds").printAll();
+    }
+
+    @Test
+    void aValueThatAMethodDoesNotTakeIsRefusedWhereItIsTyped() {
+        String needs = "vary(name, change, values) needs values of the type that its change takes, got the ";
+        assertEquals(needs + "Double 2.5", refusal(() -> Sweep.of(BOWLS).vary("H", Experiment::localSteps, 1, 2.5)));
+        assertEquals("vary(name, change, values) needs different values, got 1.0 twice", refusal(() -> Sweep.of(BOWLS)
+                .vary("eta", Experiment::learningRate, 1, 1.0)));
+        assertEquals(refusal(() -> DIGITS.dirichlet(-1)), refusal(() -> Sweep.of(DIGITS)
+                .vary("alpha", Experiment::dirichlet, 0.1, -1)));
+    }
+
+    @Test
+    void theNumberOfClientsIsAFactor() {
+        Results results = Sweep.of(DIGITS)
+                .vary("clients", Experiment::clients, 3, 8)
+                .seeds(0)
+                .run(1);
+        Experiment eight =
+                Experiment.ring(8).data(new Digits(80, 40, 0)).model("softmax").dirichlet(0.3);
+        Table last = results.where("clients", 8).tidy();
+        assertEquals(eight.run(1).value("loss"), last.doubleColumn("loss").get(last.rowCount() - 1));
+    }
+
+    @Test
+    void anotherNumberOfClientsKeepsTheKindOfGraphAndItsOtherNumbers() {
+        List<IntFunction<Topology>> kinds = List.of(
+                Topology::ring,
+                Topology::twoHopRing,
+                Topology::star,
+                Topology::complete,
+                Topology::exponential,
+                Topology::directedRing,
+                Topology::directedExponential,
+                n -> Topology.tree(n, 3),
+                n -> Topology.federated(n, 4),
+                n -> Topology.erdosRenyi(n, 0.9, -7),
+                n -> Topology.randomRegular(n, 3, 1L << 40));
+        for (IntFunction<Topology> kind : kinds)
+            assertEquals(
+                    kind.apply(12), Experiment.on(kind.apply(6)).clients(12).topology());
+        assertEquals(refusal(() -> Topology.ring(2)), refusal(() -> Experiment.ring(8)
+                .clients(2)));
+    }
+
+    @Test
+    void aNumberOfClientsThatDoesNotDecideTheGraphIsRefused() {
+        Topology misnamed = new Topology("ring(4)", Topology.star(4).neighbors());
+        for (Topology graph : List.of(Topology.torus(3, 3), Topology.hypercube(2), Topology.single(), misnamed))
+            assertEquals(
+                    "clients(n) needs a graph that is made from its number of clients, such as ring(8), got "
+                            + graph.name() + "; choose the graph instead, as in topology(Topology.torus(4, 4))",
+                    refusal(() -> Experiment.on(graph).clients(16)));
+        assertEquals(
+                "clients(n) needs to know how many of them take part, got federated(4, 4), which may mean all or 4;"
+                        + " choose the graph instead, as in topology(Topology.federated(n, n))",
+                refusal(() -> Experiment.federated(4, 4).clients(8)));
     }
 
     @Test

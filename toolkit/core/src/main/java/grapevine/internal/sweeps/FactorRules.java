@@ -249,7 +249,8 @@ public final class FactorRules {
                             "run(rounds) needs factors that change the experiment, got the same runs for all values of "
                                     + Quoted.of(factor.name())
                                     + "; a later factor, rates(grid) or the seeds may replace them. The algorithms' hyperparameters are "
-                                    + String.join(", ", known));
+                                    + String.join(", ", known)
+                                    + ". Any other setting needs its call, as in vary(\"alpha\", Experiment::dirichlet, 0.1, 1)");
                 });
     }
 }
