@@ -13,6 +13,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 
 from check import CHECKS, SKIPPED
+from jdks import others
 from jobs import Job
 from tools import FIRST_COMPILER, HERE, MAVEN, MODULES, SHORT_JVM, installed_jdk, maven_environment, reactor
 
@@ -32,6 +33,7 @@ COSTLY_NOTEBOOK = "pretrained.ipynb"  # it downloads models, and computes for mi
 SHORTENED_NOTEBOOKS = ["explore.ipynb", "recipes.ipynb"]  # by their metadata, except in the long run
 QUICK_START = "quickstart.ipynb"
 SECOND_TIER_TAGS = "slow,download"
+JDKS = "jdks"  # the stage that repeats the fast tests on the other supported versions
 LATER_JDK = 25
 EDITING_TESTS = "EditedCellsTest,EditSequencesTest,StaleValuesTest"  # editing relies on private fields of JShell
 LEFT_OUT = """\
@@ -71,11 +73,13 @@ class Plan:
         jobs = [*self._beside_java(java), self._format("checks"), self._quick_start("notebooks")]
         if names or self.long:
             jobs.append(Job("comparison", "comparison", [sys.executable, HERE / "comparison.py"], shows_output=True))
+        if JDKS in names or (self.long and not names):
+            jobs += [job for version in others() for job in self._with_jdk(version)]
         if not names:
             return [jobs]
         whole = {job.stage for job in jobs}
         jobs += [job for tier in self.all() for job in tier if job.stage not in whole]
-        known = dict.fromkeys(job.stage for job in jobs)
+        known = dict.fromkeys([*(job.stage for job in jobs), JDKS])
         for name in names:
             if name not in known:
                 raise WrongName(f"test needs names of test classes, or of the stages {', '.join(known)}; got {name}")
@@ -90,8 +94,13 @@ class Plan:
         modules = self._modules(patterns.split(","))
         return [[self._build(modules)], [self._java(module, module, "", *_only(patterns)) for module in modules]]
 
-    def _fast_java(self) -> list[Job]:
-        jobs = (self._java(module, module, f"{SECOND_TIER_TAGS},long", "-Dtest.withoutSpark") for module in MODULES)
+    def _with_jdk(self, version: int) -> list[Job]:
+        start = [sys.executable, str(HERE / "jdks.py"), str(version)]
+        tests = [replace(job, stage=JDKS, command=[*start, *job.command]) for job in self._fast_java(f"jdk{version}-")]
+        return [*tests, Job(JDKS, f"jdk{version}-warnings", [*start, "--quiet"])]
+
+    def _fast_java(self, prefix: str = "") -> list[Job]:
+        jobs = (self._java(prefix + module, module, f"{SECOND_TIER_TAGS},long", "-Dtest.withoutSpark") for module in MODULES)
         return [replace(job, should_be_fast=True) for job in jobs]
 
     def _beside_java(self, java: Sequence[Job]) -> list[Job]:

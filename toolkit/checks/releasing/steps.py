@@ -30,6 +30,7 @@ TEST_STAGES = {
     "modules": ["kernel", "studies", "pretrained", "spark", "peers", "benchmarks"],
     "tools": ["browser", "homework", "site", "commands", "checks", "comparison"],
     "notebooks": ["notebooks"],
+    "jdks": ["jdks"],
 }
 
 

@@ -38,6 +38,12 @@ if __name__ == "__main__":
     print("new in the public API")
     sys.exit(sys.argv[1] == os.environ["FAILING"])
 """
+JDKS = """
+import sys
+def others(): return [21, 25]
+if __name__ == "__main__":
+    print("jdk", *sys.argv[1:], file=open("on-jdks", "a"))
+"""
 PYTHON_TEST = """
 import os, unittest
 class Case(unittest.TestCase):
@@ -57,6 +63,7 @@ class LabTest(ProjectTest):
             self.write(f"toolkit/checks/{script.name}", script.read_text("utf-8"))
         self.write("toolkit/checks/check.py", CHECK)
         self.write("toolkit/checks/comparison.py")
+        self.write("toolkit/checks/jdks.py", JDKS)
         self.write("toolkit/checks/test/__init__.py")
         self.write("toolkit/checks/test/test_tool.py", PYTHON_TEST)
         teaching = "test_grading", "test_class", "homework", "exercises", "slides", "assignments", "test_student_copy"
@@ -145,6 +152,17 @@ class LabTest(ProjectTest):
         self.assertRegex(output, r"ok +comparison ")
         self.assertTrue((self.root / "build/test-logs/killed_notebook.log").exists())
         self.assertEqual((6, 7), (self.calls.count(".ipynb"), self.calls.count("-DexcludedGroups= LAB_LONG=yes")))
+
+    def test_the_long_run_repeats_the_fast_tests_on_the_other_jdks(self):
+        for arguments in ["--long"], ["jdks"]:
+            self.write("on-jdks")
+            self.write("needs")
+            self.assertRegex(self.lab("test", *arguments), r"ok +jdks ")
+            self.assertIn("need jupyter jdks\n", (self.root / "needs").read_text("utf-8"))
+            calls = (self.root / "on-jdks").read_text("utf-8")
+            for version in 21, 25:
+                self.assertEqual(7, len(re.findall(rf"jdk {version} .*-DexcludedGroups=slow,download,long ", calls)))
+                self.assertIn(f"jdk {version} --quiet\n", calls)
 
     def test_options_choose_the_tests(self):
         self.lab("test", "--quick")

@@ -85,6 +85,7 @@ find_tests() { installed tests; } # what drives kernels and JupyterLab in ./lab 
 find_linters() { installed linters; }
 find_tensorboard() { installed tensorboard; }
 find_huggingface() { installed huggingface; }
+find_jdks() { installed jdk; } # what fetches them
 find_site() { installed site; }
 find_shellcheck() { has shellcheck; }
 
@@ -132,6 +133,7 @@ from_pip() {
       linters) load linters "ruff and mypy" ;;
       tensorboard) load tensorboard TensorBoard ;;
       huggingface) load huggingface "Hugging Face's client" ;;
+      jdks) load jdk "what fetches a JDK" ;;
       site) load site Sphinx ;;
       shellcheck) ! has apt-get || load shellcheck ShellCheck ;;
       browser) load browser Chromium ;;
@@ -223,7 +225,7 @@ debian_packages() {
       maven | shellcheck) echo "$tool" ;;
       browser) echo chromium ;;
       interpreter) echo python3 ;;
-      site | tensorboard | huggingface) echo python3-venv ;;
+      site | tensorboard | huggingface | jdks) echo python3-venv ;;
       *) [ -z "$pip_tried" ] && echo python3-venv || echo jupyter-notebook jupyter-nbconvert python3-nbclient jupyter-client ;;
     esac
   done

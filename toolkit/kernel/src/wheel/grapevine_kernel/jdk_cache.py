@@ -23,29 +23,29 @@ class Unavailable(Exception):
     """Its text is a sentence that says why."""
 
 
-def folder() -> Path:
+def folder(version: str = VERSION) -> Path:
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache").absolute()
-    return cache / "grapevine/jdk" / f"{VERSION}-{_platform()}"
+    return cache / "grapevine/jdk" / f"{version}-{_platform()}"
 
 
-def is_fetched() -> bool:
-    return (folder() / "complete").exists()
+def is_fetched(version: str = VERSION) -> bool:
+    return (folder(version) / "complete").exists()
 
 
-def home() -> Path:
+def home(version: str = VERSION) -> Path:
     """The folder for JAVA_HOME. The first call fetches the JDK."""
-    if not is_fetched():
+    if not is_fetched(version):
         if (reason := refusal()) is not None:
             raise Unavailable(reason)
         try:
-            _fetch(folder())
+            _fetch(folder(version), version)
         except OSError as error:
             cause = redacted(str(error), os.environ)  # a mirror's address may hold a token
             raise Unavailable(f"The download of a JDK failed: {cause}\nCheck the network and the disk, and try again.") from error
     if platform.system() != "Windows":
-        return folder() / "env/lib/jvm"
-    _add_cpp_runtime(folder() / "env/Library")
-    return folder() / "env/Library/lib/jvm"
+        return folder(version) / "env/lib/jvm"
+    _add_cpp_runtime(folder(version) / "env/Library")
+    return folder(version) / "env/Library/lib/jvm"
 
 
 def _add_cpp_runtime(library: Path) -> None:
@@ -79,7 +79,7 @@ def refusal() -> str | None:
     return None
 
 
-def _fetch(folder: Path) -> None:
+def _fetch(folder: Path, version: str) -> None:
     """The packages hold their own path, so they cannot be renamed into place. A last file marks them as complete instead."""
     from filelock import FileLock, Timeout
 
@@ -95,10 +95,10 @@ def _fetch(folder: Path) -> None:
     try:
         if (folder / "complete").exists():
             return
-        print(f"no usable JDK is installed; fetching OpenJDK {VERSION} from conda-forge into {folder}", file=sys.stderr, flush=True)
+        print(f"no usable JDK is installed; fetching OpenJDK {version} from conda-forge into {folder}", file=sys.stderr, flush=True)
         if (folder / "env").exists():
             shutil.rmtree(folder / "env")
-        install("openjdk", VERSION, _platform(), folder / "env", folder / "downloads")
+        install("openjdk", version, _platform(), folder / "env", folder / "downloads")
         if sys.platform == "linux":
             _trust_system(folder / "env/lib/jvm")
         (folder / "complete").touch()
@@ -119,7 +119,7 @@ def _trust_system(jdk: Path) -> None:
 
 if __name__ == "__main__":
     try:
-        print(home())
+        print(home(*sys.argv[1:]))
     except KeyboardInterrupt:
         sys.exit(130)
     except Unavailable as reason:
