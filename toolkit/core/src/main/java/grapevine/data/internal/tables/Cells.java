@@ -4,6 +4,7 @@ import grapevine.core.Quoted;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 public final class Cells {
     private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}]+");
     private static final int MAX_LISTED = 20;
+    private static final int MAX_LIST_LENGTH = 400;
 
     private Cells() {}
 
@@ -79,8 +81,12 @@ public final class Cells {
 
     /** The first few, with commas. */
     public static String listed(List<String> texts) {
-        return texts.stream().limit(MAX_LISTED).map(Cells::shown).collect(Collectors.joining(", "))
-                + (texts.size() > MAX_LISTED ? " and " + (texts.size() - MAX_LISTED) + " more" : "");
+        StringJoiner list = new StringJoiner(", ");
+        int listed = 0;
+        while (listed < Math.min(texts.size(), MAX_LISTED) && list.length() < MAX_LIST_LENGTH) {
+            list.add(shown(texts.get(listed++)));
+        }
+        return list + (listed < texts.size() ? " and " + (texts.size() - listed) + " more" : "");
     }
 
     /** Such as {@code 1 line} or {@code 2 lines}. */
