@@ -9,29 +9,54 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import partial
 from pathlib import PurePosixPath
+from typing import NamedTuple
 
 from . import edits
 from .outputs import outputs_of
 from .progress import Step
 from .repository import ReadOnly, Repository, Stop
 
-SHIPPED = [":(glob)toolkit/*/src/main/**", "toolkit/kernel/src/lab", "toolkit/kernel/src/wheel"]
-CODE = [*SHIPPED, "*pom.xml", "pyproject.toml", "environment.yml", "lab"]
+BUILD = ["*pom.xml", "pyproject.toml", "environment.yml", "lab", "toolkit/kernel/src/lab"]
+CORE = [*BUILD, "toolkit/core/src/main"]  # it uses no other module
+KERNEL = ["toolkit/kernel/src/main", "toolkit/kernel/src/wheel", ":!toolkit/kernel/src/wheel/grapevine_kernel/grading"]
+LEARNING = [*CORE, *KERNEL, "toolkit/pretrained/src/main", "toolkit/studies/src/main"]  # what a notebook computes with
+CODE = [*BUILD, ":(glob)toolkit/*/src/main/**", "toolkit/kernel/src/wheel"]
+OPTIONAL = {"peers": "Peers", "spark": "spark"}  # modules, and the word by which a notebook uses each
 RESULTS = ":(glob)notebooks/**/results/**"
 VERIFIED = "notebooks/*verified.txt"
 UNREAD = [":!notebooks/*.md", ":!notebooks/*.png", f":!{VERIFIED}"]  # what no notebook's numbers depend on
 JUDGED, RECORDED = "notebooks/systems/results/claims", "toolkit/studies/src/test/resources/grapevine/claims"
 STORED = "toolkit/core/src/test/resources/stored"
-STORED_RELEASES = "toolkit/core/src/test/java/grapevine/fixtures/StoredFiles.java"
+LISTS = {"records.txt", "noted.json"}  # the stored files that every release writes
 IMAGES = "docs/images"
-# The stages of ./lab test --long, in parts that keep two cores busy, so that an interruption costs only one part.
-TEST_STAGES = {
-    "core": ["core"],
-    "modules": ["kernel", "studies", "pretrained", "spark", "peers", "benchmarks"],
-    "tools": ["browser", "homework", "site", "commands", "checks", "comparison"],
-    "notebooks": ["notebooks"],
-    "jdks": ["jdks"],
+RUNNER = [":(glob)toolkit/checks/*.py"]
+JAVA_TESTS = [":(glob)toolkit/*/src/test/java/**", ":(glob)toolkit/*/src/test/resources/**"]
+CORE_JAVA_TESTS = "toolkit/core/src/test/java"  # no other module's tests use their classes
+SAVED = [*LEARNING, RESULTS, "notebooks/papers", "notebooks/atlas.ipynb", *UNREAD]
+
+
+class Part(NamedTuple):
+    """Stages of ./lab test --long that keep two cores busy, so that an interruption or a repair costs only one part."""
+
+    stages: Sequence[str]
+    reads: Sequence[str]
+
+
+# A test that scans the whole project, such as a linter, reads more than this. The step ci repeats all of these.
+# The stage notebooks is missing, since a release executes each notebook anyway.
+TESTS = {
+    "core": Part(["core", "comparison"], [*CORE, *RUNNER, "toolkit/core/src/test"]),
+    "modules": Part(
+        ["kernel", "studies", "pretrained", "spark", "peers", "benchmarks"],
+        [*CODE, *RUNNER, *JAVA_TESTS, f":!{CORE_JAVA_TESTS}", "notebooks/models", "notebooks/systems/results", *UNREAD],
+    ),
+    "tools": Part(
+        ["browser", "homework", "site", "commands", "checks"],
+        [*CODE, *RUNNER, "notebooks", *UNREAD, "toolkit/kernel/src/test", ":!toolkit/kernel/src/test/java", STORED, "toolkit/site", "docs/homework"],
+    ),
+    "jdks": Part(["jdks"], [*CODE, *RUNNER, *JAVA_TESTS]),
 }
+MANUAL_TESTS = ["ManualTest", "ReadmeTest", "GuideTest", "RecipesTest"]  # they have long tests that read pages
 
 
 @dataclass(frozen=True)
@@ -43,7 +68,7 @@ class Steps:
     last: edits.LastRelease
 
     def all(self) -> list[Step]:
-        return [*self._numbers(), *self._results(), *self._outputs(), *self._checks(), *self._release()]
+        return [*self._numbers(), *self._tests(), *self._outputs(), *self._last_checks(), *self._release()]
 
     def require_possible(self) -> None:
         """Refuses at the start what would otherwise stop the last step, or stay behind unnoticed."""
@@ -61,34 +86,38 @@ class Steps:
             Step("revision", revision, (), [edits.CORRECTIONS], f"Set the revision of results for {self.version}"),
         ]
 
-    def _results(self) -> list[Step]:
-        saved = [*CODE, RESULTS, "notebooks/papers", "notebooks/atlas.ipynb", *UNREAD]
+    def _tests(self) -> list[Step]:
+        """What is most likely to force a repair of the code, each part as soon as what it needs is written."""
         judged = [RESULTS, RECORDED, "notebooks/systems/verdicts.md", f"{IMAGES}/verdicts.svg", f":!{VERIFIED}"]
-        return [
-            Step("results", self._compute_missing, saved, judged, f"Compute the missing results with {self.version}"),
-            Step("verify", self._verify, saved, [VERIFIED], f"List the results that hold in {self.version}"),
-        ]
-
-    def _outputs(self) -> list[Step]:
-        shown = [*CODE, "notebooks/*.ipynb", "notebooks/my.csv", "docs/guide", "docs/how-to"]
-        return [
-            *map(self._notebook, self.repository.files("notebooks/*.ipynb")),
-            Step("pictures", self._draw, shown, [IMAGES], f"Draw the manual's pictures with {self.version}", outputs_of),
-            Step("stored", self._store, [*CODE, f"{STORED}/scripts"], [_stored(self.version)], f"Write the stored files of {self.version}"),
-            Step("review", lambda: None, ["notebooks/*.ipynb", IMAGES], part=outputs_of, pause=self._review),
-        ]
-
-    def _checks(self) -> list[Step]:
-        tests = [*CODE, "notebooks", *UNREAD, ":(glob)toolkit/*/src/test/**", "toolkit/checks", "toolkit/site", "docs/homework"]
+        core, *others = (Step(f"tests:{name}", partial(self._test, part.stages), part.reads) for name, part in TESTS.items())
         systems = [*CODE, ".ci", "toolkit/checks/systems", "notebooks/quickstart.ipynb"]
         return [
-            *(Step(f"tests:{part}", partial(self._test, stages), tests) for part, stages in TEST_STAGES.items()),
+            Step("stored", self._store, [*CODE, f"{STORED}/scripts"], [_stored(self.version)], f"Write the stored files of {self.version}"),
+            core,
+            Step("results", self._compute_missing, SAVED, judged, f"Compute the missing results with {self.version}"),
+            *others,
             *(Step(f"bare:{debian}", self._bare(debian), systems) for debian in ("bookworm", "trixie")),
             Step("windows", self._commands([".ci/windows"]), systems),
             Step("arm", self._commands([".ci/arm"]), systems),
-            Step("manual", self._commands(["./lab", "test", "ManualTest", "ReadmeTest"], ["./lab", "site"]), ["."], part=bytes.decode),
-            Step("packages", self._package, ["."], part=bytes.decode),
         ]
+
+    def _outputs(self) -> list[Step]:
+        shown = [*CORE, "notebooks/*.ipynb", "notebooks/my.csv", "docs/guide", "docs/how-to", "docs/reference"]
+        return [
+            Step("verify", self._verify, SAVED, [VERIFIED], f"List the results that hold in {self.version}"),
+            *map(self._notebook, self.repository.files("notebooks/*.ipynb")),
+            Step("pictures", self._draw, shown, [IMAGES], f"Draw the manual's pictures with {self.version}", outputs_of),
+            Step("review", lambda: None, ["notebooks/*.ipynb", IMAGES], part=outputs_of, pause=self._review),
+        ]
+
+    def _last_checks(self) -> list[Step]:
+        """They read every file, so they have passed on the files that are released."""
+        actions = {
+            "manual": self._commands(["./lab", "test", *MANUAL_TESTS], ["./lab", "site"]),
+            "packages": self._package,
+            "ci": self._commands(["./lab", "test", "--all"]),
+        }
+        return [Step(name, action, ["."], part=bytes.decode) for name, action in actions.items()]
 
     def _release(self) -> list[Step]:
         heading = partial(edits.name_release, self.repository, self.version)
@@ -126,9 +155,11 @@ class Steps:
         folder = PurePosixPath(name).parent
         others = {PurePosixPath(other) for other in self.repository.files(f"{folder}/*.ipynb")} - {PurePosixPath(name)}
         apart = {other if other.parent == folder else other.parent for other in others}
-        reads = [*CODE, str(folder), *UNREAD, *(f":!{path}" for path in sorted(apart))]
+        text = self.repository.read(name)
+        modules = [f"toolkit/{module}/src/main" for module, word in OPTIONAL.items() if word in text]
+        reads = [*LEARNING, *modules, str(folder), *UNREAD, *(f":!{path}" for path in sorted(apart))]
         short = name.removeprefix("notebooks/").removesuffix(".ipynb")
-        run = self._commands(["./lab", "run", "--in-place", "--timeout", "0", name])
+        run = partial(self.repository.run, "./lab", "run", "--in-place", "--timeout", "0", name, LAB_STRICT="yes")
         return Step(f"notebooks:{short}", run, reads, [name], f"Execute {short} with {self.version}")
 
     def _draw(self) -> None:
@@ -150,13 +181,16 @@ class Steps:
         listed = "".join(f"\n  {name}" for name in changed) or " none"
         return (
             "look at the charts, read the texts against the numbers, and renew the pictures that are copies (see CONTRIBUTING.md).\n"
-            f"Let the tests open the new stored files (see {STORED}/README.md). Then commit, and go on.\nThese have changed:{listed}"
+            f"Then commit, and go on.\nThese have changed:{listed}"
         )
 
     def _test(self, stages: Sequence[str]) -> None:
-        if f'"{self.version}"' not in self.repository.read(STORED_RELEASES):
-            raise Stop(f"the tests do not open the stored files of {self.version} yet; add it as {STORED}/README.md says")
-        self.repository.run("./lab", "test", "--long", *stages)
+        """The step verify comes later, and runs the one test that needs it."""
+        files = map(PurePosixPath, self.repository.files(_stored(self.version)))
+        tests = self.repository.files(JAVA_TESTS[0], ":(glob)toolkit/*/src/test/python/*.py")
+        if any(file.name not in LISTS for file in files) and not any(f'"{self.version}"' in self.repository.read(test) for test in tests):
+            raise Stop(f"the tests do not open the stored files of {self.version} yet; add them as {STORED}/README.md says")
+        self.repository.run("./lab", "test", "--long", *stages, GRAPEVINE_BEFORE_VERIFY="yes")
 
     def _bare(self, debian: str) -> Callable[[], None]:
         def run() -> None:

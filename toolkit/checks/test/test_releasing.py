@@ -19,13 +19,15 @@ from unittest import mock
 from plan import Plan
 from releasing import edits
 from releasing.outputs import PNG, same_content
-from releasing.steps import JUDGED, RECORDED, STORED, STORED_RELEASES, TEST_STAGES
+from releasing.steps import JUDGED, MANUAL_TESTS, RECORDED, STORED, TESTS
 from tools import HERE
 
 from . import ProjectTest
 
 PROJECT = HERE.parents[1]
 NEW = "99.0.0"
+STORED_TEST = "toolkit/core/src/test/java/StoredTest.java"
+MANUAL = f"lab test {' '.join(MANUAL_TESTS)}"
 COPIED = [
     *["pom.xml", "toolkit/core/pom.xml", "toolkit/peers/pom.xml", "docs/library/pom.xml", "docs/library/README.md", "docs/README.md"],
     *["CITATION.cff", "README.md", ".gitignore", ".ci/release", edits.VERSION, edits.CORRECTIONS, *edits.GUARDS],
@@ -39,6 +41,10 @@ with open("build/calls", "a") as calls:
 def write(name, text):
     pathlib.Path(name).parent.mkdir(parents=True, exist_ok=True)
     pathlib.Path(name).write_text(text)
+if "--long" in words and "GRAPEVINE_BEFORE_VERIFY" not in os.environ and not os.path.exists("notebooks/papers/results/verified.txt"):
+    sys.exit("the results are not verified")
+if "--in-place" in words and "1/2" in pathlib.Path(sys.argv[-1]).read_text() and os.environ.get("LAB_STRICT") == "yes":
+    sys.exit("Warning in a cell")
 if "--in-place" in words:
     file = pathlib.Path(sys.argv[-1])
     notebook = json.loads(file.read_text())
@@ -93,7 +99,7 @@ class ReleasingTest(ProjectTest):
         self.write("notebooks/papers/results/a.csv", "accuracy 0.5")
         for name in f"{JUDGED}/a.json", f"{JUDGED}/b.json", f"{RECORDED}/a.json", f"{RECORDED}/b.json":
             self.write(name, "judged")
-        self.write(STORED_RELEASES, f'"{NEW}"')
+        self.write(STORED_TEST, f'"{NEW}"')
         self.old = re.search("<version>(.*?)<", self.read("pom.xml"))[1]
         self.write("RELEASING.md", f"| release |\n|---|\n| {self.old} | 1234abcd | {self.old} |\n\n## Two promises\n")
         self.write(edits.CHANGELOG, f"# Changelog\n\n## Unreleased\n\n### Results that change\n\n## Release {self.old}\n")
@@ -139,13 +145,16 @@ class ReleasingTest(ProjectTest):
     def test_a_release_pauses_for_a_review_and_ends_with_its_guards(self):
         revision = int(re.search(r"REVISION = (\d+)", self.read(edits.CORRECTIONS))[1])
         self.assertIn("These have changed: none", self.release(status=1))
-        self.assertEqual(f"write.sh {NEW}", self.calls[-1])
+        core, *others = (f"lab test --long {' '.join(part.stages)}" for part in TESTS.values())
+        expected = [f"write.sh {NEW}", core, "lab run --timeout 0 notebooks/papers", *others, "bare bookworm", "bare trixie", "windows", "arm"]
+        expected += ["lab verify --download --minutes 60"]
+        self.assertEqual(expected, [re.sub(" /.* ", " ", call) for call in self.calls[: len(expected)]])
+        self.assertEqual(2, sum("--in-place" in call for call in self.calls))
         said = self.release()
-        expected = [f"lab test --long {' '.join(stages)}" for stages in TEST_STAGES.values()]
-        expected += ["bare bookworm", "bare trixie", "windows", "arm", "lab test ManualTest ReadmeTest", "lab site", "lab wheel"]
-        self.assertEqual(expected, [re.sub(" /.* ", " ", call) for call in self.calls[:-1]])
-        self.assertIn("-Prelease", self.calls[-1])
-        beginnings = ["Set the version", "Set the revision", "List the results", "Write the stored", "Release", "Let the API check"]
+        self.assertEqual([MANUAL, "lab site", "lab wheel"], self.calls[:3])
+        self.assertIn("-Prelease", self.calls[3])
+        self.assertEqual(["lab test --all"], self.calls[4:])
+        beginnings = ["Set the version", "Set the revision", "Write the stored", "List the results", "Release", "Let the API check"]
         self.assertEqual(beginnings, [subject[: len(beginning)] for subject, beginning in zip(self.subjects(), beginnings)])
         self.assertEqual("", self.git("status", "--porcelain"))
 
@@ -169,7 +178,7 @@ class ReleasingTest(ProjectTest):
         self.write("toolkit/peers/pom.xml", library + self.read("toolkit/peers/pom.xml"))
         self.write(edits.CHANGELOG, "# Changelog\n\n## Unreleased\n\n## Release 0.1.0\n\n### Results that change\n")
         self.commit()
-        self.release(status=1, FAILS="lab")
+        self.release(status=1, FAILS="write.sh")
         self.assertEqual([f"Set the version to {NEW}"], self.subjects())
         changed = [line.split("\t") for line in self.git("show", "--numstat", "--format=").splitlines()]
         self.assertCountEqual([["1", "1", name] for name in [*COPIED[:8], edits.VERSION]], changed)
@@ -192,13 +201,13 @@ class ReleasingTest(ProjectTest):
         self.write("notebooks/start.ipynb", self.read("notebooks/start.ipynb").replace("A sentence", "A better sentence"))
         self.commit()
         self.release("--skip", "review", status=1, FAILS="lab wheel")
-        self.assertEqual(["lab test ManualTest ReadmeTest", "lab site", "lab wheel"], self.calls)
+        self.assertEqual([MANUAL, "lab site", "lab wheel"], self.calls)
 
         self.write("notebooks/start.ipynb", notebook(code="better()"))
         self.commit()
         states = dict(reversed(line.split(None, 1)) for line in self.release("--list").splitlines() if line[:5] != "to do")
         self.assertEqual([], self.calls)
-        expected = {"notebooks:start": "outdated", "tests:notebooks": "outdated", "notebooks:papers/a paper": "done", "verify": "done", "arm": "done"}
+        expected = {"notebooks:start": "outdated", "tests:tools": "outdated", "notebooks:papers/a paper": "done", "verify": "done", "arm": "done"}
         self.assertEqual(expected, {name: states[name] for name in expected})
 
         self.write("toolkit/core/src/main/java/A.java")
@@ -206,6 +215,48 @@ class ReleasingTest(ProjectTest):
         self.assertNotIn("done", self.release("--list"))
         self.release("--skip", "review")
         self.assertIn(f"write.sh {NEW}", self.calls)
+
+    def outdated_by(self, name):
+        """The steps that a commit of this file repeats, without the last three, which every commit repeats."""
+        self.write(name, "repaired")
+        self.commit()
+        lines = self.release("--list").splitlines()
+        self.git("reset", "--hard", "HEAD^")
+        outdated = [line.split(None, 1)[1] for line in lines if line.startswith("outdated")]
+        self.assertEqual(["manual", "packages", "ci"], outdated[-3:], name)
+        return outdated[:-3]
+
+    def test_a_repair_of_a_test_or_a_module_keeps_the_steps_that_cannot_use_it(self):
+        self.write("notebooks/real.ipynb", notebook(code="Peers.onThisMachine(ring)"))
+        self.commit()
+        self.release("--skip", "review", status=1, FAILS="--all")
+        self.release("--only", "ci")
+        shipped = ["stored", "tests:modules", "tests:tools", "tests:jdks", "bare:bookworm", "bare:trixie", "windows", "arm"]
+        expected = {
+            "toolkit/core/src/test/java/ATest.java": ["tests:core", "tests:jdks"],
+            "toolkit/peers/src/test/java/ATest.java": ["tests:modules", "tests:jdks"],
+            "toolkit/kernel/src/test/python/commands.py": ["tests:tools"],
+            "toolkit/checks/test/test_a.py": [],
+            "toolkit/checks/plan.py": [f"tests:{part}" for part in TESTS],
+            "docs/reference/sweeps.md": ["pictures"],
+            "toolkit/kernel/src/wheel/grapevine_kernel/grading/a.py": shipped,
+            "toolkit/spark/src/main/A.java": shipped,
+            "toolkit/peers/src/main/A.java": [*shipped, "notebooks:real"],
+        }
+        self.assertEqual(expected, {name: self.outdated_by(name) for name in expected})
+        steps = [line.split(None, 1)[1] for line in self.release("--list").splitlines() if line.startswith("done")][:-3]
+        self.assertEqual(steps, self.outdated_by("toolkit/core/src/main/A.java"))
+        for module in "kernel", "pretrained", "studies":
+            self.assertEqual({"tests:core", "pictures"}, {*steps} - {*self.outdated_by(f"toolkit/{module}/src/main/A.java")})
+
+    def test_a_release_is_not_made_unless_all_tests_pass_on_its_files(self):
+        self.release("--skip", "review", status=1, FAILS="--all")
+        self.assertNotIn(f"Release {NEW}", self.subjects())
+
+    def test_a_warning_in_a_notebook_stops_the_release(self):
+        self.write("notebooks/start.ipynb", notebook(code="1/2"))
+        self.commit()
+        self.assertIn("Warning in a cell", self.release("--only", "notebooks", status=1))
 
     def test_an_interruption_ends_the_command_and_the_next_call_goes_on_there(self):
         with self.start(HANGS="write.sh") as process:
@@ -216,8 +267,8 @@ class ReleasingTest(ProjectTest):
         with (self.root / "build/held").open() as held:
             fcntl.flock(held, fcntl.LOCK_EX)  # waits for the command's own child
         self.assertIn(f"got changes in {STORED}/{NEW}/a.run", self.release("--skip", "stored", status=1))
-        self.release(status=1)
-        self.assertEqual([f"write.sh {NEW}"], self.calls)
+        self.release(status=1, FAILS="lab")
+        self.assertEqual([f"write.sh {NEW}", "lab test --long core comparison"], self.calls)
         self.assertEqual(f"Write the stored files of {NEW}", self.subjects()[-1])
 
     def test_a_killed_release_waits_for_its_command(self):
@@ -237,20 +288,20 @@ class ReleasingTest(ProjectTest):
     def test_a_step_whose_commit_is_gone_is_taken_again(self):
         self.release(status=1)
         self.git("reset", "--hard", "HEAD~2")
-        self.release(status=1, FAILS="lab test --long")
-        self.assertEqual(["lab test OldResultsTest", f"write.sh {NEW}", "lab test --long core"], self.calls[2:])
+        self.release(status=1, FAILS="ManualTest")
+        self.assertEqual([f"write.sh {NEW}", "lab test OldResultsTest", MANUAL], [call for call in self.calls if "verify" not in call])
 
     def test_a_step_can_be_asked_for_again_and_a_damaged_record_is_named(self):
-        self.release("--skip", "review", status=1, FAILS="lab test --long")
-        self.release("--again", "notebooks:papers", "--skip", "review", status=1, FAILS="lab test --long")
-        self.assertEqual(["lab run --in-place --timeout 0 notebooks/papers/a paper.ipynb", "lab test --long core"], self.calls)
+        self.release("--skip", "review", status=1, FAILS="ManualTest")
+        self.release("--again", "notebooks:papers", "--skip", "review", status=1, FAILS="ManualTest")
+        self.assertEqual(["lab run --in-place --timeout 0 notebooks/papers/a paper.ipynb", MANUAL], self.calls)
         self.write(f"build/release/{NEW}.json", "{,}")
         self.assertIn("cannot be read; delete it", self.release("--list", status=1))
 
-    def test_the_parts_of_the_long_tests_have_every_stage_once(self):
+    def test_the_parts_of_the_long_tests_have_every_stage_but_the_notebooks_once(self):
         with mock.patch.dict(os.environ, XDG_CACHE_HOME="cache"):
             (jobs,) = Plan(PROJECT, self.root, long=True, at_a_time=1).stages([])
-        self.assertCountEqual({job.stage for job in jobs}, [stage for stages in TEST_STAGES.values() for stage in stages])
+        self.assertCountEqual({job.stage for job in jobs}, ["notebooks", *(stage for part in TESTS.values() for stage in part.stages)])
 
     def hand_over(self):
         """Leaves only what another clone would get."""
@@ -262,12 +313,12 @@ class ReleasingTest(ProjectTest):
     def test_another_clone_goes_on_after_the_steps_that_were_handed_over(self):
         self.assertIn("nothing to hand over", self.hand_over())
         self.release(status=1)
-        self.release(status=1, FAILS="--long notebooks")
+        self.release(status=1, FAILS="--all")
         self.hand_over()
         self.assertIn("These have changed", self.release(status=1))  # whoever goes on is asked for the review
         self.assertIn("nothing to hand over", self.release("--hand-over"))
-        self.release(status=1, FAILS="--long notebooks")
-        self.assertEqual(["lab test --long notebooks"], self.calls)
+        self.release(status=1, FAILS="--all")
+        self.assertEqual(["lab test --all"], self.calls)
         self.assertNotIn("done", self.release("--list", version="99.1.0"))
 
     def test_the_latest_attempt_of_any_clone_on_the_present_files_counts(self):
@@ -318,14 +369,14 @@ class ReleasingTest(ProjectTest):
         self.release("--again", "verify", status=1, FAILS="lab verify")
         self.assertIn("to do    verify", self.release("--list"))
         self.hand_over()
-        self.assertIn("done     results\nto do    verify", self.release("--list"))
+        self.assertIn("done     arm\nto do    verify", self.release("--list"))
 
     def test_only_the_named_steps_are_taken_and_they_make_no_release(self):
-        self.release(status=1)
+        self.release(status=1, FAILS="bare")
         before = self.subjects()
-        self.assertNotIn("is commit", self.release("--only", "arm", "verify", "windows"))
+        self.assertNotIn("is commit", self.release("--only", "arm", "results", "windows"))
         self.assertEqual((["windows", "arm"], before), (self.calls, self.subjects()))
-        self.release()
+        self.release("--skip", "review")
         self.assertTrue({"windows", "arm"}.isdisjoint(self.calls))
 
     def test_an_edit_of_what_a_failed_step_left_is_not_committed_with_it(self):
@@ -353,14 +404,17 @@ class ReleasingTest(ProjectTest):
 
     def test_the_release_names_what_was_left_out_and_unverified_results_are_not_listed(self):
         self.release("--skip", "verify", "review", "--skip", "bare")
-        self.assertEqual("Left out before this step: verify, review, bare:bookworm, bare:trixie.", self.git("log", "-1", "--format=%b", "HEAD^"))
+        self.assertEqual("Left out before this step: bare:bookworm, bare:trixie, verify, review.", self.git("log", "-1", "--format=%b", "HEAD^"))
         self.assertFalse((self.root / "notebooks/papers/results/verified.txt").exists())
 
     def test_the_tests_have_to_know_the_stored_files(self):
-        self.write(STORED_RELEASES)
+        self.write(STORED_TEST)
         self.commit()
         self.assertIn(f"do not open the stored files of {NEW}", self.release("--skip", "review", status=1))
-        self.assertNotIn("lab test --long core", self.calls)
+        self.assertEqual([f"write.sh {NEW}"], self.calls)
+        self.git("mv", f"{STORED}/{NEW}/a.run", f"{STORED}/{NEW}/records.txt")  # a release without a new format
+        self.commit()
+        self.release("--only", "tests:core")
 
     def test_a_wrong_call_or_an_edited_checkout_changes_nothing(self):
         self.assertIn("three numbers", self.release(version="v1", status=2))

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Results of an earlier revision say so once, unless a list beside them says that they were verified. */
@@ -122,6 +123,10 @@ class OldResultsTest {
 
     @Test
     @Tag("slow")
+    @DisabledIfEnvironmentVariable(
+            named = "GRAPEVINE_BEFORE_VERIFY",
+            matches = "yes",
+            disabledReason = "a release runs it after its step verify")
     void shippedResultsAreVerifiedForThisRevision() throws IOException {
         try (Stream<Path> all = Files.walk(NOTEBOOKS)) {
             for (Path place : all.filter(Files::isDirectory)

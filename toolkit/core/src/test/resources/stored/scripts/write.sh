@@ -1,6 +1,6 @@
 #!/bin/sh
-# Lets this checkout write a file of every stored format: write.sh RELEASE. The release's folders must not exist yet.
-# A new release adds its scripts to the calls below, and copies none.
+# Lets this checkout write the stored files of a release: write.sh RELEASE. The release's folders must not exist yet.
+# A release writes only what is new in it, by its scripts RELEASE-MODULE.jsh, and the list of its records.
 set -eu
 [ $# = 1 ] || { echo "usage: write.sh RELEASE" >&2; exit 2; }
 scripts=$(cd "$(dirname "$0")" && pwd -P)
@@ -22,6 +22,19 @@ grade() { # grade FOLDER [KIND]
   cd "$root"
   python3 "$scripts/grading.py" "$lab" "$folder" "$@"
 }
+
+case $release in
+  0.5.0 | 0.6.0 | 0.7.0) ;; # these wrote a file of every format, by the calls at the end
+  *)
+    for module in kernel peers pretrained studies; do
+      [ ! -f "$scripts/$release-$module.jsh" ] || write "$module" begin "$release-$module" end
+    done
+    own=$release-core
+    [ -f "$scripts/$own.jsh" ] || own=
+    write core begin ${own:+"$own"} records
+    exit
+    ;;
+esac
 
 write core common formats 0.5.0 0.6.0-cell 0.6.0 0.7.0-cell 0.7.0 forks records
 write core cell cell-files

@@ -1,0 +1,2 @@
+// Comes before a script RELEASE-MODULE.jsh.
+begin(release);
