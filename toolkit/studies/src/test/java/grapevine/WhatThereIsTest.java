@@ -14,9 +14,13 @@ import grapevine.core.StoppingRule;
 import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.data.Corruption;
+import grapevine.data.DirichletMixtures;
+import grapevine.data.EarlierSplit;
+import grapevine.data.EarlierTable;
 import grapevine.data.Imbalance;
 import grapevine.data.Partition;
 import grapevine.data.Source;
+import grapevine.data.UngroupedSplit;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.Weights;
 import grapevine.studies.Study;
@@ -34,6 +38,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +55,14 @@ class WhatThereIsTest {
     private static final Path PAGE = Path.of("../../docs/reference/what-there-is.md");
     private static final Pattern DOC =
             Pattern.compile("/\\*\\*((?:(?!\\*/).)*)\\*/(?:(?!/\\*\\*)[^;{])*\\brecord (\\w+)\\(", Pattern.DOTALL);
+
+    private static final String CONSENSUS =
+            "An operator merges the models that a client has received, which are the rows of an array. "
+                    + "Some operators merge posteriors instead, which have a mean and a variance for each weight.\n\n";
+
+    /** Only upgrading.md names these. */
+    private static final Set<Class<?>> FOR_EARLIER_FILES =
+            Set.of(DirichletMixtures.class, EarlierSplit.class, EarlierTable.class, UngroupedSplit.class);
 
     private static Map<String, Class<?>> axes() {
         Map<String, Class<?>> axes = new LinkedHashMap<>();
@@ -80,8 +93,8 @@ class WhatThereIsTest {
                 """
                 # What there is
 
-                Every axis of an experiment takes a value, and these are the ones that come with the toolkit. A record of your own, typed
-                into a cell, is as good as any of them.
+                These are the graphs, models, algorithms and other values that come with the toolkit. Each heading names the call
+                that takes them, and Shift+Tab on a name has its details. A record of your own, typed into a cell, works in the same way.
                 """);
         page.append(graphs()).append(models());
         List<Class<?>> records = ReflectionSupport.findAllClassesInPackage(
@@ -89,10 +102,13 @@ class WhatThereIsTest {
                         type -> type.isRecord() && Modifier.isPublic(type.getModifiers()) && isShipped(type),
                         name -> !name.contains(".internal.") && !name.contains("$"))
                 .stream()
+                .filter(type -> !FOR_EARLIER_FILES.contains(type))
                 .sorted(Comparator.comparing(Class::getSimpleName))
                 .toList();
         for (Map.Entry<String, Class<?>> axis : axes().entrySet()) {
-            page.append("\n## ").append(axis.getKey()).append("\n\n| | |\n|---|---|\n");
+            page.append("\n## ").append(axis.getKey()).append("\n\n");
+            if (axis.getValue() == Consensus.class) page.append(CONSENSUS);
+            page.append("| | |\n|---|---|\n");
             for (Class<?> type : records) if (axis.getValue().isAssignableFrom(type)) page.append(row(type));
         }
         if (Boolean.getBoolean("grapevine.record")) Files.writeString(PAGE, page);
@@ -181,8 +197,8 @@ class WhatThereIsTest {
     private static String sentence(String doc) {
         String text = doc.split("<pre>|<p>|@param|@throws")[0]
                 .replaceAll("\\s*\\n\\s*\\*\\s*", " ")
-                .replaceAll("\\{@link ([\\w.]*?)#?(\\w+)\\s*}", "`$1.$2`")
-                .replace("`.", "`")
+                .replaceAll("\\{@link (?:[a-z]+\\.)*#?([\\w#]+)\\s*}", "`$1`")
+                .replaceAll("(?<=\\w)#(?=\\w+`)", ".")
                 .replaceAll("\\{@code ((?:[^{}]|\\{[^}]*})*)}", "`$1`")
                 .replaceAll("<[^>]+>", "")
                 .replace("&gt;", ">")

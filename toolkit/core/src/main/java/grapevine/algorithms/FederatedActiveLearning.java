@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * KAFAL and its baselines: in each cycle, clients ask for some more labels and train a model from the start.
+ * Active learning as in the KAFAL paper: again and again, clients have some more examples labelled, and train anew.
  *
  * <pre>
  *   F_i = mean CE(z(y_i) + log n_i)                                on labelled examples                      (1)

@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * KL-barycentric consensus, literal form: clients average the expectation parameters mu = (m, m^2 + s2) of their
- * posteriors N(m, diag(s2)), and maximise their share of the ELBO with Adam in these parameters.
+ * KL-barycentric consensus, literal form: clients average the first and second moments of their posteriors, and train
+ * these with Adam. The moments are the expectation parameters mu = (m, m^2 + s2) of N(m, diag(s2)), and each client
+ * maximises its share of the ELBO.
  *
  * <pre>
  *   mu_bar_i = sum_j w_ij mu_j                                                   (1)

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A coupling pulls each client towards its neighbours. It returns an update direction, not a new model, so that
+ * A coupling pulls each client towards its neighbours, by the power 2 p - 1 of their differences. It returns an update direction, not a new model, so that
  * algorithms can choose the step size.
  *
  * <pre>

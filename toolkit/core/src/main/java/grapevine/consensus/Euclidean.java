@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Euclidean: clients average their means, and each client keeps its own variance. The variances are sent and counted
- * but do not influence the means, which makes this the baseline for the other barycenters.
+ * Euclidean: clients average the means of their posteriors, and each client keeps its own variance. The variances are
+ * sent and counted but do not influence the means, which makes this the baseline for the other barycenters.
  *
  * <pre>
  *   m_bar  = argmin_m sum_j w_j ||m_j - m||^2 = sum_j w_j m_j                    (1)

@@ -7,7 +7,7 @@ import grapevine.core.Consensus;
 import java.util.Optional;
 
 /**
- * The weighted mean of each part, as in {@code mix(A)}, but for several arrays in one message.
+ * The weighted mean, which is the default. It works as {@code mix(A)} does, on each array of a message.
  *
  * <pre>
  *   a_bar = argmin_a sum_j w_j ||a_j - a||^2 = sum_j w_j a_j                     (1)

@@ -26,7 +26,10 @@ public interface ClientAlgorithm extends Algorithm<ClientModels> {
     /**
      * One round, with all its local steps. With {@code asynchronous()}, it is one exchange between two clients.
      *
-     * <p>It is not called if nobody takes part. Real peers run it if all clients only call {@code sendToNeighbors},
+     * <p>It is not called if nobody takes part. With a server's {@code buffer}, {@code deadline} or {@code waitFor}, it is
+     * also called on trial, so keep what it counts in {@code memory()}.
+     *
+     * <p>Real peers run it if all clients only call {@code sendToNeighbors},
      * with the same shapes; they refuse {@code predict}, {@code publicBatch} and different architectures. With {@code
      * LocalLayers}, messages must have the shape of the model, so {@code part} is the more flexible way.
      */

@@ -11,6 +11,9 @@ package grapevine.core;
  * + gamma (merge(A, the neighbours' S) - A); {@code Choco} sends its first message in full, and it is forged only where
  * the forgery is positive.
  *
+ * <p>Faults treat a positive quantity as they treat a model, and a counter as they treat the rest of its message. Shares
+ * that arrive twice are added twice only if they have a counter. Integers are never compressed.
+ *
  * <p>A defence merges shares as it does models, and so does not keep their sum. At a server, it centres models and
  * shares on their reference, and other kinds on each client's own. Shares that are in transit wait for an absent
  * receiver.

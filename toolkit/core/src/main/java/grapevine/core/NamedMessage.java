@@ -58,12 +58,17 @@ public interface NamedMessage {
      * a duplicate is delivered once, and an overtaken one arrives after its successor if the link is still there. To
      * read a late message that you sent only once, go on calling this with null.
      *
-     * <p>If you send shares, subtract what you give away yourself. An inbox can have several shares from one sender,
-     * and a dropped share is gone with its counter, unlike in {@code mix}.
+     * <p>If several late models arrive over one link together, the last one replaces the others, and those for an absent
+     * client are lost. Declare amounts that add up as shares, since all of these wait for their receiver. You then
+     * subtract what you give away yourself. An inbox can have several shares from one sender, and a dropped share is
+     * gone with its counter, unlike in {@code mix}.
      *
      * <p>Compression and attacks work part by part, and leave integers, booleans and counters uncompressed. A
      * compressed message arrives without CHOCO's step. {@code TopK} and {@code Choco} keep a copy for each link, which
-     * starts anew if the size changes. An attack sees one array of the same size from each honest client, so declare
+     * starts anew if the size changes. They suit only arrays whose positions keep their meaning, so use {@code
+     * Quantized} for the values of a sparse model.
+     *
+     * <p>An attack sees one array of the same size from each honest client, so declare
      * positions and masks as {@code COUNTER} if they must not be forged. An algorithm that merges an inbox itself
      * refuses {@code consensus(operator)} and local layers.
      *

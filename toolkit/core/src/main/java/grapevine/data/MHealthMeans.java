@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * MHEALTH, means of 32 rows: twelve activities to be recognised from 23 body sensors, each averaged over 0.64 seconds.
+ * MHEALTH, averaged: twelve activities to be recognised from 23 body sensors, each as its mean over 0.64 seconds.
  *
  * <p>The rows of {@link MHealth}, which leaves out those without an activity, are cut into windows of 32 for each
  * person, without overlap. An example is the mean of a window, with the label of its first row. So a window may span

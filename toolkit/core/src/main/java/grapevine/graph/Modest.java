@@ -7,8 +7,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * MoDeST: federated learning without a server. In each round, all clients compute the same random order of clients; the
- * first that answer take part, and one of them averages.
+ * MoDeST, idealised: federated learning in which one of the clients acts as the server of each round. All clients
+ * compute the same random order of clients; the first that answer take part, and one of them averages.
  *
  * <pre>
  *   order_t = clients sorted by hash(i, t);  participants = the first s who are there     (1)

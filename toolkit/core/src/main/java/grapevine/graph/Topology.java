@@ -105,7 +105,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
         return new Topology("federated(" + n + ", " + participants + ")", all, participants);
     }
 
-    /** One round with a server, in which these clients take part. */
+    /** The links of one round, in which these clients of n talk to a server; a {@link GraphSequence} takes several. */
     public static Topology served(int n, int... participants) {
         requireSize("served(clients, participants)", n, 2);
         require(participants != null, "served(clients, participants) needs participants, got null");

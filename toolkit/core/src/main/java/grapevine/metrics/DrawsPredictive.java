@@ -14,7 +14,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * How good the averaged predictions of the models kept as draws are, and how well they express their uncertainty.
+ * How good and how well calibrated the mean prediction of the models is that a run has kept with {@code draws}.
  *
  * <pre>
  *   p(c | x) = 1/S sum_s p(c | x, w_s),    w_s the draws that the run keeps        (1)

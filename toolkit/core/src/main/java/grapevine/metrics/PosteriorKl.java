@@ -6,7 +6,8 @@ import grapevine.core.Snapshot;
 import java.util.Map;
 
 /**
- * The KL divergence between what clients sample and the posterior, if the task knows it and its models are R copies.
+ * The KL divergence between the clients' samples and the true posterior, for a task such as {@code GaussianMean}. The
+ * task has to know that posterior, and to run R chains at once as the copies within each model.
  *
  * <pre>
  *   KL( N(mean, covariance of the R copies) || N(m, C) )                                                   (1)

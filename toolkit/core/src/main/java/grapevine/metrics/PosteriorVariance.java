@@ -5,8 +5,9 @@ import grapevine.core.Snapshot;
 import java.util.Map;
 
 /**
- * The variance of what clients sample over that of the posterior, if the task knows it and its models are R >= 2
- * copies. Below 1, clients are overconfident, above 1 underconfident.
+ * The variance of the clients' samples divided by that of the true posterior, for a task such as {@code GaussianMean}.
+ * The task has to know that posterior, and to run R >= 2 chains at once as the copies within each model.
+ * Below 1, clients are overconfident, above 1 underconfident.
  *
  * <pre>
  *   tr(covariance of the R copies, over R - 1) / tr C                                     (1)

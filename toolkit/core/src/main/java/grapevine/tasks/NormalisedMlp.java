@@ -8,7 +8,7 @@ import grapevine.tasks.internal.blocks.KnownFunction;
 import java.util.function.Supplier;
 
 /**
- * A perceptron whose features are normalised before the last layer, as {@link grapevine.algorithms.FedGela} wants them.
+ * A perceptron whose features are normalised before the last layer, as {@link grapevine.algorithms.FedGela} needs them.
  *
  * <pre>
  *   h = W_2 relu(W_1 x + b_1) + b_2,     z = W_3 normalise(h) + b_3              (1)

@@ -6,7 +6,8 @@ import ai.djl.ndarray.NDArray;
 import grapevine.core.LocalOptimizer;
 
 /**
- * Adam as the optimizer of local steps, or of one network of a {@link grapevine.core.ClientAlgorithm}.
+ * Adam as the optimizer of each client's local steps. A {@link grapevine.core.ClientAlgorithm} can also give it to one
+ * network alone.
  *
  * <pre>
  *   m &lt;- beta1 m + (1 - beta1) G,     v &lt;- beta2 v + (1 - beta2) G^2             (1)

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  *   torch.export.save(program, "cnn.pt2")
  * </pre>
  *
- * <p>Tests switch dropout off and use the running statistics of batch normalisation, as {@code model.eval()} does.
+ * <p>Tests switch dropout off, and batch normalisation then uses statistics that are estimated from the training data.
  * Parameters keep their PyTorch names, and frozen ones stay frozen. Nothing in the file is unpickled, and only listed
  * operators run. It needs the engine PyTorch.
  *
@@ -48,7 +48,8 @@ import java.util.stream.Stream;
  * several labels or a single logit, it is refused, as is its logarithm, because every output would count as yes.
  *
  * <p>In tests, a mask of {@code bernoulli_} is replaced by its mean. A layer that was exported in {@code eval()} mode
- * stays in it, and a note says so where the file shows that.
+ * stays in it, and a note says so. The file keeps no trace of that mode for stochastic depth, for your own branches, or
+ * for attention that is a model's only dropout, so these get no note.
  *
  * @param file written by {@code torch.export.save}
  * @param sha256 the file's checksum, in hexadecimal digits; a file with another one is refused
