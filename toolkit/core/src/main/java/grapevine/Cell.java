@@ -222,7 +222,8 @@ final class Cell implements RunQueue.Group<Job> {
         return finished.values().stream().map(run -> {
             History history = run.whole().history();
             List<Measurement> rows = history == null ? List.of() : withCosts(run, published(run, curves));
-            return new PublishedRuns.Entry(run.job().name(), run.key().get(), data, copy(), run.whole(), rows);
+            StoredKey key = sweep.parts.published().known(run.key().get()); // so that it replaces its earlier line
+            return new PublishedRuns.Entry(run.job().name(), key, data, copy(), run.whole(), rows);
         });
     }
 
@@ -441,7 +442,7 @@ final class Cell implements RunQueue.Group<Job> {
     private Optional<SavedRuns.Whole> published(Job job) {
         PublishedRuns file = sweep.parts.published();
         if (file.isEmpty()) return Optional.empty();
-        StoredKey key = job.publishedKey();
+        StoredKey key = file.known(job.publishedKey());
         Stream<PublishedRuns.Entry> found = file.find(key, job.tunes())
                 .filter(entry -> data == null || DataIdentity.matches(entry.data(), data))
                 .filter(entry -> Stream.concat(

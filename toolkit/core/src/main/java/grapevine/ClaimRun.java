@@ -48,7 +48,7 @@ record ClaimRun(Contender contender, double value, long seed, boolean heldOut, S
     /** Its result among published runs; rejects those on other data. */
     Optional<SavedRuns.Whole> publishedIn(PublishedRuns file, ReuseCheck check, Consumer<String> notes) {
         if (file.isEmpty()) return Optional.empty();
-        StoredKey key = published();
+        StoredKey key = file.known(published());
         List<PublishedRuns.Entry> found = file.find(key).toList();
         if (found.isEmpty()) return Optional.empty();
         String data = contender.checksum();

@@ -145,7 +145,7 @@ final class ClaimRuns implements RunQueue.Group<ClaimRun> {
                         result,
                         new PublishedRuns.Entry(
                                 run.name(),
-                                key,
+                                claim.published().known(key),
                                 run.contender().checksum(),
                                 "", // reuse(path) refuses any other data
                                 result,

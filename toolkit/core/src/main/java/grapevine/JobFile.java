@@ -34,15 +34,14 @@ record JobFile(Path file) implements Cluster {
         try {
             Answers answers = new Answers(file);
             List<byte[]> jobs = ready.get();
-            // On Windows, release 0.4 gave jobs that name files other bytes, and so their answers other names.
             while (take(jobs, answers, answered)
-                    || (!jobs.isEmpty()
-                            && answers.exist()
-                            && take(StoredPaths.asEarlierOnWindows(ready), answers, answered))) jobs = ready.get();
+                    || (!jobs.isEmpty() && answers.exist() && takeEarlier(jobs, ready, answers, answered)))
+                jobs = ready.get();
             if (jobs.isEmpty()) return;
             List<ByteBuffer> waiting = jobs.stream().map(ByteBuffer::wrap).toList();
             System.out.print(JobParcel.javaNeeds(jobs).note());
-            FileLocks.update(file, () -> write(waiting));
+            List<byte[]> listed = EarlierJobs.listed(file, jobs, ready);
+            FileLocks.update(file, () -> write(waiting, listed));
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "Cluster.file(path) needs a place that can be written, got " + file + ": " + e, e);
@@ -50,9 +49,9 @@ record JobFile(Path file) implements Cluster {
     }
 
     /** Puts the jobs into the file, and prints how to do them. */
-    private void write(List<ByteBuffer> waiting) throws IOException {
+    private void write(List<ByteBuffer> waiting, List<byte[]> listed) throws IOException {
         if (EarlierJobs.isForeign(file)) System.err.println(new KeptCopies(file).keepUnknown());
-        List<ByteBuffer> all = EarlierJobs.merged(file, waiting);
+        List<ByteBuffer> all = EarlierJobs.merged(file, waiting, listed);
         byte[] packed = Parcel.pack(all.stream().map(ByteBuffer::array).toArray());
         WholeFile.write(file, beside -> Files.write(beside, packed));
         Set<ByteBuffer> unanswered = Set.copyOf(waiting);
@@ -75,6 +74,16 @@ record JobFile(Path file) implements Cluster {
             some = true;
         }
         return some;
+    }
+
+    /** The same for the answers that earlier releases named otherwise, as 0.4 did on Windows if a job names files. */
+    private boolean takeEarlier(
+            List<byte[]> jobs, Supplier<List<byte[]>> ready, Answers answers, BiConsumer<Integer, String> answered)
+            throws IOException {
+        Supplier<List<byte[]>> onWindows = () -> StoredPaths.asEarlierOnWindows(ready);
+        return take(EarlierJobs.listed(file, jobs, ready), answers, answered)
+                || take(onWindows.get(), answers, answered)
+                || take(EarlierJobs.listed(file, jobs, onWindows), answers, answered);
     }
 
     /** Does one job: {@code ./lab job FILE N}. Exits with 1 if its run fails; one that diverges is a result. */

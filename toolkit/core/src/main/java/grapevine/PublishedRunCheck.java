@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 
 /**
@@ -98,7 +99,8 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
 
     @Override
     public Recomputation recompute(double whole, int nudge) {
-        if (RunIdentity.hasOwnCode(setup()) && job.publishedKey().names().noneMatch(entry.key()::equals))
+        if (RunIdentity.hasOwnCode(setup())
+                && job.publishedKey().among(Set.of(entry.key())).names().noneMatch(entry.key()::equals))
             throw new Unverifiable("a later cell changed their code, or a variable that it reads");
         int rounds = isWhole(whole) ? job.rounds() : firstTrained().round();
         String extent = rounds == job.rounds() ? "whole" : "to round " + rounds + " of " + job.rounds();

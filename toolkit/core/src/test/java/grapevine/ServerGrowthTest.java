@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ai.djl.ndarray.NDManager;
 import com.sun.management.ThreadMXBean;
 import grapevine.algorithms.FedAvg;
 import grapevine.graph.MixingMatrix;
@@ -38,6 +39,18 @@ class ServerGrowthTest {
             allocated(200, drop); // loads the classes
             long many = allocated(2000, drop), few = allocated(200, drop);
             assertTrue(many < 20 * few, many + " bytes against " + few);
+        }
+    }
+
+    /** At x = (1, 2), the clients lose (1 * 1 + 0 * 9) / 2, (2 * 4 + 0 * 1) / 2 and (4 * 9 + 0 * 4) / 2. */
+    @Test
+    void theLossOfAQuadraticIsTheMeanOfItsClientsLosses() {
+        Quadratic task =
+                Quadratic.of(new double[][] {{1, 0}, {2, 0}, {4, 0}}, new double[][] {{0, 5}, {3, 1}, {-2, 0}});
+        try (NDManager manager = NDManager.newBaseManager("Java")) {
+            double[] loss =
+                    task.evaluate(manager.create(new double[][] {{1, 2}})).get("loss");
+            assertArrayEquals(new double[] {22.5 / 3}, loss, 1e-14);
         }
     }
 

@@ -100,11 +100,10 @@ public record Checkpoint(
                         + " that saved it");
             if (head.body() == null || !head.body().possible()) throw damaged(file, null);
             Checkpoint saved = Records.with(head.body(), "file", file);
-            if (head.grapevineRun() == WITH_ROWS)
-                return Records.with(saved, "experiment", StoredNeighbors.unpacked(saved.experiment()));
-            return head.grapevineRun() == VERSION
-                    ? saved
-                    : Records.with(saved, "experiment", Format3.migrate(saved.experiment(), file));
+            if (head.grapevineRun() < VERSION)
+                saved = Records.with(saved, "experiment", Format3.migrate(saved.experiment(), file));
+            StoredNeighbors.upgrade(saved.experiment());
+            return saved;
         } catch (ZipException | EOFException | JsonParseException e) {
             throw damaged(file, e);
         }

@@ -4,7 +4,6 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
 import com.google.gson.JsonElement;
 import grapevine.base.internal.stored.StoredComponents;
-import grapevine.checkpoint.internal.StoredNeighbors;
 import grapevine.checkpoint.internal.StoredRows;
 import grapevine.core.Measurement;
 import grapevine.core.Records;
@@ -103,7 +102,7 @@ public record CheckpointWriter(
     private String json() {
         Map<String, Object> body = new LinkedHashMap<>();
         List<String> byRows = StoredRows.names(arrays());
-        body.put("experiment", byRows.isEmpty() ? experiment : StoredNeighbors.packed(experiment));
+        body.put("experiment", experiment);
         body.put("round", round);
         body.put("messages", messages);
         body.put("bytes", bytes);
@@ -168,7 +167,7 @@ public record CheckpointWriter(
         for (int k = 0; k < state.draws().size(); k++)
             arrays.put(Checkpoint.DRAWS + k, state.draws().get(k));
         if (state.buffers() != null) arrays.put(Checkpoint.BUFFERS, state.buffers());
-        state.network().write(arrays);
+        state.network().addArrays(arrays);
         return arrays;
     }
 

@@ -1,12 +1,15 @@
 package grapevine.core;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.TestedClients;
 import grapevine.core.internal.shift.Shiftable;
 import grapevine.graph.RoundContext;
 import grapevine.machine.Windows;
+import grapevine.machine.internal.fusion.RowMoments;
+import grapevine.machine.internal.fusion.SparseRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -39,6 +42,7 @@ public final class Snapshot {
     private double sharedDisagreement = Double.NaN;
     private NDArray variance;
     private NDArray meanModel;
+    private RowMoments moments;
     private Boolean equalModels;
     private double disagreement = Double.NaN;
     private Map<String, double[]> clientScores;
@@ -220,8 +224,19 @@ public final class Snapshot {
         MixedArchitectures.refuse(task, "the mean model", "name a client, as in model(client) or scores(client)");
         if (survivors != this) return survivors.meanModel();
         if (meanModel == null)
-            meanModel = equalModels() ? models().get("0:1").duplicate() : models().mean(new int[] {0}, true);
+            meanModel = equalModels()
+                    ? models().get("0:1").duplicate()
+                    : moments().map(RowMoments::mean).orElseGet(() -> models().mean(new int[] {0}, true));
         return meanModel;
+    }
+
+    /** Empty unless the absent clients share one row. */
+    private Optional<RowMoments> moments() {
+        if (moments == null)
+            moments = SparseRows.of(models())
+                    .map(X -> RowMoments.of(X, all -> all))
+                    .orElse(null);
+        return Optional.ofNullable(moments);
     }
 
     /** As at the start, and with a server: then one model is measured for all. */
@@ -234,7 +249,8 @@ public final class Snapshot {
     public double disagreement() {
         MixedArchitectures.refuse(task, "the distance between models", "compare their scores instead");
         if (equalModels()) return 0;
-        if (Double.isNaN(disagreement)) disagreement = disagreement(models());
+        if (Double.isNaN(disagreement))
+            disagreement = moments().map(RowMoments::squares).orElseGet(() -> disagreement(models()));
         return disagreement;
     }
 
@@ -250,10 +266,18 @@ public final class Snapshot {
         return sharedModels;
     }
 
+    /** The number of weights in each of the {@link #sharedModels}. */
+    public long sharedSize() {
+        return (shared == null ? models() : shared.apply(models().get("0:1"))).size(1);
+    }
+
     /** The {@link #disagreement()} of the {@link #sharedModels}. */
     public double sharedDisagreement() {
         if (shared == null) return disagreement();
-        if (Double.isNaN(sharedDisagreement)) sharedDisagreement = disagreement(sharedModels());
+        if (Double.isNaN(sharedDisagreement))
+            sharedDisagreement = SparseRows.of(models())
+                    .map(X -> RowMoments.of(X, shared).squares())
+                    .orElseGet(() -> equalModels() ? 0 : disagreement(sharedModels()));
         return sharedDisagreement;
     }
 
@@ -292,7 +316,9 @@ public final class Snapshot {
     /** The models behind {@link #clientScores}: X, or a sample of its rows. */
     public NDArray testedModels() {
         if (models().size(0) <= task().tested()) return models();
-        return models().get(models().getManager().create(testedRows()));
+        NDManager manager = models().getManager();
+        return SparseRows.of(models()).map(X -> X.read(testedRows(), manager)).orElseGet(() -> models().get(
+                        manager.create(testedRows())));
     }
 
     /** The rows of X that {@link #testedModels} has. */

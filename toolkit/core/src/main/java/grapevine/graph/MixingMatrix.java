@@ -256,7 +256,7 @@ public record MixingMatrix(String name, Topology topology, double[][] weights)
         int n = graph("server(topology, samples)", graph).clients();
         requireSamples("server", n, samples);
         double[] sent = new double[n];
-        for (int j = 0; j < n; j++) sent[j] = graph.participants() > 0 && graph.participates(j) ? samples[j] : 0;
+        if (graph.participants() > 0) for (int j : graph.participating()) sent[j] = samples[j];
         double all = Arrays.stream(sent).sum();
         if (all == 0 || !(graph.neighbors() instanceof ServedNeighbors))
             return filled("server", graph, (i, j) -> all == 0 ? i == j ? 1 : 0 : sent[j] / all);

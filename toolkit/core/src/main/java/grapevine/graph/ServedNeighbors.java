@@ -47,13 +47,6 @@ final class ServedNeighbors extends AbstractList<List<Integer>> implements Rando
         return super.hashCode();
     }
 
-    /** Jobs for other machines hold the plain lists of any other graph, as far as these fit. */
-    private Object writeReplace() {
-        return clients > MixingMatrix.MOST_DENSE
-                ? this
-                : stream().map(heard -> heard.stream().toList()).toList();
-    }
-
     /** The senders without the one in a position, if there is one. */
     private final class Others extends AbstractList<Integer> implements RandomAccess {
         private final int skipped;

@@ -12,8 +12,10 @@ import ai.djl.pytorch.engine.PtNDArray;
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import com.sun.jna.ptr.PointerByReference;
+import grapevine.machine.internal.RowBuffers;
 import java.nio.Buffer;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
@@ -62,6 +64,8 @@ public final class Windows {
 
     /** Whether all rows of an array of shape (n, d) are equal. Takes no time if they differ early or share their memory. */
     public static boolean equalRows(NDArray array) {
+        Optional<Boolean> known = array instanceof RowBuffers rows ? rows.equalRows() : Optional.empty();
+        if (known.isPresent()) return known.get();
         try (NDManager scope = array.getManager().newSubManager()) {
             NDArray first = array.get(scope, new NDIndex().addSliceDim(0, 1));
             boolean views = array instanceof PtNDArray && RawMemory.usable(array) && !large(first);

@@ -11,7 +11,6 @@ import java.util.Map;
 public record ConsensusError() implements Metric {
     @Override
     public Map<String, double[]> measure(Snapshot snapshot) {
-        long d = snapshot.sharedModels().getShape().get(1);
-        return Map.of("E_t", new double[] {snapshot.sharedDisagreement() / d});
+        return Map.of("E_t", new double[] {snapshot.sharedDisagreement() / snapshot.sharedSize()});
     }
 }

@@ -5,9 +5,12 @@ import ai.djl.ndarray.index.NDIndex;
 import grapevine.core.Classifier;
 import grapevine.core.Metric;
 import grapevine.core.Snapshot;
+import grapevine.core.internal.CommonRow;
 import grapevine.core.internal.shift.Shiftable;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /**
  * The accuracy of each client on test examples with the same mixture of classes as its own training examples.
@@ -32,28 +35,45 @@ public record PersonalAccuracy() implements Metric {
     public Map<String, double[]> measure(Snapshot snapshot) {
         Classifier task = (Classifier) snapshot.task();
         NDArray models = snapshot.personal();
-        double[] scores = new double[(int) models.getShape().get(0)];
-        for (int i = 0; i < scores.length; i++) {
-            int[] own = task.classes(snapshot.client(i));
-            double[] tested = new double[own.length], right = new double[own.length];
-            try (NDArray model = models.get(new NDIndex().addSliceDim(i, i + 1L))) {
-                if (task instanceof Shiftable data && data.shifted()) {
-                    scores[i] = data.personalAccuracy(snapshot.usedBy(i, model), snapshot.client(i));
-                    continue;
-                }
-                int[] labels = task.labels();
-                float[][] p = task.probabilities(snapshot.usedBy(i, model));
-                for (int e = 0; e < labels.length; e++) {
-                    tested[labels[e]]++;
-                    if (likeliest(p[e]) == labels[e]) right[labels[e]]++;
-                }
-            }
-            for (int c = 0; c < own.length; c++)
-                if (tested[c] > 0)
-                    scores[i] +=
-                            right[c] / tested[c] * own[c] / Arrays.stream(own).sum(); // (1)
+        double[] scores = new double[(int) models.size(0)];
+        if (task instanceof Shiftable data && data.shifted())
+            Arrays.setAll(
+                    scores,
+                    i -> ofModel(snapshot, models, i, model -> data.personalAccuracy(model, snapshot.client(i))));
+        else {
+            IntFunction<double[]> ofRow =
+                    i -> ofModel(snapshot, models, i, model -> recalls(task, model, snapshot.client(i)));
+            IntFunction<double[]> recalls =
+                    snapshot.task().statistics().perClient() ? ofRow : CommonRow.each(models, ofRow)::get;
+            Arrays.setAll(scores, i -> weighted(recalls.apply(i), task.classes(snapshot.client(i))));
         }
         return Map.of("personalAccuracy", scores);
+    }
+
+    private static <T> T ofModel(Snapshot snapshot, NDArray models, int row, Function<NDArray, T> measure) {
+        try (NDArray model = models.get(new NDIndex().addSliceDim(row, row + 1L))) {
+            return measure.apply(snapshot.usedBy(row, model));
+        }
+    }
+
+    /** For each class, the share of its test examples that a model gets right; 0 if it has none. */
+    private static double[] recalls(Classifier task, NDArray model, int client) {
+        int[] labels = task.labels();
+        double[] tested = new double[task.classes(client).length], right = new double[tested.length];
+        float[][] p = task.probabilities(model);
+        for (int e = 0; e < labels.length; e++) {
+            tested[labels[e]]++;
+            if (likeliest(p[e]) == labels[e]) right[labels[e]]++;
+        }
+        Arrays.setAll(right, c -> tested[c] > 0 ? right[c] / tested[c] : 0);
+        return right;
+    }
+
+    private static double weighted(double[] recalls, int[] own) {
+        int all = Arrays.stream(own).sum();
+        double score = 0;
+        for (int c = 0; c < own.length; c++) score += recalls[c] * own[c] / all; // (1)
+        return score;
     }
 
     private static int likeliest(float... p) {

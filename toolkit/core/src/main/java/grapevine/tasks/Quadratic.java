@@ -123,13 +123,18 @@ public record Quadratic(double[][] curvature, double[][] center, double[] optimu
         double[] flat = X.toDoubleArray();
         int d = optimum.length;
         double[] error = new double[flat.length / d], loss = new double[error.length];
-        for (int row = 0; row < error.length; row++)
-            for (int k = 0; k < d; k++) {
-                double x = flat[row * d + k];
-                error[row] += (x - optimum[k]) * (x - optimum[k]);
-                for (int i = 0; i < center.length; i++)
-                    loss[row] += curvature[i][k] * (x - center[i][k]) * (x - center[i][k]) / 2 / center.length;
+        for (int k = 0; k < d; k++) {
+            double total = 0, least = 0; // the parabolas of all clients add up to one, which is lowest at x*
+            for (int i = 0; i < center.length; i++) {
+                total += curvature[i][k];
+                least += curvature[i][k] * (optimum[k] - center[i][k]) * (optimum[k] - center[i][k]);
             }
+            for (int row = 0; row < error.length; row++) {
+                double apart = flat[row * d + k] - optimum[k];
+                error[row] += apart * apart;
+                loss[row] += (least + total * apart * apart) / 2 / center.length;
+            }
+        }
         Map<String, double[]> scores = new LinkedHashMap<>();
         scores.put("error", error);
         scores.put("loss", loss);

@@ -126,6 +126,11 @@ public record SavedNetwork(
                 .toJsonTree(this);
     }
 
+    /** Adds the arrays as {@link #write} does, without writing out the counts of all clients. */
+    public void addArrays(Map<String, NDArray> arrays) {
+        new SavedNetwork(named, entries, pattern, null, irregular, withoutTrials, timeline).write(arrays);
+    }
+
     /** The reverse of {@link #write}. */
     public static SavedNetwork read(JsonElement json, Map<String, NDArray> arrays) {
         JsonDeserializer<NDList> byName = (names, type, context) -> new NDList(names.getAsJsonArray().asList().stream()

@@ -5,52 +5,35 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * The neighbours of {@code federated(n, m)} in JSON. They are n (n - 1) numbers, for which the number n can stand. Keys of
- * stored runs are hashes of the lists, so settings in memory keep these as far as earlier releases had such graphs.
+ * The neighbours of {@code federated(n, m)} in JSON. They are n (n - 1) numbers, for which the number n stands. Any other
+ * graph has its lists.
  */
 public final class StoredNeighbors {
-    /** The most clients whose neighbours are listed in memory. */
-    public static final int MOST_LISTED = 10_000;
-
     public static final String NAME = "neighbors";
+    private static final int MOST_COMPLETE = 10_000; // clients of a complete graph without a server
 
     private StoredNeighbors() {}
 
-    /** A copy of some settings with the number in place of the lists. */
-    public static JsonElement packed(JsonElement settings) {
-        return changed(
-                settings,
-                neighbors -> neighbors instanceof JsonArray lists && complete(lists)
-                        ? new JsonPrimitive(lists.size())
-                        : neighbors);
-    }
-
-    /** The reverse. */
-    public static JsonElement unpacked(JsonElement settings) {
-        return changed(
-                settings,
-                neighbors -> neighbors instanceof JsonPrimitive n && n.isNumber() && n.getAsInt() <= MOST_LISTED
-                        ? lists(n.getAsInt())
-                        : neighbors);
-    }
-
-    private static JsonElement changed(JsonElement json, UnaryOperator<JsonElement> change) {
-        if (json instanceof JsonArray list) {
-            JsonArray copy = new JsonArray();
-            list.forEach(part -> copy.add(changed(part, change)));
-            return copy;
+    /**
+     * Brings the graphs in some settings into this form. Releases up to 0.7.0 wrote lists in format 4, and in format 5 the
+     * number for every complete graph.
+     */
+    public static void upgrade(JsonElement json) {
+        if (json instanceof JsonArray list) list.forEach(StoredNeighbors::upgrade);
+        if (!(json instanceof JsonObject parts)) return;
+        if (!new JsonPrimitive("Topology").equals(parts.get("record")) || parts.has("typed")) {
+            parts.asMap().values().forEach(StoredNeighbors::upgrade);
+            return;
         }
-        if (!(json instanceof JsonObject parts)) return json;
-        boolean graph = new JsonPrimitive("Topology").equals(parts.get("record")) && !parts.has("typed");
-        JsonObject copy = new JsonObject();
-        parts.asMap()
-                .forEach((name, part) ->
-                        copy.add(name, graph && name.equals(NAME) ? change.apply(part) : changed(part, change)));
-        return copy;
+        if (!(parts.get("participants") instanceof JsonPrimitive participants && participants.isNumber())) return;
+        boolean served = participants.getAsInt() > 0;
+        if (served && parts.get(NAME) instanceof JsonArray lists && complete(lists))
+            parts.addProperty(NAME, lists.size());
+        else if (!served && parts.get(NAME) instanceof JsonPrimitive n && n.isNumber() && n.getAsInt() <= MOST_COMPLETE)
+            parts.add(NAME, lists(n.getAsInt()));
     }
 
     /** A graph's lists are sorted, and have neither a client twice nor the client itself. */

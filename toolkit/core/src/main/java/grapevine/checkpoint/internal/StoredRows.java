@@ -61,15 +61,19 @@ public final class StoredRows {
         entries.put(name, all);
     }
 
-    /** Adds the numbers of any array to a hash. Up to the 2 GB of an ordinary entry, the array's form makes no difference. */
-    public static void digest(NDArray array, MessageDigest digest) {
+    /**
+     * Adds the numbers of any array to a hash.
+     *
+     * @param everyRow whether the array's form makes no difference, up to the 2 GB of an ordinary entry
+     */
+    public static void digest(NDArray array, MessageDigest digest, boolean everyRow) {
         if (SparseRows.of(array).isEmpty()) {
             digest.update(array.toByteBuffer());
             return;
         }
         List<NDArray> rows = ((SparseRows) array).distinctRows();
         int[] clients = ((SparseRows) array).writtenRows();
-        if (array.size() > Integer.MAX_VALUE / Float.BYTES) {
+        if (!everyRow || array.size() > Integer.MAX_VALUE / Float.BYTES) {
             DigestUtils.updateDigest(digest, Arrays.toString(clients));
             rows.forEach(row -> digest.update(row.toByteBuffer(true)));
         } else

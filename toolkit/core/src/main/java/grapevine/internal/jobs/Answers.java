@@ -5,6 +5,7 @@ import grapevine.base.internal.UserNotes;
 import grapevine.base.internal.files.HeldFiles;
 import grapevine.core.WholeFile;
 import grapevine.internal.saving.JobParcel;
+import grapevine.internal.saving.ListedNeighbors;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.SavedRuns;
 import java.io.IOException;
@@ -14,8 +15,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The folder with the answers of a job file, as one call of a sweep or of a claim sees it. */
 public final class Answers {
@@ -29,6 +32,16 @@ public final class Answers {
 
     public boolean exist() {
         return Files.isDirectory(folder);
+    }
+
+    /** The answers whose names are not {@linkplain ListedNeighbors#marked marked}. */
+    List<Path> unmarked() throws IOException {
+        if (!exist()) return List.of();
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.toString().endsWith(".json"))
+                    .filter(file -> !ListedNeighbors.isMarked(file.getFileName().toString()))
+                    .toList();
+        }
     }
 
     private Path file(String name) {

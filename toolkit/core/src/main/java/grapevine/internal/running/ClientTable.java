@@ -1,10 +1,12 @@
 package grapevine.internal.running;
 
 import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
 import grapevine.charts.internal.csv.NumberFormats;
 import grapevine.core.Measurement;
 import grapevine.core.Snapshot;
 import grapevine.core.internal.ColumnNames;
+import grapevine.core.internal.CommonRow;
 import grapevine.core.internal.MixedArchitectures;
 import grapevine.core.internal.networks.NetworkTask;
 import grapevine.data.ByClient;
@@ -13,6 +15,7 @@ import grapevine.internal.settings.ClientNames;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
 import grapevine.machine.Windows;
+import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.Rows;
 import java.util.ArrayList;
@@ -143,8 +146,19 @@ public final class ClientTable {
     public static double[] distances(Snapshot now) {
         if (now.models().size(1) >= Rows.WIDE && Windows.equalRows(now.models()))
             return new double[(int) now.models().size(0)]; // they may be kept as one
-        NDArray apart = now.models().sub(now.meanModel());
-        return Rows.doubles(apart.square().sum(new int[] {1}).sqrt());
+        NDArray mean = now.meanModel();
+        SparseRows X = SparseRows.of(now.models()).orElse(null);
+        if (X == null) return distances(now.models(), mean);
+        List<Double> each = CommonRow.each(X, row -> {
+            try (NDManager scope = mean.getManager().newSubManager()) {
+                return distances(X.read(new int[] {row}, scope), mean)[0];
+            }
+        });
+        return each.stream().mapToDouble(distance -> distance).toArray();
+    }
+
+    private static double[] distances(NDArray X, NDArray mean) {
+        return Rows.doubles(X.sub(mean).square().sum(new int[] {1}).sqrt());
     }
 
     private void addSites() {

@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -74,7 +76,18 @@ public final class Checkpointer {
 
     /** The run has a state that does not follow from its experiment alone. */
     public void branch() {
-        start = saving == null ? RunIdentity.UNKNOWN : RunIdentity.stateHash(loop);
+        start = saving == null ? RunIdentity.UNKNOWN : RunIdentity.stateHash(loop, false);
+        if (ListedNeighbors.isMarked(start)) earlierStart().ifPresent(earlier -> start = earlier);
+    }
+
+    /** The hash that an earlier release gave to the present state, if a checkpoint began with it. */
+    private Optional<String> earlierStart() {
+        Set<String> starts = new HashSet<>();
+        read(() -> store.others().forEach(saved -> starts.add(saved.identity().start())));
+        starts.removeIf(other -> other.isEmpty() || ListedNeighbors.isMarked(other));
+        return starts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(RunIdentity.stateHash(loop, true)).filter(starts::contains);
     }
 
     /** The run was resumed from this file. */
@@ -146,24 +159,28 @@ public final class Checkpointer {
 
     /** Goes on from the furthest checkpoint that the call would come by. */
     private void skipAhead(RunLimit limit, Supplier<JsonObject> experiment) {
+        read(() -> {
+            List<CheckpointSummary> ahead = store.others().stream()
+                    .filter(saved -> limit.covers(loop.round(), saved) && Files.exists(saved.file()))
+                    .sorted(Comparator.comparingInt(CheckpointSummary::round).reversed())
+                    .toList();
+            if (ahead.isEmpty()) return;
+            RunIdentity identity = identity(experiment.get());
+            Map<FirstRounds, Optional<Objection>> checked = new HashMap<>();
+            for (CheckpointSummary saved : ahead) {
+                if (!saved.identity().matches(identity)) continue;
+                Checkpoint checkpoint = Checkpoint.read(saved.file());
+                if (checkpoint.round() != saved.round()) continue;
+                if (!limit.notStopped().test(checkpoint)) store.stopsBefore(saved);
+                else if (isConfirmed(saved, checkpoint, checked) && restore(saved, checkpoint, experiment)) return;
+            }
+        });
+    }
+
+    /** Does work on the checkpoints, unless an interrupt ends it. */
+    private void read(FileLocks.Work work) {
         try {
-            store.reading(() -> {
-                List<CheckpointSummary> ahead = store.others().stream()
-                        .filter(saved -> limit.covers(loop.round(), saved) && Files.exists(saved.file()))
-                        .sorted(Comparator.comparingInt(CheckpointSummary::round)
-                                .reversed())
-                        .toList();
-                if (ahead.isEmpty()) return;
-                RunIdentity identity = identity(experiment.get());
-                Map<FirstRounds, Optional<Objection>> checked = new HashMap<>();
-                for (CheckpointSummary saved : ahead) {
-                    if (!saved.identity().matches(identity)) continue;
-                    Checkpoint checkpoint = Checkpoint.read(saved.file());
-                    if (checkpoint.round() != saved.round()) continue;
-                    if (!limit.notStopped().test(checkpoint)) store.stopsBefore(saved);
-                    else if (isConfirmed(saved, checkpoint, checked) && restore(saved, checkpoint, experiment)) return;
-                }
-            });
+            store.reading(work);
         } catch (CancellationException interrupted) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {

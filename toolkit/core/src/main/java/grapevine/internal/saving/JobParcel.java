@@ -38,6 +38,7 @@ public final class JobParcel {
      * @param files see {@link RunIdentity#files}
      * @param compiled the name that release 0.7.0 gave the answer of a user's code; else null
      * @param java the uses of {@link JavaNeeds}; null if there are none
+     * @param marked true if its name is {@linkplain ListedNeighbors#marked marked}; else null
      */
     @Persistent("job files")
     public record Label(
@@ -47,7 +48,8 @@ public final class JobParcel {
             boolean renamed,
             Map<String, String> files,
             @Added("null") String compiled,
-            @Added("null") Map<String, Integer> java) {}
+            @Added("null") Map<String, Integer> java,
+            @Added("null") Boolean marked) {}
 
     private JobParcel(Label label, byte[] bytes, byte[] parcel, byte[] constants) {
         this.label = label;
@@ -60,6 +62,8 @@ public final class JobParcel {
         Parcel packer = new Parcel("on(cluster) needs");
         byte[] parcel = packer.packed(values), constants = packer.constants();
         Map<String, Integer> java = packer.javaNeeds().uses();
+        boolean earlier = ListedNeighbors.areInJobs();
+        if (earlier && key.listed() != null) key = key.listed().get();
         StoredKey hashed = key.map(StoredKey::hash);
         Label label = new Label(
                 hashed.name(),
@@ -68,7 +72,8 @@ public final class JobParcel {
                 key.isRenamed(),
                 files,
                 hashed.compiled().get(),
-                java.isEmpty() ? null : java);
+                java.isEmpty() ? null : java,
+                !earlier && packer.hasCountedNeighbors() ? true : null);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.write(MARK);
@@ -86,7 +91,8 @@ public final class JobParcel {
     /** Reads a job of any release, without loading its code. */
     public static JobParcel of(byte[] job) {
         if (!Arrays.equals(MARK, Arrays.copyOf(job, MARK.length)))
-            return new JobParcel(new Label(null, null, Set.of(), false, Map.of(), null, null), job, job, new byte[0]);
+            return new JobParcel(
+                    new Label(null, null, Set.of(), false, Map.of(), null, null, null), job, job, new byte[0]);
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(job, MARK.length, job.length))) {
             Label label = SavedRuns.GSON.fromJson(new String(part(in), StandardCharsets.UTF_8), Label.class);
             return new JobParcel(label, job, part(in), part(in));
@@ -121,7 +127,9 @@ public final class JobParcel {
 
     /** The name of its answer: its key or, without one, a hash of all that is sent. */
     public String name() {
-        return label.name != null ? label.name : UUID.nameUUIDFromBytes(bytes).toString();
+        String name =
+                label.name != null ? label.name : UUID.nameUUIDFromBytes(bytes).toString();
+        return label.marked == null ? name : ListedNeighbors.marked(name);
     }
 
     /** The names of its answer in this release and in 0.7.0. */

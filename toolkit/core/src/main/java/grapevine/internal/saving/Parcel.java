@@ -6,6 +6,7 @@ import grapevine.base.internal.files.StoredPaths;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.base.internal.stored.StoredComponents;
 import grapevine.channel.internal.ClientOrder;
+import grapevine.checkpoint.internal.StoredNeighbors;
 import grapevine.core.Records;
 import grapevine.data.Dataset;
 import grapevine.data.internal.tables.Metadata;
@@ -52,6 +53,7 @@ public final class Parcel {
     private final CellCode code = new CellCode();
     private final Set<Class<?>> types = new LinkedHashSet<>(); // of all that was written
     private final String needs;
+    private boolean counted;
 
     Parcel(String needs) {
         this.needs = needs;
@@ -89,6 +91,12 @@ public final class Parcel {
                             .collect(Collectors.toSet())
                             .equals(Set.copyOf(ClientOrder.numbers(graph.clients()))))
                 parts.put("names", List.of()); // numbers in another order stay, since no names would mean 0, 1, 2, ...
+            if (made instanceof Topology graph && graph.participants() > 0 && ListedNeighbors.areInJobs(graph))
+                parts.put(
+                        StoredNeighbors.NAME,
+                        graph.neighbors().stream()
+                                .map(heard -> heard.stream().toList())
+                                .toList());
             return StoredComponents.withoutDefaults(made.getClass(), parts);
         }
 
@@ -130,6 +138,11 @@ public final class Parcel {
                 all.addAll(Arrays.asList(
                         constant.getDeclaringClass(), constant.getName(), Constants.state(constant, this::canBeSent)));
         return all.isEmpty() ? new byte[0] : written(all.toArray());
+    }
+
+    /** Whether what was packed has a graph whose neighbours {@linkplain StoredNeighbors need no lists}. */
+    boolean hasCountedNeighbors() {
+        return counted;
     }
 
     /** What the code that was packed needs of Java. */
@@ -222,6 +235,7 @@ public final class Parcel {
             if (value instanceof Integer number) return Integer.valueOf(number);
             if (value instanceof Long number) return Long.valueOf(number);
             if (value instanceof Boolean is) return Boolean.valueOf(is);
+            if (value instanceof Topology graph) counted |= SettingsJson.hasCountedNeighbors(graph);
             return value instanceof Serializable ? value : Made.of(value, needs);
         }
 

@@ -253,6 +253,11 @@ public final class PublishedRuns {
         return runs.isEmpty();
     }
 
+    /** A key as these files have it; see {@link StoredKey#among}. */
+    public StoredKey known(StoredKey key) {
+        return key.among(runs.keySet());
+    }
+
     /** The entries under the first of a key's names that has any. */
     public Stream<Entry> find(StoredKey key) {
         return key.names().filter(runs::containsKey).limit(1).flatMap(name -> runs.get(name).stream());

@@ -92,9 +92,9 @@ public record RunIdentity(String settings, String code, String data, int revisio
         JsonObject json = Saved.asInFiles(setup);
         String contents =
                 data.isEmpty() && DataIdentity.inMemory(setup.learning()) ? DataIdentity.of(setup.learning()) : data;
-        UnaryOperator<String> name =
-                hash -> StoredKey.hash(Saved.numbers(json, !parts.isEmpty()) + hash + contents + length);
-        return new StoredKey(
+        String settings = Saved.numbers(json, !parts.isEmpty()).toString();
+        UnaryOperator<String> name = hash -> ListedNeighbors.hash(settings + hash + contents + length);
+        Supplier<StoredKey> listed = () -> new StoredKey(
                 name.apply(code.hash()),
                 null,
                 pieces,
@@ -103,6 +103,9 @@ public record RunIdentity(String settings, String code, String data, int revisio
                         .map(hash -> Saved.name(setup, DataIdentity.checksum(data) + earlierLength.apply(hash)))
                         .orElse(null),
                 code.missedEarlier() || Saved.hasOwnModel(json));
+        return ListedNeighbors.areCountedIn(settings)
+                ? StoredKey.counted(StoredKey.hash(settings + code.hash() + contents + length), pieces, listed)
+                : listed.get();
     }
 
     /** The key of a computation that is no experiment, and that its user has described by a text. */
@@ -198,18 +201,26 @@ public record RunIdentity(String settings, String code, String data, int revisio
         return saved.has(name) ? saved.get(name).getAsString() : "";
     }
 
-    /** A hash of the arrays and measurements of a run. */
-    static String stateHash(Simulation<?> loop) {
+    /**
+     * A hash of the arrays and measurements of a run. It is {@linkplain ListedNeighbors#marked marked} if an array is
+     * stored row by row.
+     *
+     * @param everyRow as in releases up to 0.7.0, which hashed a row for each absent client too, and marked nothing
+     */
+    static String stateHash(Simulation<?> loop, boolean everyRow) {
         boolean interrupted = Thread.interrupted(); // engines may refuse to copy arrays in an interrupted thread
         try {
             CheckpointWriter now = loop.checkpoint(JsonNull.INSTANCE);
             MessageDigest digest = DigestUtils.getSha256Digest();
             DigestUtils.updateDigest(
                     digest, now.round() + " " + now.bytes() + " " + now.state().time());
-            now.arrays().values().stream().filter(A -> !A.isEmpty()).forEach(A -> StoredRows.digest(A, digest));
+            now.arrays().values().stream()
+                    .filter(A -> !A.isEmpty())
+                    .forEach(A -> StoredRows.digest(A, digest, everyRow));
             for (Measurement row : now.history())
                 DigestUtils.updateDigest(digest, SettingsJson.GSON.toJson(new TreeMap<>(row.values())));
-            return HexFormat.of().formatHex(digest.digest());
+            String hash = HexFormat.of().formatHex(digest.digest());
+            return everyRow || StoredRows.names(now.arrays()).isEmpty() ? hash : ListedNeighbors.marked(hash);
         } finally {
             if (interrupted) Thread.currentThread().interrupt();
         }

@@ -110,7 +110,7 @@ public final class Saved {
 
     /**
      * The name under which releases up to 0.6.0 stored the results of an experiment; null if they stored none. It leaves
-     * out a user's model. For shipped parts, it is today's {@link RunIdentity#key}.
+     * out a user's model. For shipped parts, it is the {@link RunIdentity#key} of 0.7.0.
      *
      * @param rest what else the results depend on
      */
@@ -125,7 +125,7 @@ public final class Saved {
         } catch (IllegalArgumentException typed) {
             return null;
         }
-        return StoredKey.hash(numbers(json, hasShippedSupplier(json), false) + rest);
+        return ListedNeighbors.hash(numbers(json, hasShippedSupplier(json), false) + rest);
     }
 
     /** The chosen model; null: the default. */

@@ -217,7 +217,7 @@ public final class SavedRuns {
     /** Gives a run of the file further measurements, which the next {@link #write} saves. */
     public void amend(StoredRun job, Whole run) {
         if (file == null) return;
-        job.key().names().filter(runs::containsKey).limit(1).forEach(name -> {
+        known(job, job.key()).names().filter(runs::containsKey).limit(1).forEach(name -> {
             if (runs.get(name).seconds != run.seconds) return; // another run has this key by now
             put(name, run);
         });
@@ -252,9 +252,21 @@ public final class SavedRuns {
         return file != null && !runs.isEmpty() && find(job, job.key()).isPresent();
     }
 
+    /** A key as this file has it. The calls of the runs say which of them have the same graph. */
+    private StoredKey known(StoredRun job, StoredKey key) {
+        if (key.listed() == null || runs.containsKey(key.name())) return key;
+        Optional<Integer> clients = ListedNeighbors.clientsIn(job.call()).findFirst();
+        return key.among(
+                runs.keySet(),
+                name -> clients.isEmpty()
+                        || ListedNeighbors.clientsIn(String.valueOf(runs.get(name).experiment))
+                                .anyMatch(clients.get()::equals));
+    }
+
     /** The run, unless it is missing or the check objects to it. */
-    private Optional<Whole> find(StoredRun job, StoredKey key) {
-        if (key == null || runs.isEmpty()) return Optional.empty();
+    private Optional<Whole> find(StoredRun job, StoredKey today) {
+        if (today == null || runs.isEmpty()) return Optional.empty();
+        StoredKey key = known(job, today);
         String name = key.names().filter(runs::containsKey).findFirst().orElse(null);
         if (name == null) return Optional.empty();
         Optional<ReuseCheck.Objection> objection = check.objection(job, key, name, runs.get(name));

@@ -92,7 +92,7 @@ public final class SettingsJson {
                 CodeHash.of(made.getClass()).ifPresent(hash -> json.addProperty(HASH, hash));
             }
             Map<String, Object> parts = Records.components(made);
-            if (made instanceof Topology graph && graph.clients() > StoredNeighbors.MOST_LISTED && isFederated(graph))
+            if (made instanceof Topology graph && hasCountedNeighbors(graph))
                 parts.put(StoredNeighbors.NAME, graph.clients());
             StoredComponents.withoutDefaults(made.getClass(), parts)
                     .forEach((name, part) -> json.add(name, element(part)));
@@ -118,8 +118,10 @@ public final class SettingsJson {
         return json;
     }
 
-    private static boolean isFederated(Topology graph) {
-        return graph.participants() > 0 && graph.participating().length == graph.clients();
+    /** Whether the number of its clients stands for a graph's neighbours; see {@link StoredNeighbors}. */
+    static boolean hasCountedNeighbors(Topology graph) {
+        return graph.participants() > 0
+                && graph.neighbors().stream().allMatch(others -> others.size() == graph.clients() - 1);
     }
 
     /** Whether some part is no record, and so cannot be read back. */

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
  * @param compiled gives the name under which release 0.7.0 stored a run with a user's code; null if it has none
  * @param earlier gives the name under which releases up to 0.6.0 stored the run; null if they did not
  * @param earlierIsAmbiguous whether they gave that name to other experiments too
+ * @param listed for a graph with a server, gives the key with its {@link ListedNeighbors}, which has all the names of
+ *     earlier releases; else null
  */
 public record StoredKey(
         String name,
@@ -26,10 +29,26 @@ public record StoredKey(
         Set<String> pieces,
         Supplier<String> compiled,
         Supplier<String> earlier,
-        boolean earlierIsAmbiguous) {
+        boolean earlierIsAmbiguous,
+        Supplier<StoredKey> listed) {
 
     /** The obstacle of a run after which its key is another. */
     public static final String CHANGES_STATE = "its code changes a variable, a constant or a file that it reads";
+
+    public StoredKey(
+            String name,
+            String obstacle,
+            Set<String> pieces,
+            Supplier<String> compiled,
+            Supplier<String> earlier,
+            boolean earlierIsAmbiguous) {
+        this(name, obstacle, pieces, compiled, earlier, earlierIsAmbiguous, null);
+    }
+
+    /** The key of a run whose settings have a number in place of its graph's neighbours. */
+    static StoredKey counted(String hash, Set<String> pieces, Supplier<StoredKey> listed) {
+        return new StoredKey(ListedNeighbors.marked(hash), null, pieces, () -> null, () -> null, false, listed);
+    }
 
     public static StoredKey unidentified(String obstacle, Set<String> pieces) {
         return new StoredKey(null, obstacle, pieces, () -> null, () -> null, false);
@@ -43,10 +62,26 @@ public record StoredKey(
     /** The key with all its names in another form. */
     public StoredKey map(UnaryOperator<String> form) {
         if (name == null) return this;
+        if (listed != null)
+            return counted(form.apply(name), pieces, () -> listed.get().map(form));
         UnaryOperator<Supplier<String>> later =
                 other -> () -> Optional.ofNullable(other.get()).map(form).orElse(null);
         return new StoredKey(
                 form.apply(name), null, pieces, later.apply(compiled), later.apply(earlier), earlierIsAmbiguous);
+    }
+
+    /** The key by which a store with these names knows the run: the {@link #listed} one if it has only that. */
+    public StoredKey among(Set<String> stored) {
+        return among(stored, any -> true);
+    }
+
+    /** The key by which a store knows the run, if it can tell under which of its names a run may have the same graph. */
+    StoredKey among(Set<String> stored, Predicate<String> mayHaveGraph) {
+        if (listed == null || stored.contains(name)) return this;
+        if (stored.stream().noneMatch(other -> !ListedNeighbors.isMarked(other) && mayHaveGraph.test(other)))
+            return this;
+        StoredKey before = listed.get();
+        return before.names().anyMatch(stored::contains) ? before : this;
     }
 
     /** Its name, and then those of earlier releases, also on Windows. They are computed only when they are needed. */

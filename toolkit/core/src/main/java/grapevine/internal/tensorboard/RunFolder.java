@@ -7,6 +7,7 @@ import grapevine.core.Records;
 import grapevine.internal.Arguments;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.Saved;
+import grapevine.internal.saving.StoredKey;
 import grapevine.internal.settings.Choice;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.FromData;
@@ -30,6 +31,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -45,6 +48,7 @@ import org.apache.commons.codec.digest.DigestUtils;
 public record RunFolder(Path path, Map<String, Object> factors) {
     static final String UNWRITABLE = "tensorBoard(folder) needs a folder that can be written, got ";
     private static final String RATE = "learningRate", TUNING = "tuning";
+    private static final int DIGITS = 10; // of the hash
     private static final Map<String, String> TYPES = types(); // of the columns for an experiment's own settings
 
     /** The user's folder as an absolute path, if it can be written or made. This writes nothing. */
@@ -108,12 +112,23 @@ public record RunFolder(Path path, Map<String, Object> factors) {
             Path root, List<Word> words, String end, Map<String, Object> factors, Setup setup, String rest) {
         if (rate(setup) instanceof Double rate) factors.putIfAbsent(RATE, rate);
         factors.putIfAbsent("seed", setup.seed());
-        String key = Objects.requireNonNullElseGet(
-                RunIdentity.key(setup, rest, "").name(), () -> Saved.write(setup, "") + rest);
         String label = words.stream().map(Word::label).collect(Collectors.joining(","));
-        String hash = DigestUtils.sha256Hex(label + "\0" + factors + "\0" + key).substring(0, 10);
-        return new RunFolder(
-                root.resolve(escaped(FolderNames.of(words)) + end + ",seed=" + setup.seed() + "-" + hash), factors);
+        UnaryOperator<String> shortened = name ->
+                DigestUtils.sha256Hex(label + "\0" + factors + "\0" + name).substring(0, DIGITS);
+        StoredKey key = RunIdentity.key(setup, rest, "").map(shortened);
+        String stem = escaped(FolderNames.of(words)) + end + ",seed=" + setup.seed() + "-";
+        if (key.listed() != null) key = key.among(hashesIn(root, stem));
+        String hash = Objects.requireNonNullElseGet(key.name(), () -> shortened.apply(Saved.write(setup, "") + rest));
+        return new RunFolder(root.resolve(stem + hash), factors);
+    }
+
+    /** The hashes in the names of the folders that {@link #locate} may find for a name with this beginning. */
+    private static Set<String> hashesIn(Path root, String stem) {
+        String[] names = root.toFile().list(); // null if it is not there yet
+        return Stream.of(names == null ? new String[0] : names)
+                .filter(name -> stem.contains("%") ? name.contains(",seed=") : name.startsWith(stem))
+                .map(name -> name.substring(name.lastIndexOf('-') + 1))
+                .collect(Collectors.toSet());
     }
 
     private static String escaped(String name) {

@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -127,6 +128,20 @@ public class SparseRows extends DeferredArray implements RowMatrices, RowBuffers
     /** The numbers of the rows that were written, in ascending order. */
     public int[] writtenRows() {
         return written.keySet().stream().mapToInt(row -> row).toArray();
+    }
+
+    /** The first of the rows that are the common one; empty if all were written. */
+    OptionalInt firstUnwrittenRow() {
+        return IntStream.range(0, (int) shape.get(0))
+                .filter(row -> !written.containsKey(row))
+                .findFirst();
+    }
+
+    @Override
+    public Optional<Boolean> equalRows() {
+        if (!sparse) return Optional.empty();
+        NDArray first = row(firstUnwrittenRow().orElse(0)).array;
+        return Optional.of(written.keySet().stream().allMatch(row -> sameRow(first, row(row).array)));
     }
 
     @Override

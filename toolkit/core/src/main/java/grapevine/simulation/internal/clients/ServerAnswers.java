@@ -8,7 +8,6 @@ import grapevine.core.MessageKind;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.machine.Windows;
 import grapevine.machine.internal.fusion.LazyCopy;
-import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.Rows;
 import grapevine.simulation.internal.local.SharedWeights;
 import grapevine.simulation.internal.network.AnswerEncoder;
@@ -36,7 +35,7 @@ final class ServerAnswers {
     static void noteStart(MessageRouter router, NDArray all) {
         AnswerEncoder start = new ServerAnswers(router).ofStart();
         if (start.hasStart()) return;
-        boolean equal = SparseRows.isOneRow(all) || Windows.equalRows(all);
+        boolean equal = Windows.equalRows(all);
         start.keepStart(equal ? new NDList(Rows.window(all, 0, router.step.scope)) : new NDList());
     }
 

@@ -81,7 +81,7 @@ record Cohort(int[] clients, int all, boolean served) {
      * @param repeated whether the round has called {@code step} several times
      */
     void requireOneModel(NDArray models, IntPredicate heard, String algorithm, boolean repeated) {
-        if (!answered(heard) || SparseRows.isOneRow(models) || Windows.equalRows(models)) return;
+        if (!answered(heard) || Windows.equalRows(models)) return;
         if (DivergenceSearch.nearlyEqual(models, models.get(Rows.at(0)))) return;
         throw new IllegalArgumentException(algorithm
                 + ".step needs to leave all clients with the server's model if it is separable(), got different models; "

@@ -1,0 +1,126 @@
+package grapevine.internal.saving;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import grapevine.checkpoint.internal.StoredNeighbors;
+import grapevine.graph.Topology;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
+
+/**
+ * Finds what releases up to 0.7.0 stored for {@code federated(n, m)}. Their keys and jobs listed the n (n - 1) neighbours
+ * for which {@linkplain StoredNeighbors the number n} now stands. Such a key takes time in the square of n, so today's
+ * names are {@linkplain #marked marked}, and a store that has no others is never searched for it.
+ */
+public final class ListedNeighbors {
+    private static final int MOST_LISTED = 10_000; // clients; for more, these releases had the number too
+    private static final int PLACE = 8;
+    private static final char MARK = '_';
+
+    private static final Pattern COUNTED = Pattern.compile(
+            "(\\{\"record\":\"Topology\",\"name\":\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\",\"neighbors\":)(\\d+)");
+    private static final Pattern CALL = Pattern.compile("federated\\((\\d{1,9}), ");
+
+    /** Hashes that have got as far as the end of a text's first graph, which the runs of a sweep have in common. */
+    private static final Map<String, MessageDigest> BEGUN = new ConcurrentHashMap<>();
+
+    private static final ThreadLocal<Set<Integer>> IN_JOBS = new ThreadLocal<>(); // null: jobs have today's form
+
+    private ListedNeighbors() {}
+
+    /** A hash with a character that no earlier name has in its place. */
+    public static String marked(String hash) {
+        return hash.substring(0, PLACE) + MARK + hash.substring(PLACE + 1);
+    }
+
+    public static boolean isMarked(String name) {
+        return name.length() > PLACE && name.charAt(PLACE) == MARK;
+    }
+
+    /** Whether the JSON of some settings has a graph with the number. */
+    static boolean areCountedIn(String settings) {
+        return COUNTED.matcher(settings).find();
+    }
+
+    /** The {@link StoredKey#hash} that a text would have with the lists, which are never in memory. */
+    static String hash(String text) {
+        MessageDigest digest = DigestUtils.getMd5Digest();
+        int done = 0;
+        for (Matcher graph = COUNTED.matcher(text); graph.find(); done = graph.end()) {
+            String before = text.substring(done, graph.end(1));
+            int n = Integer.parseInt(graph.group(2));
+            digest = done > 0
+                    ? withLists(digest, before, n)
+                    : copy(BEGUN.computeIfAbsent(
+                            before + n, first -> withLists(DigestUtils.getMd5Digest(), before, n)));
+        }
+        byte[] hash = digest.digest(text.substring(done).getBytes(UTF_8));
+        hash[6] = (byte) ((hash[6] & 0x0f) | 0x30); // the version and the variant of UUID.nameUUIDFromBytes
+        hash[8] = (byte) ((hash[8] & 0x3f) | 0x80);
+        ByteBuffer halves = ByteBuffer.wrap(hash);
+        return new UUID(halves.getLong(), halves.getLong()).toString();
+    }
+
+    private static MessageDigest withLists(MessageDigest digest, String before, int n) {
+        if (n > MOST_LISTED) return DigestUtils.updateDigest(digest, before + n);
+        StringBuilder text = new StringBuilder();
+        int[] starts = new int[n + 1];
+        for (int i = 0; i < n; i++) starts[i + 1] = text.append(i).append(',').length();
+        byte[] all = text.toString().getBytes(UTF_8);
+        DigestUtils.updateDigest(digest, before + "[[");
+        for (int i = 0; i < n - 1; i++) {
+            digest.update(all, 0, starts[i]);
+            digest.update(all, starts[i + 1], all.length - 1 - starts[i + 1]);
+            DigestUtils.updateDigest(digest, "],[");
+        }
+        digest.update(all, 0, starts[n - 1] - 1);
+        return DigestUtils.updateDigest(digest, "]]");
+    }
+
+    private static MessageDigest copy(MessageDigest digest) {
+        try {
+            return (MessageDigest) digest.clone();
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("Bug: cannot copy " + digest, e);
+        }
+    }
+
+    /** The numbers of clients of the federated graphs that a text names. */
+    public static Stream<Integer> clientsIn(String text) {
+        return CALL.matcher(text).results().map(call -> Integer.valueOf(call.group(1)));
+    }
+
+    /**
+     * Packs jobs with the keys of those releases.
+     *
+     * @param clients the graphs of these sizes also get their lists, since the bytes of a job may name its answer
+     */
+    public static <T> T inJobs(Set<Integer> clients, Supplier<T> pack) {
+        IN_JOBS.set(clients);
+        try {
+            return pack.get();
+        } finally {
+            IN_JOBS.remove();
+        }
+    }
+
+    static boolean areInJobs() {
+        return IN_JOBS.get() != null;
+    }
+
+    /** Whether a job holds the plain lists of a graph with a server. */
+    static boolean areInJobs(Topology graph) {
+        return graph.clients() <= MOST_LISTED
+                && (!SettingsJson.hasCountedNeighbors(graph)
+                        || (areInJobs() && IN_JOBS.get().contains(graph.clients())));
+    }
+}
