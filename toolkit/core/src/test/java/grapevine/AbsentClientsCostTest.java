@@ -1,6 +1,7 @@
 package grapevine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
@@ -34,10 +35,13 @@ class AbsentClientsCostTest {
     private static final long HEAP_PER_CLIENT = 8000; // for the shares of the data and the counts, in up to three runs
     private static final long NATIVE = 50_000_000; // the models of 2,400 more clients have 77 MB
 
-    /** The clients keep their heads, so their models differ. Sweeps save only code that a cell has defined. */
+    /**
+     * The clients keep their heads, so their models differ. Sweeps save only code that a cell has defined, and they hash
+     * what it holds, such as a graph.
+     */
     private static final String FED_REP =
             """
-            record FedRep(double learningRate) implements ClientAlgorithm {
+            record FedRep(double learningRate, Topology graph) implements ClientAlgorithm {
                 public void round(Federation all) {
                     all.server(server -> server.shareModel("body"));
                     all.clients(me -> {
@@ -80,10 +84,12 @@ class AbsentClientsCostTest {
         public static void main(String[] arguments) {
             try (NotebookCells cells = new NotebookCells()) {
                 cells.run(FED_REP);
-                Algorithm<?> byClient = cells.value(Algorithm.class, "new FedRep(0.1)");
-                for (int clients : new int[] {WARM_UP, 1000, 3400, 10_000})
+                for (int clients : new int[] {WARM_UP, 1000, 3400, 10_000}) {
+                    Algorithm<?> byClient =
+                            cells.value(Algorithm.class, "new FedRep(0.1, Topology.federated(" + clients + ", 10))");
                     for (Algorithm<?> algorithm : List.of(new Scaffold(0.1), byClient))
                         new Steps(clients, algorithm, Files.createTempDirectory(Path.of(arguments[0]), "")).all();
+                }
             } catch (Throwable failure) { // JShell's handler would print nothing
                 failure.printStackTrace();
                 System.exit(1);
@@ -108,7 +114,7 @@ class AbsentClientsCostTest {
             Run[] made = {null};
             step("measurements", () -> made[0] = experiment.run(2));
             try (Run run = made[0]) {
-                step("text", run::toString);
+                step("text", () -> assertFalse(run.toString().isEmpty()));
                 step("clients", () -> assertEquals(clients, run.clients().rowCount()));
                 step("personal accuracy", () -> run.measure(new PersonalAccuracy()));
                 step("save", () -> run.save(saved));

@@ -3,6 +3,7 @@ package grapevine.internal.code;
 import grapevine.base.internal.files.StoredPaths;
 import grapevine.base.internal.stored.StoredComponents;
 import grapevine.core.Records;
+import grapevine.internal.stored.StoredGraphs;
 import grapevine.internal.stored.StoredNames;
 import java.io.File;
 import java.io.IOException;
@@ -315,9 +316,10 @@ public final class CodeHash {
                             depth);
         if (value instanceof Collection<?> all)
             return (all instanceof Set<?> ? "set" : "list") + elements(all, all.stream(), depth);
-        if (value instanceof Record made && isToolkit(type))
-            return name(type)
-                    + texts(Stream.of(StoredComponents.withoutDefaults(type, Records.components(made))), depth);
+        if (value instanceof Record made && isToolkit(type)) {
+            Map<String, Object> parts = compiled ? Records.components(made) : StoredGraphs.components(made);
+            return name(type) + texts(Stream.of(StoredComponents.withoutDefaults(type, parts)), depth);
+        }
         boolean isPart = depth == 0 && reading == null; // a setting, whose methods are called
         if (value instanceof Enum<?> constant && (isFromCell(value) || isToolkit(type) || !isPart))
             return name(constant.getDeclaringClass()) + "." + named(constant.name());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import grapevine.checkpoint.internal.StoredNeighbors;
 import grapevine.graph.Topology;
+import grapevine.internal.stored.StoredGraphs;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Map;
@@ -120,7 +121,7 @@ public final class ListedNeighbors {
     /** Whether a job holds the plain lists of a graph with a server. */
     static boolean areInJobs(Topology graph) {
         return graph.clients() <= MOST_LISTED
-                && (!SettingsJson.hasCountedNeighbors(graph)
+                && (!StoredGraphs.isCounted(graph)
                         || (areInJobs() && IN_JOBS.get().contains(graph.clients())));
     }
 }

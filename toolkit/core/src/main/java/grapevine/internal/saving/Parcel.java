@@ -20,6 +20,7 @@ import grapevine.internal.code.JavaNeeds;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.Setup;
+import grapevine.internal.stored.StoredGraphs;
 import grapevine.internal.stored.StoredNames;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -235,7 +236,7 @@ public final class Parcel {
             if (value instanceof Integer number) return Integer.valueOf(number);
             if (value instanceof Long number) return Long.valueOf(number);
             if (value instanceof Boolean is) return Boolean.valueOf(is);
-            if (value instanceof Topology graph) counted |= SettingsJson.hasCountedNeighbors(graph);
+            if (value instanceof Topology graph) counted |= StoredGraphs.isCounted(graph);
             return value instanceof Serializable ? value : Made.of(value, needs);
         }
 

@@ -16,6 +16,7 @@ import grapevine.graph.Topology;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Given;
+import grapevine.internal.stored.StoredGraphs;
 import grapevine.internal.stored.StoredNames;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
@@ -91,10 +92,7 @@ public final class SettingsJson {
                 json.addProperty(TYPED, true);
                 CodeHash.of(made.getClass()).ifPresent(hash -> json.addProperty(HASH, hash));
             }
-            Map<String, Object> parts = Records.components(made);
-            if (made instanceof Topology graph && hasCountedNeighbors(graph))
-                parts.put(StoredNeighbors.NAME, graph.clients());
-            StoredComponents.withoutDefaults(made.getClass(), parts)
+            StoredComponents.withoutDefaults(made.getClass(), StoredGraphs.components(made))
                     .forEach((name, part) -> json.add(name, element(part)));
             return json;
         }
@@ -116,12 +114,6 @@ public final class SettingsJson {
         json.addProperty(UNNAMED, Text.isLambda(value) ? "a lambda" : Text.name(value.getClass()));
         if (value instanceof Given given) json.addProperty("data", given.load().checksum());
         return json;
-    }
-
-    /** Whether the number of its clients stands for a graph's neighbours; see {@link StoredNeighbors}. */
-    static boolean hasCountedNeighbors(Topology graph) {
-        return graph.participants() > 0
-                && graph.neighbors().stream().allMatch(others -> others.size() == graph.clients() - 1);
     }
 
     /** Whether some part is no record, and so cannot be read back. */
