@@ -249,6 +249,41 @@ class DirectNetworkTest {
         }
     }
 
+    /** Ten models are more than are tested together, and the last 12 examples fill no whole pass. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    void convolutionsWithPoolingHaveTheScoresOfTheEngineForEachOfManyModels(int seed) {
+        Supplier<Block> block = () -> {
+            Random random = new Random(seed * 7919L);
+            SequentialBlock layers = new SequentialBlock();
+            for (int k = 0; k < 2; k++) {
+                layers.add(Conv2d.builder()
+                        .setKernelShape(new Shape(random.nextInt(2, 6 - 2 * k), random.nextInt(1, 4)))
+                        .optPadding(new Shape(random.longs(2, 0, 4).toArray()))
+                        .optDilation(new Shape(1, random.nextInt(1, 3 - k)))
+                        .optBias(random.nextInt(4) > 0)
+                        .setFilters(1 + random.nextInt(7))
+                        .build());
+                layers.addAll(new MaxPool(2), random.nextBoolean() ? Activation.reluBlock() : Activation.tanhBlock());
+            }
+            return classifier(layers);
+        };
+        try (Task task = task(block.get());
+                Task reference = task(new Hidden().add(block.get()))) {
+            NDArray first = models(task).get("0:1");
+            float[] apart = new float[10 * (int) first.size()];
+            Random random = new Random(seed);
+            for (int k = 0; k < apart.length; k++) apart[k] = random.nextFloat(-0.2f, 0.2f);
+            NDArray X = manager.create(apart).reshape(10, -1).add(first);
+            double[] losses = task.evaluate(X).get("loss");
+            assertArrayEquals(reference.evaluate(X).get("loss"), losses, 1e-5);
+            assertEquals(losses[3], task.evaluate(X.get("3:4")).get("loss")[0], 1e-7);
+            X.set(new NDIndex(2), Float.NaN);
+            losses[2] = Double.NaN;
+            assertArrayEquals(losses, task.evaluate(X).get("loss"));
+        }
+    }
+
     /** Batches of 16 and 32 fill whole vectors, and the others do not. */
     @ParameterizedTest
     @ValueSource(ints = {2, 3})

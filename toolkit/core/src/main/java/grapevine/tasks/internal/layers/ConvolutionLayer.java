@@ -7,6 +7,7 @@ import static grapevine.machine.internal.vector.Products.transpose;
 import grapevine.machine.internal.vector.Arena;
 import grapevine.machine.internal.vector.Matrix;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A convolution as a matrix product; a dense layer is one over a single pixel. With the unfolded {@link Patches} U, the
@@ -31,7 +32,7 @@ public record ConvolutionLayer(Patches patches, int filters, int weights, int bi
     private static final int DEPTH = 512; // inputs of such a layer at a time; all at once take up to four times as long
 
     @Override
-    public Layer preparedFor(Matrix input, Arena arena) {
+    public Layer preparedFor(Matrix input, List<Matrix> models, Arena arena) {
         if ((long) patches.size() * patches.pixels() * input.columns() > SHARED) return this;
         Blocks blocks = new Blocks(input, arena);
         Arrays.setAll(blocks.kept, blocks::unfolded);

@@ -16,6 +16,7 @@ import grapevine.machine.internal.vector.Matrix;
 import grapevine.machine.internal.vector.Products;
 import grapevine.machine.internal.vector.Scalar;
 import grapevine.tasks.internal.EngineLock;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -166,14 +167,16 @@ public record DirectNetwork(
         float[] noise = objective.noise(examples);
         int each = TESTED_PASSES * together, parts = (examples.positions().length + each - 1) / each;
         int width = Math.min(together, Products.bestColumns());
+        Layer tested = layers.forTests();
         double[][] sums = new double[models.length * parts][objective.scores()];
         each(parts * ((models.length + TESTED_MODELS - 1) / TESTED_MODELS), (job, k) -> {
             int part = k % parts, first = k / parts * TESTED_MODELS;
             int end = Math.min(examples.positions().length, (part + 1) * each);
+            List<Matrix> some = Arrays.asList(models).subList(first, Math.min(models.length, first + TESTED_MODELS));
             for (int from = part * each; from < end; from += width, job.endPass()) {
                 Matrix input = transpose(job.inputRows(examples, noise, from, width), job.arena);
-                Layer shared = first + 1 < models.length ? layers.preparedFor(input, job.arena) : layers;
-                for (int r = first; r < Math.min(models.length, first + TESTED_MODELS); r++)
+                Layer shared = some.size() > 1 ? tested.preparedFor(input, some, job.arena) : tested;
+                for (int r = first; r < first + some.size(); r++)
                     job.score(shared, models[r], input, examples, from, sums[r * parts + part]);
             }
         });

@@ -2,6 +2,7 @@ package grapevine.tasks.internal.layers;
 
 import grapevine.machine.internal.vector.Arena;
 import grapevine.machine.internal.vector.Matrix;
+import java.util.List;
 
 /** A function of examples and parameters. It keeps nothing, so all threads can use it. */
 public interface Layer {
@@ -12,8 +13,13 @@ public interface Layer {
      */
     Output forward(Matrix input, Pass pass);
 
-    /** This layer for one input alone, with the work that is the same for all models done in advance, in the arena. */
-    default Layer preparedFor(Matrix input, Arena arena) {
+    /** This layer for one input and these models alone, with the work that they can share done in advance, in the arena. */
+    default Layer preparedFor(Matrix input, List<Matrix> models, Arena arena) {
+        return this;
+    }
+
+    /** A layer that gives the same outputs up to rounding, and may be faster since it needs no backward pass. */
+    default Layer forTests() {
         return this;
     }
 

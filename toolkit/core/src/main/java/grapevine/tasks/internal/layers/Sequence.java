@@ -13,9 +13,7 @@ public record Sequence(List<Layer> layers) implements Layer {
     static Sequence simplified(Layer network) {
         List<Layer> layers = new ArrayList<>(flat(network).toList());
         for (int k = 1; k < layers.size(); k++)
-            if (layers.get(k) instanceof MaxPoolLayer
-                    && layers.get(k - 1) instanceof ActivationLayer activation
-                    && activation.function() == ActivationLayer.Function.RELU) Collections.swap(layers, k - 1, k);
+            if (layers.get(k) instanceof MaxPoolLayer && isRelu(layers.get(k - 1))) Collections.swap(layers, k - 1, k);
         return new Sequence(layers);
     }
 
@@ -24,11 +22,32 @@ public record Sequence(List<Layer> layers) implements Layer {
     }
 
     @Override
-    public Layer preparedFor(Matrix input, Arena arena) {
+    public Layer preparedFor(Matrix input, List<Matrix> models, Arena arena) {
         if (layers.isEmpty()) return this;
         List<Layer> prepared = new ArrayList<>(layers);
-        prepared.set(0, layers.get(0).preparedFor(input, arena));
+        prepared.set(0, layers.get(0).preparedFor(input, models, arena));
         return new Sequence(prepared);
+    }
+
+    @Override
+    public Layer forTests() {
+        List<Layer> tested = new ArrayList<>();
+        for (Layer layer : layers) {
+            int last = tested.size() - 1;
+            Layer before = last < 0 ? null : tested.get(last);
+            if (before instanceof ConvolutionLayer convolution
+                    && layer instanceof MaxPoolLayer pooling
+                    && PooledConvolutionLayer.suits(convolution, pooling))
+                tested.set(last, new PooledConvolutionLayer(convolution, false));
+            else if (before instanceof PooledConvolutionLayer pooled && isRelu(layer))
+                tested.set(last, new PooledConvolutionLayer(pooled.convolution(), true));
+            else tested.add(layer);
+        }
+        return new Sequence(tested);
+    }
+
+    private static boolean isRelu(Layer layer) {
+        return layer instanceof ActivationLayer activation && activation.function() == ActivationLayer.Function.RELU;
     }
 
     @Override

@@ -11,9 +11,9 @@ import grapevine.machine.internal.vector.Scalar;
 import java.util.Arrays;
 
 /**
- * A convolution of many channels, whose windows are unfolded only along a line. For a line of the images, U has a row for
- * each column of the window and each channel. It is made once, and stays in the cache for all lines of the output that see
- * it. With the weights W_i in line i of the window, the U_i under it, and the derivatives D at a line Y of the output,
+ * A convolution of many channels, whose windows are unfolded only along a line. The {@link LineWindows} U of a line
+ * are made once, and stay in the cache for all lines of the output that see it.
+ * With the weights W_i in line i of the window, the U_i under it, and the derivatives D at a line Y of the output,
  *
  * <pre>
  *   Y = sum_i W_i U_i + c 1'                                            (1)
@@ -53,8 +53,8 @@ record WideConvolutionLayer(ConvolutionLayer unfolded) implements Layer {
         private final Patches patches = unfolded.patches();
         private final Patches.Axis down = patches.vertical(), across = patches.horizontal();
         private final int channels = patches.channels(), filters = unfolded.filters();
-        private final int height = across.kernel() * channels; // of U
-        private final int examples, width; // the latter of a line of the output, times the examples
+        private final int examples, height, width; // the latter two of U
+        private final LineWindows windows;
         private final Pass pass;
         private final Arena arena;
         private final Matrix input, weights; // the latter has all W_i side by side
@@ -64,18 +64,11 @@ record WideConvolutionLayer(ConvolutionLayer unfolded) implements Layer {
             this.pass = pass;
             arena = pass.arena();
             examples = input.columns();
-            width = across.outputs() * examples;
+            windows = new LineWindows(unfolded, examples);
+            height = windows.height();
+            width = windows.width();
             weights = arena.padded(filters, patches.size());
-            int mark = arena.mark();
-            Matrix places = transpose(byWindow(pass.parameters()), arena);
-            for (int k = 0; k < patches.places(); k++)
-                places.rowRange(k, 1).reshape(filters).copyTo(weights.columnRange(k * channels, channels));
-            arena.release(mark);
-        }
-
-        /** The weights in a model, with a row for each filter and channel. */
-        private Matrix byWindow(Matrix model) {
-            return model.view(unfolded.weights(), filters * channels, patches.places());
+            windows.reorder(pass.parameters(), weights, arena);
         }
 
         private Matrix biases(Matrix model) {
@@ -84,26 +77,6 @@ record WideConvolutionLayer(ConvolutionLayer unfolded) implements Layer {
 
         private Matrix outputLine(Matrix output, int y) {
             return output.reshape(filters).columnRange(y * width, width);
-        }
-
-        /** The first output pixel for which column j of the window lies inside the images. */
-        private int left(int j) {
-            return Math.max(0, across.firstFrom(0, j));
-        }
-
-        /** The numbers of a channel from that pixel on, as long as it does; there may be none. */
-        private int count(int j) {
-            return (Math.min(across.outputs(), across.firstFrom(across.size(), j)) - left(j)) * examples;
-        }
-
-        /** X_ij, for a line of the images or of their derivatives. */
-        private Matrix under(Matrix images, int line, int j) {
-            return images.reshape(channels)
-                    .columnRange((line * across.size() + across.pixel(left(j), j)) * examples, count(j));
-        }
-
-        private boolean inside(int line) {
-            return line >= 0 && line < down.size();
         }
 
         /** (1). */
@@ -122,9 +95,9 @@ record WideConvolutionLayer(ConvolutionLayer unfolded) implements Layer {
                 FILL.run(biases, 0, withGaps);
                 for (int i = 0; i < down.kernel(); i++) {
                     int line = down.pixel(y, i);
-                    if (!inside(line)) continue;
+                    if (!windows.inside(line)) continue;
                     Matrix U = recent[line % recent.length];
-                    if (line > last) unfold(line, U);
+                    if (line > last) windows.unfold(input, line, U);
                     last = Math.max(last, line);
                     multiplyAdd(weights.columnRange(i * height, height), U, sums);
                 }
@@ -132,14 +105,6 @@ record WideConvolutionLayer(ConvolutionLayer unfolded) implements Layer {
             }
             arena.release(mark);
             return Y;
-        }
-
-        /** Leaves the zeros of the padding as they are. */
-        private void unfold(int line, Matrix U) {
-            for (int j = 0; j < across.kernel(); j++)
-                if (count(j) > 0)
-                    under(input, line, j)
-                            .copyTo(U.rowRange(j * channels, channels).columnRange(left(j) * examples, count(j)));
         }
 
         /** (2). */
@@ -155,17 +120,18 @@ record WideConvolutionLayer(ConvolutionLayer unfolded) implements Layer {
                 transpose(outputLine(derivatives, y).copyTo(D), byPixel);
                 if (unfolded.biases() >= 0) multiplyAdd(arena.ones(1, width), byPixel, biases(pass.results()));
                 for (int k = 0; k < patches.places(); k++) {
-                    int line = down.pixel(y, k / across.kernel()), j = k % across.kernel(), from = left(j) * examples;
-                    if (!inside(line) || count(j) <= 0) continue;
+                    int line = down.pixel(y, k / across.kernel()), j = k % across.kernel(), from = windows.from(j);
+                    int count = windows.count(j);
+                    if (!windows.inside(line) || count <= 0) continue;
                     multiplyAdd(
-                            under(input, line, j),
-                            byPixel.rowRange(from, count(j)),
+                            windows.under(input, line, j),
+                            byPixel.rowRange(from, count),
                             gradient.rowRange(k * channels, channels));
                     if (back != null)
                         multiplyAdd(
                                 transposed.rowRange(k * channels, channels),
-                                D.columnRange(from, count(j)),
-                                under(back, line, j));
+                                D.columnRange(from, count),
+                                windows.under(back, line, j));
                 }
             }
             addToResults(gradient);
@@ -180,7 +146,7 @@ record WideConvolutionLayer(ConvolutionLayer unfolded) implements Layer {
                 transpose(
                         gradient.rowRange(k * channels, channels),
                         places.rowRange(k, 1).reshape(filters));
-            Matrix results = byWindow(pass.results()).reshape(1);
+            Matrix results = windows.byWindow(pass.results()).reshape(1);
             BranchSum.ADD.run(results, transpose(places, arena).reshape(1), results);
         }
     }
