@@ -617,6 +617,8 @@ class CostlyCommands(LabCase):
         copy = self.copy_of_the_project()
         self.call(copy / "lab", "bench", "CancellationBenchmark.collatz", "-f", "1", "-wi", "0", "-i", "1", "-r", "100ms")
         self.assertRegex((copy / "build/bench.csv").read_text("utf-8"), r"(?i)collatz.*[1-9]")
+        self.call(copy / "lab", "bench", "Notebook", "-p", "row=first")
+        self.assertRegex((copy / "build/bench-notebook.csv").read_text("utf-8"), r"first,[0-9.]*[1-9]")
 
     def test_sample_builds_a_program_that_learns(self):
         said = self.call(self.copy_of_the_project() / "lab", "sample")

@@ -1,6 +1,7 @@
 package grapevine.benchmarks;
 
 import java.util.List;
+import java.util.function.Function;
 import org.openjdk.jmh.runner.options.Options;
 
 /** The values of JMH's option {@code -p name=value,...}. */
@@ -28,7 +29,12 @@ record Parameters(Options line) {
      * @throws IllegalArgumentException if it names another
      */
     List<Trial> rows(List<Trial> all) {
-        List<String> names = all.stream().map(Trial::name).toList(), chosen = words("row", names);
+        return rows(all, Trial::name);
+    }
+
+    /** The same for rows of any type. */
+    <T> List<T> rows(List<T> all, Function<T, String> naming) {
+        List<String> names = all.stream().map(naming).toList(), chosen = words("row", names);
         for (String name : chosen)
             if (!names.contains(name))
                 throw new IllegalArgumentException(

@@ -17,7 +17,7 @@ abstract class Report {
     /** The experiments; equal options give the same list in every process. */
     final List<Trial> trials = new ArrayList<>();
 
-    /** The time and memory for each trial; the constructor of each report sets it. */
+    /** The time and memory for each trial; the constructor of a report with trials sets it. */
     Budget budget;
 
     Report(String name) {

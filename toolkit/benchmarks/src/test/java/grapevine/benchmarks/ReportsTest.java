@@ -70,6 +70,7 @@ class ReportsTest {
     @ParameterizedTest
     @CsvSource({
         "Headline -p row=leNet, -p row needs some of klAdam",
+        "Notebook -p row=fifth, -p row needs some of first",
         "Options -p row=leNet, -p row needs some of plain",
         "Networks -p row=leNet, -p row needs some of relu",
         "Algorithms -p graph=circle, -p graph needs some of complete",
@@ -131,6 +132,16 @@ class ReportsTest {
                         "GossipSgd federated(100, 10), mlp(64)",
                         "GossipSgd federated(3000, 10), mlp(64)"),
                 labels("Participation"));
+    }
+
+    @Test
+    void aCellHasARatioOnlyIfPyTorchHasRunIt() {
+        List<NotebookReport.Wait> ours = List.of(new NotebookReport.Wait(3, 5));
+        List<String> names = List.of("first");
+        assertEquals(
+                List.of(0.5),
+                column(NotebookReport.table(names, ours, List.of(new NotebookReport.Wait(6, 7))), "ours / peer"));
+        assertEquals(List.of(NONE), column(NotebookReport.table(names, ours, List.of()), "ours / peer"));
     }
 
     @Test
