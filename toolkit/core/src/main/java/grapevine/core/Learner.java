@@ -109,7 +109,8 @@ public interface Learner {
 
     /**
      * Takes one step of the optimizer with a gradient that you give, shape (d), such as the mean of all clients'. Clipping
-     * and weight decay apply as in {@link #train}, so begin with {@link #rawGradient}. It takes no virtual time.
+     * and weight decay apply as in {@link #train}, so begin with {@link #rawGradient}. A server has only the options that
+     * {@link #with} gives it. The step takes no virtual time.
      *
      * <pre>{@code server.model().with(new AdamW()).step(0.003, server.inbox("gradient").weightedMean());}</pre>
      *

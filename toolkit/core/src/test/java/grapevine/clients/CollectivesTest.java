@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ai.djl.ndarray.NDArray;
 import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.algorithms.GossipSgd;
@@ -15,6 +16,7 @@ import grapevine.channel.Quantized;
 import grapevine.channel.TopK;
 import grapevine.core.Client;
 import grapevine.core.Compression;
+import grapevine.core.Learner;
 import grapevine.core.Measurement;
 import grapevine.core.MessageKind;
 import grapevine.fixtures.Phased;
@@ -26,6 +28,7 @@ import grapevine.training.Momentum;
 import grapevine.training.WeightDecay;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -99,6 +102,34 @@ class CollectivesTest {
                 RING.trainWith(new WeightDecay(0.5)).algorithm(DATA_PARALLEL));
         assertRefusal(
                 needs + "Momentum twice", RING.trainWith(new Momentum(0.5)).algorithm(DATA_PARALLEL));
+    }
+
+    private static Experiment served(Function<Learner, NDArray> gradient, UnaryOperator<Learner> ofServer) {
+        return RING.topology(Topology.federated(2, 2))
+                .trainWith(new WeightDecay(0.5))
+                .algorithm(new Phased(all -> {
+                    all.server(server -> server.shareModel());
+                    all.clients(me ->
+                            me.sendToServer("g", gradient.apply(me.model())).as(MessageKind.SHARES));
+                    all.server(server -> ofServer.apply(server.model())
+                            .step(0.1, server.inbox("g").weightedMean()));
+                }));
+    }
+
+    @Test
+    void anOptionThatActsTwiceOrNeverOnItsWayToAStepIsNamed() {
+        UnaryOperator<Learner> decaying = model -> model.with(new WeightDecay(0.5)), bare = model -> model;
+        assertEquals(List.of(), notes(served(Learner::rawGradient, decaying)));
+        assertEquals(List.of(), notes(served(Learner::gradient, bare)));
+        String never = notes(served(Learner::rawGradient, bare)).toString();
+        assertTrue(never.contains("without WeightDecay") && never.contains("model().with(new WeightDecay("), never);
+        Experiment elsewhere = RING.trainWith(new WeightDecay(0.5))
+                .algorithm(new Phased(all -> all.clients(me ->
+                        me.model().step(0.1, me.model().at(me.model().weights()).gradient()))));
+        for (Experiment twice : List.of(served(Learner::gradient, decaying), elsewhere))
+            assertTrue(
+                    notes(twice).toString().contains("WeightDecay both in gradient() and in step"),
+                    notes(twice)::toString);
     }
 
     @Test

@@ -186,14 +186,18 @@ public final class Phases implements Federation {
 
     /** Tells the run what the clients have computed and used. */
     private void report() {
+        OptionUse options = new OptionUse();
         for (RoundClient client : participants) {
             client.work.batches.forEach(step::counted);
             client.work.points.forEach(point -> step.visited(client.id, point));
             step.local.requests().computedInPhases(router.row(client.id()), client.work.gradients);
             network.usage().worked(client.work.usedSteps, client.work.gradients > 0);
             if (client.work.scheduled) scheduled = true;
+            options.add(client.work.options);
             client.work.assumptions.forEach(network.usage()::assumed);
         }
+        if (participants.stream().anyMatch(client -> client.work.gradients > 0))
+            OptionUse.doubts(plan.training(), options, server.work.options).forEach(network.usage()::assumed);
         server.work.assumptions.forEach(network.usage()::assumed);
         network.usage().served(server.changedModel(), server.answered || run.predicts);
         if (scheduled || server.work.scheduled) network.usage().scheduled();

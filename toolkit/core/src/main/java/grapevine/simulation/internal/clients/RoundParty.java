@@ -63,6 +63,7 @@ abstract class RoundParty {
         final List<double[]> points = new ArrayList<>(); // of its local steps, if the model has two parameters
         final Set<List<?>> optimized = new HashSet<>(); // the networks' parts whose gradient() has used the last batch
         final List<LearnerView> differentiated = new ArrayList<>(); // those whose gradient() was taken
+        final OptionUse options = new OptionUse();
         final Set<String> assumptions = new LinkedHashSet<>(); // of which the run tells the user
         Optional<Batch> lastBatch = Optional.empty(); // not that of a private gradient
         int gradients, transforms;

@@ -114,12 +114,13 @@ final class Trainer {
     void step(double learningRate, NDArray G) {
         for (LearnerView earlier : party.work.differentiated)
             if (earlier.state() == view.state() && earlier.columns().overlaps(view.columns()))
-                for (TrainingOption option : earlier.options().trainWith())
+                for (TrainingOption option : OptionUse.of(earlier.options()))
                     require(
-                            !(option instanceof GradientTransform || option instanceof LocalOptimizer)
-                                    || !view.options().trainWith().contains(option),
+                            !view.options().trainWith().contains(option),
                             call + " needs options that gradient() has not applied already, got "
                                     + option.getClass().getSimpleName() + " twice; take rawGradient() instead");
+        party.work.options.stepped = true;
+        party.work.options.inGivenSteps.addAll(OptionUse.of(view.options()));
         stepsWithoutData(learningRate, 1, k -> new NDList(G));
     }
 
@@ -158,6 +159,7 @@ final class Trainer {
         NDArray direction =
                 DenormalMode.flushed(() -> withOptions(view, lasting, (directions, X) -> directions.of(G, X, ONE_ROW)));
         party.sources.differentiated(view, direction);
+        party.work.options.inGradients.addAll(OptionUse.of(view.options()));
         if (view.state() == lasting && !party.work.differentiated.contains(view)) party.work.differentiated.add(view);
         return direction.reshape(-1);
     }
@@ -292,6 +294,7 @@ final class Trainer {
                 slot.map(own ->
                         ofBuffers.optimizers.take(own, optimizer.orElseThrow().bufferSize(layout))),
                 round.manager());
+        party.work.options.anywhere.addAll(OptionUse.of(one.options()));
         party.work.transforms += one.options().options(GradientTransform.class).size();
         NDArray made = compute.apply(directions, one.columns().pack(one.model()));
         slot.ifPresent(own -> own.put(directions.buffers().orElseThrow()));
