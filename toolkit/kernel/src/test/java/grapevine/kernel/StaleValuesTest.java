@@ -47,6 +47,22 @@ class StaleValuesTest {
     }
 
     @Test
+    void whatWasReadFromAResultIsStaleWithIt() {
+        String read = "int score = run.length(), twice = 2 * score; var table = List.of(run.toString());";
+        String atOnce = "double once = experiment.get().length();";
+        assertQuiet(
+                read,
+                atOnce,
+                "int plain = 2 * shift();",
+                "double half = once / 2;",
+                "int shift() { return 1; }",
+                "plain");
+        for (String name : List.of("score", "twice", "table", "once", "half"))
+            assertNote("`" + name + "` was computed with the earlier `shift`", "(" + name + ")");
+        assertQuiet(RUN, read, atOnce, "score + twice + table.size() + once", "half = 3;", "half");
+    }
+
+    @Test
     void aNoteNamesTheCellsThatEndIt() {
         String note = "`run` was computed with the earlier `Edm`; to update it, run ";
         assertQuiet(ALGORITHM.replace("n + rate", "n * rate")); // cell 5

@@ -28,6 +28,9 @@ final class CompiledSnippet {
     /** The same for its lambdas and classes, whose code may run much later. */
     final Set<MemberReference> deferredUses = new LinkedHashSet<>();
 
+    /** The binary names of the classes whose methods its statement or method calls. */
+    final Set<String> called = new HashSet<>();
+
     /** The names of the variables to which it may assign. */
     final Set<String> assigned = new LinkedHashSet<>();
 
@@ -93,7 +96,8 @@ final class CompiledSnippet {
         @Override
         public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
             if (!name.startsWith("<")) declare(access, name, type, generic);
-            Set<MemberReference> used = WrapperNames.isWrapper(className) && isOwnStatic(access) ? uses : deferredUses;
+            boolean atOnce = WrapperNames.isWrapper(className) && isOwnStatic(access);
+            Set<MemberReference> used = atOnce ? uses : deferredUses;
             Body body = bodies.computeIfAbsent(name, any -> new Body(new HashSet<>(), new HashSet<>()));
             return new MethodVisitor(Opcodes.ASM9) {
                 @Override
@@ -108,6 +112,7 @@ final class CompiledSnippet {
                 @Override
                 public void visitMethodInsn(int opcode, String owner, String method, String descriptor, boolean face) {
                     call(owner, method, descriptor);
+                    if (atOnce) called.add(owner.replace('/', '.'));
                     if (opcode == Opcodes.INVOKESTATIC)
                         MemberReference.of(owner, method, descriptor).ifPresent(this::use);
                 }

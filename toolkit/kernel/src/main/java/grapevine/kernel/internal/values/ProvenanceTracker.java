@@ -93,7 +93,7 @@ public final class ProvenanceTracker {
         Usage usage = new Usage(null);
         linker.snippet(wrapper).initialiserUses(linker::snippet).forEach(usage::use);
         return new StaticFields(
-                new Provenance(usage.inputs, Set.of(), cell),
+                new Provenance(usage.inputs, Set.of(), cell, false),
                 usage.read.stream().map(Variable::name).collect(Collectors.toMap(name -> name, this::hash)));
     }
 
@@ -156,24 +156,35 @@ public final class ProvenanceTracker {
             List<Object> made = results.unknown(variable);
             if (made.isEmpty()) return;
             Usage usage = new Usage(variable).run(wrapper);
-            if (results.isResult(variable.value())) usage.add(new Provenance(whole.inputs, whole.code, cell));
+            if (results.isResult(variable.value())) usage.add(new Provenance(whole.inputs, whole.code, cell, false));
             ObjectSearch.classesOfCellsIn(made).forEach(usage::mention);
             usage.withDeferred();
-            results.add(made, provenance(variable.name(), usage.inputs, usage.code));
+            results.add(made, provenance(variable.name(), usage.inputs, usage.code, false));
         }
 
         /** A result carries its own provenance, and a number holds no code. */
         private void assigned(String name) {
             Object value = linker.variables().value(name);
             if (results.isResult(value)) ofVariables.remove(name);
-            else if (Definition.isPlain(value)) ofVariables.put(name, provenance(name, whole.inputs, Set.of()));
-            else ofVariables.put(name, provenance(name, direct.inputs, direct.code));
+            else if (Definition.isPlain(value))
+                ofVariables.put(name, provenance(name, whole.inputs, Set.of(), whole.readsResult));
+            else
+                ofVariables.put(
+                        name,
+                        provenance(
+                                name,
+                                direct.readsResult ? whole.inputs : direct.inputs,
+                                direct.code,
+                                direct.readsResult));
         }
 
         /** A variable's own earlier versions do not make it stale. */
-        private Provenance provenance(String name, Set<Definition> inputs, Set<String> code) {
+        private Provenance provenance(String name, Set<Definition> inputs, Set<String> code, boolean fromResult) {
             return new Provenance(
-                    inputs.stream().filter(input -> !input.key().equals(name)).collect(Collectors.toSet()), code, cell);
+                    inputs.stream().filter(input -> !input.key().equals(name)).collect(Collectors.toSet()),
+                    code,
+                    cell,
+                    fromResult);
         }
     }
 
@@ -183,6 +194,7 @@ public final class ProvenanceTracker {
         final Set<String> code = new LinkedHashSet<>();
         final Set<Variable> read = new LinkedHashSet<>();
         final Set<String> assigned = new LinkedHashSet<>();
+        boolean readsResult;
         private final Set<String> visited = new HashSet<>();
         private final Variable ignored;
 
@@ -207,6 +219,7 @@ public final class ProvenanceTracker {
             if (!mention(wrapper)) return this;
             assigned.addAll(linker.snippet(wrapper).assigned);
             linker.snippet(wrapper).uses.forEach(this::use);
+            readsResult |= linker.snippet(wrapper).called.stream().anyMatch(results::isResultClass);
             return this;
         }
 
@@ -222,6 +235,7 @@ public final class ProvenanceTracker {
         void add(Provenance value) {
             inputs.addAll(value.inputs());
             code.addAll(value.code());
+            readsResult |= value.fromResult();
         }
 
         void use(MemberReference member) {

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /**
  * Says when a statement uses a value that was computed with a declaration that has since been edited.
  *
- * <p>A {@linkplain TrackedResults result} or a static field is stale after an edit of any variable, method or class that
- * went into it. Any other object is stale only after an edit that its code does not follow.
+ * <p>A {@linkplain TrackedResults result}, what was read from one, and a static field are stale after an edit of
+ * any variable, method or class that went into them. Any other object is stale only after an edit that its code does not follow.
  */
 public final class StaleValues {
     private final Linker linker;
@@ -56,9 +56,11 @@ public final class StaleValues {
                 if (!edits.isEmpty()) outdated(value, edits).forEach(cells::add);
             };
             Object value = linker.variables().value(variable.name());
-            if (value == null || Definition.isPlain(value)) continue;
+            if (value == null) continue;
             tracker.ofResultsIn(variable).forEach(result -> check.accept(result, any -> true));
-            tracker.of(variable).ifPresent(own -> check.accept(own, Definition::isType));
+            tracker.of(variable)
+                    .filter(own -> own.fromResult() || !Definition.isPlain(value))
+                    .ifPresent(own -> check.accept(own, input -> own.fromResult() || input.isType()));
             if (causes.isEmpty()) continue;
             Group group = byCause.computeIfAbsent(causes, any -> new Group(new ArrayList<>(), new HashSet<>()));
             group.names().add(variable.name());

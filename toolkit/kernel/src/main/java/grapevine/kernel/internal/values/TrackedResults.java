@@ -36,7 +36,11 @@ final class TrackedResults {
     }
 
     boolean isResult(Object value) {
-        return value != null && classes.contains(value.getClass().getName());
+        return value != null && isResultClass(value.getClass().getName());
+    }
+
+    boolean isResultClass(String name) {
+        return classes.contains(name);
     }
 
     private Optional<Provenance> find(Object result) {
