@@ -9,6 +9,7 @@ import grapevine.kernel.internal.docs.Types;
 import java.lang.reflect.Executable;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,6 +36,15 @@ final class ApiHints {
         return api.load(call.owner())
                 .map(owner -> overloads(call).isEmpty() ? missingMember(owner, call) : wrongArguments(owner, call))
                 .orElse(List.of());
+    }
+
+    /** One line with the longest example in the Javadoc of a generic method, whose signatures would not help. */
+    Optional<String> example(FailedCall call) {
+        return overloads(call).stream()
+                .filter(callee -> callee.getTypeParameters().length > 0)
+                .flatMap(callee -> types.example(callee).stream())
+                .max(Comparator.comparingInt(String::length))
+                .map(code -> call.name() + " does not take these arguments; write it as in " + code);
     }
 
     private List<String> missingMember(Class<?> owner, FailedCall call) {

@@ -60,7 +60,7 @@ final class Assistant {
             if (cursor.isMagic()) return files(cursor);
             return CallSite.openString(cursor.typed())
                     .map(prefix -> inString(cursor, prefix))
-                    .orElseGet(() -> java(cursor));
+                    .orElseGet(() -> withReferences(cursor, java(cursor)));
         } catch (RuntimeException | Error e) { // JShell's own errors, for code that is not Java yet
             LOG.warn("no completion is known", e);
             return completion(code, offset, offset, List.of());
@@ -145,6 +145,27 @@ final class Assistant {
                 evaluator.loader(), evaluator.value(call.receiver()), parameters, TimeLimits.of(CHOICES));
     }
 
+    /** After {@code Type::}, JShell proposes only static methods. Those of a value of the type come first, or alone before any letter. */
+    private Completion withReferences(Cursor cursor, Completion statics) {
+        String typed = cursor.typed(), prefix = Cursor.name(typed, typed.length());
+        String before = typed.substring(0, typed.length() - prefix.length());
+        Optional<String> onValue = before.stripTrailing().endsWith("::")
+                ? evaluator.types().filter().onValue(before).map(value -> value + prefix)
+                : Optional.empty();
+        if (onValue.isEmpty()) return statics;
+        List<Completion.Proposal> own =
+                java(Cursor.of(evaluator.pieces(), onValue.get(), onValue.get().length())).proposals().stream()
+                        .filter(proposal -> proposal.text().contains("("))
+                        .toList();
+        Map<String, Completion.Proposal> names = new LinkedHashMap<>();
+        Stream.concat(own.stream(), prefix.isEmpty() && !own.isEmpty() ? Stream.empty() : statics.proposals().stream())
+                .forEach(proposal -> names.computeIfAbsent(
+                        proposal.text().replaceFirst("\\(.*", ""),
+                        name -> new Completion.Proposal(name, proposal.kind(), proposal.signature())));
+        return completion(
+                cursor.code(), cursor.offset() - prefix.length(), cursor.offset(), List.copyOf(names.values()));
+    }
+
     private Completion java(Cursor cursor) {
         String typed = cursor.typed();
         CompletionFilter filter = evaluator.types().filter();
@@ -167,11 +188,13 @@ final class Assistant {
                 .distinct()
                 .sorted(Comparator.comparing(text -> before.endsWith(".") && SourceVersion.isKeyword(text))) // .class
                 .toList();
-        List<String> offered = filter.shown(before, typed.substring(anchor[0]), texts);
+        String prefix = Cursor.name(typed, typed.length());
+        List<CallableMethod> callable = evaluator.methodsAfter(typed.substring(0, typed.length() - prefix.length()));
+        List<String> offered = filter.shown(
+                before, typed.substring(anchor[0]), texts, callable.stream().map(CallableMethod::receiver));
         long deadline = System.nanoTime() + TimeLimits.nanos(SIGNATURES_NANOS);
         for (String text : offered) ordered.put(text, proposal(before, text, deadline, filter));
-        String prefix = Cursor.name(typed, typed.length());
-        for (Completion.Proposal missed : missed(typed.substring(0, typed.length() - prefix.length()), prefix, texts)) {
+        for (Completion.Proposal missed : missed(callable, prefix, texts)) {
             anchor[0] = typed.length() - prefix.length();
             ordered.put(missed.text(), missed);
         }
@@ -190,8 +213,9 @@ final class Assistant {
     }
 
     /** The methods after a dot that begin with the prefix, and that JShell has not suggested. */
-    private List<Completion.Proposal> missed(String before, String prefix, List<String> suggested) {
-        Map<String, List<CallableMethod>> byName = evaluator.methodsAfter(before).stream()
+    private static List<Completion.Proposal> missed(
+            List<CallableMethod> callable, String prefix, List<String> suggested) {
+        Map<String, List<CallableMethod>> byName = callable.stream()
                 .filter(method -> method.name().startsWith(prefix))
                 .filter(method -> suggested.stream().noneMatch(text -> text.startsWith(method.name() + "(")))
                 .collect(Collectors.groupingBy(CallableMethod::name, TreeMap::new, Collectors.toList()));

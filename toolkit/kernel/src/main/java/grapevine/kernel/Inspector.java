@@ -46,13 +46,25 @@ final class Inspector {
         String piece = code.substring(at.start(), end);
         String name = Cursor.name(code, end);
         boolean called = end < code.length() && code.charAt(end) == '(';
-        List<Entry> entries = called ? entries(piece + "(") : entries(piece);
+        List<Entry> entries = called ? entries(piece + "(") : methodsOfType(piece, name);
+        if (entries.isEmpty() && !called) entries = entries(piece);
         if (!entries.isEmpty() || name.isEmpty()) return entries;
         if (!Character.isUpperCase(name.charAt(0))) return called ? List.of() : entries(piece + "(");
         return evaluator.types().importable(name).stream()
                 .limit(2)
                 .flatMap(qualified -> entries(qualified).stream())
                 .toList();
+    }
+
+    /** The methods that {@code Type::name} or {@code Type.name} may mean, whether or not they are static. */
+    private List<Entry> methodsOfType(String piece, String name) {
+        if (name.isEmpty()) return List.of();
+        return evaluator
+                .types()
+                .filter()
+                .onValue(piece.substring(0, piece.length() - name.length()))
+                .map(value -> entries(value + name + "("))
+                .orElse(List.of());
     }
 
     private List<Entry> entries(String piece) {

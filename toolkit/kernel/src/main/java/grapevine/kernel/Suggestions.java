@@ -36,6 +36,8 @@ final class Suggestions {
     private static final Pattern MEMBER = Pattern.compile("\\s*\\.\\s*\\w+");
     private static final Pattern AMBIGUOUS =
             Pattern.compile("both (?:class|@?interface|enum|record) (\\S+) in \\S+ and \\S+ (\\S+) in \\S+ match");
+    private static final Pattern NO_GENERIC_FIT =
+            Pattern.compile("cannot infer type-variable|abstract methods found in interface");
     private static final String RECORD = "invalid canonical constructor in record";
     private static final Set<String> ESCAPES =
             Set.of("compiler.err.illegal.esc.char", "compiler.err.illegal.unicode.esc");
@@ -76,9 +78,13 @@ final class Suggestions {
         /** The one line that replaces an error's message and its hints, if there is one. */
         Optional<String> instead(Diag problem) {
             if (Warnings.GRADED) return Optional.empty(); // it might quote the arguments of a hidden test
+            int caret = (int) problem.getPosition();
+            String message = problem.getMessage(Locale.ENGLISH);
             return ask(
-                    any -> InferenceAdvice.of(
-                            compiler, piece.source(), (int) problem.getPosition(), problem.getMessage(Locale.ENGLISH)),
+                    advice -> InferenceAdvice.of(compiler, piece.source(), caret, message)
+                            .or(() -> NO_GENERIC_FIT.matcher(message).find()
+                                    ? advice.genericCallAt(caret).flatMap(new ApiHints(types)::example)
+                                    : Optional.empty()),
                     Optional.empty());
         }
 

@@ -156,6 +156,29 @@ class PublicApiCompletionTest {
         assertTrue(explained(start + "inbox(").contains("inbox(String name)"), explained(start + "inbox("));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Sweep.of(Experiment.ring(4)).vary(\"alpha\", "})
+    void aMethodReferenceKnowsTheCallsOfAValue(String start) {
+        assertEquals(offered("Experiment.ring(4)."), offered(start + "Experiment::"));
+        String typed = start + "Experiment::di";
+        List<String> texts = assistant.complete(typed, typed.length()).texts();
+        assertTrue(texts.contains("dirichlet"), texts::toString);
+        assertEquals(List.of("ring"), offered("java.util.function.IntFunction<Experiment> f = Experiment::rin"));
+        for (String sign : List.of("::", ".")) {
+            String said = explained(start + "Experiment" + sign + "dirichlet");
+            assertTrue(said.contains("dirichlet(double") && !said.contains("vary("), said);
+        }
+        assertTrue(explained(start + "Experiment::ring").contains("ring(int"));
+    }
+
+    @Test
+    void theExperimentInAFactorsLambdaOffersWhatAnyExperimentDoes() {
+        for (String prefix : List.of("", "b"))
+            assertEquals(
+                    Set.copyOf(offered("Experiment.ring(4)." + prefix)),
+                    Set.copyOf(offered("Sweep.of(Experiment.ring(4)).vary(\"a\", (e, q) -> e." + prefix)));
+    }
+
     @Test
     void theJdksOwnHiddenTypesAreKnownToo() {
         assertEquals(List.of("length"), offered("new StringBuilder().len"));

@@ -13,11 +13,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What newcomers guess at the real toolkit, and what they read then. Nothing is trained. */
 @Tag("slow")
@@ -25,14 +29,33 @@ class ToolkitGuessesTest {
     private static final Path CORE = Path.of("../core/target").toAbsolutePath().normalize();
     private static final TestNotebook notebook = new TestNotebook();
 
+    @TempDir
+    static Path folder;
+
     @BeforeAll
     static void start() throws IOException {
         assumeTrue(Files.exists(CORE.resolve("lib")), "it needs the jars that ./lab builds");
         notebook.value(
+                "%classpath " + sweepWithItsSource(),
                 "%classpath " + CORE + "/lib/*.jar",
                 "%classpath " + CORE + "/classes",
                 Files.readString(CORE.resolve("classes").resolve(Startup.IMPORTS)),
                 "Experiment experiment = null; Run run = null; Round round = null; NDArray X = null;");
+    }
+
+    /** The Javadoc is read from the jar of sources beside a class's jar. */
+    private static Path sweepWithItsSource() throws IOException {
+        jar("sweep-sources.jar", CORE.resolveSibling("src/main/java"), "grapevine/Sweep.java");
+        return jar("sweep.jar", CORE.resolve("classes"), "grapevine/Sweep.class");
+    }
+
+    private static Path jar(String name, Path root, String entry) throws IOException {
+        Path jar = folder.resolve(name);
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry(entry));
+            Files.copy(root.resolve(entry), out);
+        }
+        return jar;
     }
 
     @ParameterizedTest
@@ -42,6 +65,8 @@ class ToolkitGuessesTest {
                     """
             Experiment.ring(8).run()                   | the call is run(int rounds)
             experiment.chart("accuracy")               | mean run(rounds).chart("accuracy")?
+            Sweep.of(experiment).vary("q", Experiment::drop, 0.1, 0.2) | mean channel(c -> c.drop(
+            Sweep.of(experiment).vary("a", Experiment::dirichelt, 0.1) | mean dirichlet(
             run.plot()                                 | mean chart()?
             run.chart("accuracy").show()               | leave show() out, or use display(...)
             experiment.drop(0.1)                       | mean channel(c -> c.drop(0.1))?
@@ -98,12 +123,32 @@ class ToolkitGuessesTest {
         assertEquals(List.of(line), error.subList(3, error.size()), String.join("\n", error));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"a\", a -> experiment, 1, 2",
+                "\"drop\", Channel::drop, 0.1, 0.2",
+                "\"data\", Experiment::data, \"blobs\", new Digits(100, 50, 0)",
+                "Experiment::dirichlet, 0.1, 1",
+                "\"algorithm\", new GossipSgd(), new KlAdam()"
+            })
+    void argumentsThatFitNoGenericOverloadGetTheCallsExample(String arguments) {
+        List<String> error = notebook.failure("Sweep.of(experiment).vary(" + arguments + ")")
+                .plain()
+                .lines()
+                .toList();
+        assertEquals(4, error.size(), String.join("\n", error));
+        assertTrue(
+                error.get(3).startsWith("vary does not take these arguments; write it as in sweep.vary("),
+                error.get(3));
+    }
+
     @Test
-    void ofSeveralGenericOverloadsOnlyOneReasonIsGiven() {
-        assertEquals(
-                "no suitable method found for vary(String,(a)->experiment,int,int): incompatible parameter types in lambda expression",
-                notebook.failure("Sweep.of(experiment).vary(\"a\", a -> experiment, 1, 2)")
-                        .message());
+    void ofSeveralGenericOverloadsWithoutAnExampleOnlyOneReasonIsGiven() {
+        notebook.value("<T> void twice(List<T> a, List<T> b) {}", "<T> void twice(T a, T b, T c) {}");
+        String message = notebook.failure("twice(1, 2)").message();
+        assertEquals(1, message.lines().count(), message);
+        assertTrue(message.startsWith("no suitable method found for twice(int,int): "), message);
     }
 
     @Test

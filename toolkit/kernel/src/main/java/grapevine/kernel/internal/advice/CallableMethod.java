@@ -15,11 +15,17 @@ import javax.lang.model.type.TypeMirror;
  * inherits from a type that is not public, and all of them in the head of an unfinished loop.
  *
  * @param signature as JShell writes it, with the name of the value's type
+ * @param receiver the qualified name of the value's type
  * @param owner the qualified name of the type that declares it
  * @param inheritedFromHidden whether that type is not public
  */
 public record CallableMethod(
-        String name, String signature, boolean hasParameters, String owner, boolean inheritedFromHidden) {
+        String name,
+        String signature,
+        boolean hasParameters,
+        String receiver,
+        String owner,
+        boolean inheritedFromHidden) {
     private static final String PROBE = "hashCode";
 
     /** The methods that can follow unfinished code, without deprecated ones and those of every object; none unless it ends in a dot. */
@@ -56,6 +62,7 @@ public record CallableMethod(
                 name,
                 signature.replaceAll("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])", ""),
                 !parameters.isEmpty(),
+                type,
                 method.getEnclosingElement().toString(),
                 !method.getEnclosingElement().getModifiers().contains(Modifier.PUBLIC));
     }

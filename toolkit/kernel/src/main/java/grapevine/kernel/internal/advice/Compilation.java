@@ -139,7 +139,8 @@ final class Compilation {
 
     /** The methods of a class or interface, with inherited ones; none for other types. */
     Stream<ExecutableElement> methods(TypeMirror type) {
-        if (type.getKind() == TypeKind.TYPEVAR) return methods(types().erasure(type));
+        if (type.getKind() == TypeKind.TYPEVAR || type.getKind() == TypeKind.INTERSECTION)
+            return methods(types().erasure(type));
         if (type.getKind() != TypeKind.DECLARED) return Stream.empty();
         return ElementFilter.methodsIn(task.getElements().getAllMembers((TypeElement) types().asElement(type))).stream()
                 .filter(method -> !method.getModifiers().contains(Modifier.PRIVATE));

@@ -1,6 +1,7 @@
 package grapevine.kernel.internal.advice;
 
 import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
@@ -25,7 +26,7 @@ public record FailedCall(
     public static final String CONSTRUCTOR = "new";
 
     private static final String OF_CALLS = "compiler\\.err\\.(cant\\.(resolve|apply)|report\\.access|not\\.def\\.public"
-            + "|abstract\\.cant\\.be\\.instantiated|non-static\\.cant).*";
+            + "|abstract\\.cant\\.be\\.instantiated|non-static\\.cant|invalid\\.mref).*";
 
     static Optional<FailedCall> behind(Compilation code, Compilation.Problem error) {
         Optional<TreePath> underlined = code.underlined(error);
@@ -34,6 +35,14 @@ public record FailedCall(
         return underlined
                 .filter(path -> error.key().equals("compiler.err.prob.found.req") && indexOf(path) >= 0)
                 .flatMap(path -> of(code, path.getParentPath()));
+    }
+
+    /** The call whose types the compiler could not infer. It blames the whole call, its name, or an argument. */
+    static Optional<FailedCall> notInferred(Compilation code, Compilation.Problem error) {
+        return code.underlined(error)
+                .filter(path -> path.getLeaf() instanceof MethodInvocationTree)
+                .flatMap(path -> of(code, path))
+                .or(() -> behind(code, error));
     }
 
     private static Optional<FailedCall> of(Compilation code, TreePath path) {
@@ -48,6 +57,14 @@ public record FailedCall(
             return Optional.of(new FailedCall(code.binaryName(type), CONSTRUCTOR, true, arguments, outer, index));
         if (callee instanceof IdentifierTree)
             return Optional.of(new FailedCall("", code.text(callee), !callee.equals(tree), arguments, outer, index));
+        if (callee instanceof MemberReferenceTree reference) { // it probably gets the value that follows it
+            List<Argument> next = outer.stream()
+                    .flatMap(call -> call.arguments().stream().skip(index + 1L).limit(1))
+                    .toList();
+            return Optional.of(code.binaryName(code.namedType(reference.getQualifierExpression())))
+                    .filter(owner -> !owner.isEmpty())
+                    .map(owner -> new FailedCall(owner, reference.getName().toString(), false, next, outer, index));
+        }
         if (!(callee instanceof MemberSelectTree member)) return Optional.empty();
         boolean onType = code.element(member.getExpression()) instanceof TypeElement;
         return Optional.of(code.binaryName(code.type(member.getExpression())))

@@ -2,6 +2,7 @@ package grapevine.kernel.internal.advice;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /** Gives a fixed hint for each error that comes from a habit of Python. An instance serves one piece of code. */
@@ -56,9 +57,19 @@ public final class PythonAdvice {
 
     /** The call behind the error with its caret at this offset, from the compilation that the hints use. */
     public Optional<FailedCall> callAt(int caret) {
+        return callAt(caret, FailedCall::behind);
+    }
+
+    /** The same for an error of type inference. */
+    public Optional<FailedCall> genericCallAt(int caret) {
+        return callAt(caret, FailedCall::notInferred);
+    }
+
+    private Optional<FailedCall> callAt(
+            int caret, BiFunction<Compilation, Compilation.Problem, Optional<FailedCall>> find) {
         return parsed.flatMap(code -> code.errors().stream()
                 .filter(error -> error.caret() == caret)
-                .flatMap(error -> FailedCall.behind(code, error).stream())
+                .flatMap(error -> find.apply(code, error).stream())
                 .findFirst());
     }
 }

@@ -26,6 +26,7 @@ import jdk.jshell.JShell;
  */
 public final class CompletionFilter {
     private static final Pattern QUALIFIER = Pattern.compile("(?<![\\w$.])([\\w$.]*)\\.\\s*$");
+    private static final Pattern MEMBER_OF_TYPE = Pattern.compile("(?<![\\w$.])([\\w$.]+)\\s*(?:::|\\.)\\s*$");
     private static final int MAX_LOOKUPS = 6; // each compiles the statement
     private static final int LETTERS_THAT_ASK = 2;
     static final Set<String> OF_EVERY_OBJECT =
@@ -53,11 +54,22 @@ public final class CompletionFilter {
         return offered(before, suggestions, new LinkedHashSet<>());
     }
 
-    /** Those of the {@link #offered} suggestions that Tab shows when this much of the name is typed. */
-    public List<String> shown(String before, String prefix, List<String> suggestions) {
+    /** For code that ends with a library's class and {@code ::} or a dot: code that ends with a value of it and a dot. */
+    public Optional<String> onValue(String before) {
+        Matcher type = MEMBER_OF_TYPE.matcher(before);
+        return type.find() ? load(type.group(1)).map(any -> "((" + type.group(1) + ") null).") : Optional.empty();
+    }
+
+    /**
+     * Those of the {@link #offered} suggestions that Tab shows when this much of the name is typed.
+     *
+     * @param receivers the classes of the value before the dot, as far as the compiler knows them
+     */
+    public List<String> shown(String before, String prefix, List<String> suggestions, Stream<String> receivers) {
         Matcher qualified = QUALIFIER.matcher(before);
         boolean ofType = qualified.find() && load(qualified.group(1)).isPresent();
         Set<Class<?>> owners = new LinkedHashSet<>();
+        receivers.distinct().flatMap(name -> load(name).stream()).forEach(owners::add);
         List<String> shown = offered(before, suggestions, owners);
         if (!ofType && prefix.length() < LETTERS_THAT_ASK) shown = withoutObjectMethods(shown);
         return prefix.isEmpty() && !owners.isEmpty() ? everyday(shown, owners, ofType) : shown;

@@ -1,12 +1,15 @@
 package grapevine.kernel.internal.docs;
 
+import java.lang.reflect.Executable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import jdk.jshell.ImportSnippet;
@@ -20,6 +23,8 @@ public final class Types {
 
     /** How long to wait for them, if the answer would be wrong without them. */
     private static final Duration IF_NEEDED = Duration.ofSeconds(3);
+
+    private static final Pattern EXAMPLE = Pattern.compile("(?s)<pre>\\{@code(.*?)}</pre>");
 
     private final JShell shell;
     private final ClassLoader loader;
@@ -73,6 +78,18 @@ public final class Types {
     /** What completion offers, given the present imports and libraries. */
     public CompletionFilter filter() {
         return new CompletionFilter(shell, loader);
+    }
+
+    /** The first block of code in a library method's Javadoc, on one line. */
+    public Optional<String> example(Executable method) {
+        String owner = method.getDeclaringClass().getName();
+        List<String> parameters = Stream.of(method.getGenericParameterTypes())
+                .map(type -> Signature.simple(type.getTypeName()))
+                .toList();
+        return new Sources(loader)
+                .find(List.of(owner), new Signature(owner, method.getName(), parameters))
+                .flatMap(found -> EXAMPLE.matcher(found.comment()).results().findFirst())
+                .map(code -> code.group(1).strip().replaceAll("\\s*\n\\s*", " "));
     }
 
     /** The API that cells see, for completion and for the hints below an error. */
