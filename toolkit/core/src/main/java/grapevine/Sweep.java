@@ -182,7 +182,7 @@ public final class Sweep {
      * Adds a factor, whose values cross with those of all others. Factors change the experiment in the order in which they
      * are added. Values label themselves; {@code null} is "none", and leaves the experiment as it is.
      *
-     * <pre>{@code sweep.vary("alpha", Experiment::dirichlet, 0.1, 1.0).vary("drop", (e, q) -> e.channel(c -> c.drop(q)), 0.0, 0.2)}</pre>
+     * <pre>{@code sweep.vary("algorithm", Experiment::algorithm, new GossipSgd(), new KlAdam()).vary("drop", (e, q) -> e.channel(c -> c.drop(q)), 0.0, 0.2)}</pre>
      *
      * @param <E> is always {@code Experiment}
      * @throws IllegalArgumentException if a value is refused or repeated, or the sweep gets more than 100,000 runs
@@ -643,7 +643,7 @@ public final class Sweep {
      * <pre>{@code sweep.vary("H", Experiment::localSteps, 1, 10, 100).runSteps(1000)}</pre>
      *
      * @throws IllegalArgumentException if the steps do not fill whole rounds, or the cells would not compute equally much, as
-     *     with local epochs, asynchronous rounds or different shares of participants
+     *     with local epochs, asynchronous rounds, a buffer, a deadline or different shares of participants
      */
     public Results runSteps(int steps) {
         require(steps >= 0, "runSteps(steps) needs steps >= 0, got " + steps);
@@ -661,8 +661,8 @@ public final class Sweep {
         var timing = experiment.setup().timing();
         require(
                 timing.clocks() == null && timing.buffer() == 0 && timing.waitFor() == 0 && timing.deadline() == 0,
-                "runSteps(steps) needs rounds that wait for all participants, got asynchronous ones, a buffer or a"
-                        + " deadline; compare after equally many uploads with untilBytes(bytes).run(rounds)");
+                "runSteps(steps) needs rounds that wait for all participants, got asynchronous ones, or a buffer, a"
+                        + " deadline or waitFor; compare after equally many uploads with untilBytes(bytes).run(rounds)");
         require(
                 parts.steps % training.localSteps() == 0,
                 "runSteps(steps) needs a multiple of localSteps(" + training.localSteps() + "), got " + parts.steps);

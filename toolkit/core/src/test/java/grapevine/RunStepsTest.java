@@ -54,7 +54,7 @@ class RunStepsTest {
         for (Experiment early :
                 List.of(PAIR.asynchronous(), served.timing(t -> t.buffer(1)), served.timing(t -> t.deadline(1))))
             refused(
-                    "runSteps(steps) needs rounds that wait for all participants, got asynchronous ones, a buffer or a deadline;"
+                    "runSteps(steps) needs rounds that wait for all participants, got asynchronous ones, or a buffer, a deadline or waitFor;"
                             + " compare after equally many uploads with untilBytes(bytes).run(rounds)",
                     () -> Sweep.of(early).runSteps(4));
         refused(

@@ -80,8 +80,13 @@ class SweepFactorsTest {
 
     @Test
     void aValueThatAMethodDoesNotTakeIsRefusedWhereItIsTyped() {
-        String needs = "vary(name, change, values) needs values of the type that its change takes, got the ";
-        assertEquals(needs + "Double 2.5", refusal(() -> Sweep.of(BOWLS).vary("H", Experiment::localSteps, 1, 2.5)));
+        String needs = "vary(name, change, values) needs values of the type ";
+        assertEquals(needs + "Integer, got the Double 2.5", refusal(() -> Sweep.of(BOWLS)
+                .vary("H", Experiment::localSteps, 1, 2.5)));
+        assertEquals(needs + "Integer, got the Long 5", refusal(() -> Sweep.of(BOWLS)
+                .vary("H", Experiment::localSteps, 1, 5L)));
+        assertEquals(needs + "Algorithm, got the String \"a\"", refusal(() -> Sweep.of(BOWLS)
+                .vary("algorithm", Experiment::algorithm, "a")));
         assertEquals("vary(name, change, values) needs different values, got 1.0 twice", refusal(() -> Sweep.of(BOWLS)
                 .vary("eta", Experiment::learningRate, 1, 1.0)));
         assertEquals(refusal(() -> DIGITS.dirichlet(-1)), refusal(() -> Sweep.of(DIGITS)

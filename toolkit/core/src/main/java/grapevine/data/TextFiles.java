@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>Each paragraph is a text, or each line if the file has fewer than five paragraphs. If it has too few lines as well, as
- * text8 has, they are cut between words into texts of about 500 characters. The last texts of a file, at least a fifth of its characters, are for testing. A file that has changed is read again.
+ * text8 has, they are cut between words into texts of about 500 characters.
+ * The last texts of a file, at least a fifth of its characters, are for testing. A file that has changed is read again.
  *
  * <p>A single file is dealt at random to any number of clients. Its classes are up to ten consecutive parts, each of which
  * ends with its test texts, and {@code dirichlet(alpha)} gives the clients different parts.
@@ -37,7 +38,9 @@ import java.util.stream.Stream;
 public record TextFiles(Path folder) implements TextSource {
     private static final String EXTENSION = ".txt", NEEDS = "TextFiles(folder) needs ";
     private static final int MIN_PARAGRAPHS = 5, MAX_SECTIONS = 10, TEXTS_PER_SECTION = 10;
-    private static final Pattern PIECE = Pattern.compile("(?s).{250,500}(?:\\s|\\z)|.{1,500}");
+    private static final int LONGEST_PIECE = 500; // characters
+    private static final Pattern PIECE = Pattern.compile(
+            "(?s).{" + LONGEST_PIECE / 2 + "," + LONGEST_PIECE + "}(?:\\s|\\z)|.{1," + LONGEST_PIECE + "}");
     private static final int COPIES = 16; // bytes of memory for each byte of text
 
     public TextFiles {
@@ -114,6 +117,8 @@ public record TextFiles(Path folder) implements TextSource {
         List<String> parts = paragraphs.size() >= MIN_PARAGRAPHS
                 ? paragraphs
                 : lines.stream().filter(line -> !line.isBlank()).toList();
+        String got = parts.size() + " with "
+                + parts.stream().mapToLong(part -> part.strip().length()).sum() + " characters";
         if (parts.size() < least)
             parts = parts.stream()
                     .flatMap(line -> PIECE.matcher(line).results().map(MatchResult::group))
@@ -121,7 +126,8 @@ public record TextFiles(Path folder) implements TextSource {
                     .toList();
         require(
                 parts.size() >= least,
-                name(file) + " needs at least " + least + " lines, some of them for testing, got " + parts.size());
+                name(file) + " needs at least " + least + " lines or " + least * LONGEST_PIECE
+                        + " characters, some of them for testing, got " + got);
         return parts;
     }
 

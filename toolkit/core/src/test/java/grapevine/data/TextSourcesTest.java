@@ -231,9 +231,18 @@ class TextSourcesTest {
         Path first = write("own/a.txt", "one\ntwo"), second = first.resolveSibling("b.txt");
         TextFiles source = new TextFiles(first.getParent());
         refused("TextFiles(folder) needs a .txt file, got none in " + folder, new TextFiles(folder)::texts);
-        refused("a.txt needs at least 4 lines, some of them for testing, got 2", source::texts);
+        refused(
+                "a.txt needs at least 4 lines or 2000 characters, some of them for testing, got 2 with 6 characters",
+                source::texts);
+        Files.writeString(first, "word ".repeat(160));
+        refused(
+                "a.txt needs at least 4 lines or 2000 characters, some of them for testing, got 1 with 799 characters",
+                source::texts);
+        Files.writeString(first, "one\ntwo");
         Files.writeString(second, "one line\n\n");
-        refused("b.txt needs at least 2 lines, some of them for testing, got 1", source::texts);
+        refused(
+                "b.txt needs at least 2 lines or 1000 characters, some of them for testing, got 1 with 8 characters",
+                source::texts);
         for (byte[] bytes : List.of("café\nau lait".getBytes(ISO_8859_1), "one\ntwo".getBytes(UTF_16LE))) {
             Files.write(second, bytes);
             refused("b.txt needs text in UTF-8, got other bytes; save it in that encoding", source::texts);

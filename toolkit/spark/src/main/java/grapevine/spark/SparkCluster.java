@@ -43,7 +43,8 @@ public final class SparkCluster implements Cluster {
         if (jobs.isEmpty()) return;
         try {
             stopping.join(); // Java can have one Spark at a time
-            System.out.println(jobs.size() + " runs are ready for " + master + "; Spark takes some seconds to start.");
+            System.out.println(jobs.size() + (jobs.size() == 1 ? " run is" : " runs are") + " ready for " + master
+                    + "; Spark takes some seconds to start.");
             JavaSparkContext spark = Settings.start(master);
             try {
                 int java = prepareWorkers(spark);

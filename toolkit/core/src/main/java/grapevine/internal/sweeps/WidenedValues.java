@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -14,6 +16,8 @@ import java.util.stream.IntStream;
  * for 1. Java does not do that for boxed numbers, and a method reference tells its parameter's type only by its cast.
  */
 public final class WidenedValues {
+    private static final Pattern CAST = Pattern.compile("cannot be cast to class (?:\\S*[.$])?(\\w+)");
+
     private WidenedValues() {}
 
     /**
@@ -41,10 +45,12 @@ public final class WidenedValues {
             } catch (ClassCastException otherType) {
                 refused = otherType;
             }
-        throw new IllegalArgumentException(
-                call + "(name, change, values) needs values of the type that its change takes, got the "
-                        + value.getClass().getSimpleName() + " " + Quoted.of(Text.of(value)),
-                refused);
+        Matcher wanted = CAST.matcher(String.valueOf(refused.getMessage()));
+        String got = ", got the " + value.getClass().getSimpleName() + " " + Quoted.of(Text.of(value));
+        String needs = call + "(name, change, values) needs values of the type ";
+        throw wanted.find()
+                ? new IllegalArgumentException(needs + wanted.group(1) + got)
+                : new IllegalArgumentException(needs + "that its change takes" + got, refused);
     }
 
     private static List<Object> forms(Object value) {
