@@ -219,7 +219,10 @@ final class Suggestions {
         int at = piece.source().indexOf(name, (int) Math.max(0, problem.getStartPosition()));
         if (at < 0) return Set.of();
         String rest = piece.source().substring(at + name.length());
-        return completions(piece.source().substring(0, at))
+        String before = piece.source().substring(0, at);
+        Optional<String> onValue =
+                before.stripTrailing().endsWith("::") ? types.filter().onValue(before) : Optional.empty();
+        return Stream.concat(completions(before), onValue.stream().flatMap(this::completions))
                 .filter(n -> !n.equals(name))
                 .filter(n -> !kind.equals("variable") || isValue(n, name, rest))
                 .collect(Collectors.toSet());

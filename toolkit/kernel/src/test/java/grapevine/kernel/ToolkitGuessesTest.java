@@ -66,7 +66,7 @@ class ToolkitGuessesTest {
             Experiment.ring(8).run()                   | the call is run(int rounds)
             experiment.chart("accuracy")               | mean run(rounds).chart("accuracy")?
             Sweep.of(experiment).vary("q", Experiment::drop, 0.1, 0.2) | mean channel(c -> c.drop(
-            Sweep.of(experiment).vary("a", Experiment::dirichelt, 0.1) | mean dirichlet(
+            Sweep.of(experiment).vary("a", Experiment::dirichelt, 0.1) | mean dirichlet?
             run.plot()                                 | mean chart()?
             run.chart("accuracy").show()               | leave show() out, or use display(...)
             experiment.drop(0.1)                       | mean channel(c -> c.drop(0.1))?
