@@ -391,7 +391,7 @@ final class Cell implements RunQueue.Group<Job> {
                 .filter(any -> !"".equals(finished.get(nameOf(seed)).whole().warning()))
                 .or(() -> history.last().round() < rounds(rated())
                         ? Optional.empty()
-                        : Job.unspent(history.last().bytes(), budget, rounds(rated())))
+                        : Job.unspent((double) history.last().bytes(), budget, rounds(rated())))
                 .ifPresent(warning -> found.put(seed, warning)));
         warned = !found.isEmpty();
         return FailedTraining.summary(name, found);

@@ -201,7 +201,9 @@ class DefaultsTest {
                 .data(DIGITS)
                 .model("leNet")
                 .algorithm(new FedSpeed());
-        assertTrue(warningsOf(() -> accuracy(one, 40)).get(0).startsWith("The run is at chance level"));
+        List<String> warnings = warningsOf(() -> accuracy(one, 40));
+        assertTrue(warnings.get(0).contains("FedSpeed is made for many local steps"), warnings::toString);
+        assertTrue(warnings.get(1).startsWith("The run is at chance level"), warnings::toString);
         double accuracy = accuracy(asDocumented(one), 100);
         assertTrue(accuracy > 0.4, "accuracy " + accuracy);
     }
