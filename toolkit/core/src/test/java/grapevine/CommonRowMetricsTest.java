@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ai.djl.ndarray.NDArray;
+import ai.djl.ndarray.NDManager;
+import ai.djl.ndarray.types.Shape;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
 import grapevine.core.Snapshot;
@@ -124,6 +127,18 @@ class CommonRowMetricsTest {
                                     "sum", new double[] {now.models().sum().getFloat()})))
                     .getMessage();
             assertTrue(refusal.contains("an operation on the rows of 600 clients at once needs 120 MB"), refusal);
+        }
+    }
+
+    /** The limit allows 400 TB, but no process has so many addresses. */
+    @Test
+    void rowsThatTheSystemCannotGiveAreRefusedWithTheirSize() {
+        System.setProperty(LIMIT, "1000000");
+        try (NDManager manager = NDManager.newBaseManager("PyTorch")) {
+            NDArray all = SparseRows.repeating(manager.zeros(new Shape(1, 10_000_000)), 10_000_000);
+            String refusal =
+                    assertThrows(IllegalArgumentException.class, all::duplicate).getMessage();
+            assertTrue(refusal.contains("needs 400,000.0 GB of memory, got less than that free"), refusal);
         }
     }
 }

@@ -1,5 +1,6 @@
 package grapevine.machine.internal.fusion;
 
+import ai.djl.engine.EngineException;
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.NDScope;
@@ -183,21 +184,33 @@ public class SparseRows extends DeferredArray implements RowMatrices, RowBuffers
 
     /** Copies some rows into an ordinary array. */
     public NDArray read(int[] rows, NDManager owner) {
-        Shape size = new Shape(rows.length, shape.get(1));
-        MemoryLimit limit = MemoryLimit.of(owner);
-        double bytes = (double) size.size() * Float.BYTES;
-        if (limit.strict() && bytes > limit.bytes())
-            throw new IllegalArgumentException(String.format(
-                    Locale.ROOT,
-                    "an operation on the rows of %,d clients at once needs %s of memory, got %s; read single rows, as"
-                            + " get(client) and run.model(client) do",
-                    rows.length,
-                    MemoryLimit.text(bytes),
-                    limit));
-        NDArray some = owner.create(size, DataType.FLOAT32);
+        NDArray some = allocated(new Shape(rows.length, shape.get(1)), owner);
         Matrix[] places = Matrix.rowsOf(some);
         for (int r = 0; r < rows.length; r++) row(rows[r]).numbers.copyTo(places[r]);
         return some;
+    }
+
+    private static NDArray allocated(Shape size, NDManager owner) {
+        MemoryLimit limit = MemoryLimit.of(owner);
+        if (limit.strict() && (double) size.size() * Float.BYTES > limit.bytes())
+            throw tooLarge(size, limit.toString(), null);
+        try {
+            return owner.create(size, DataType.FLOAT32);
+        } catch (EngineException noMemory) {
+            throw tooLarge(size, "less than that free of " + limit, noMemory);
+        }
+    }
+
+    private static IllegalArgumentException tooLarge(Shape size, String got, Exception cause) {
+        return new IllegalArgumentException(
+                String.format(
+                        Locale.ROOT,
+                        "an operation on the rows of %,d clients at once needs %s of memory, got %s; read single rows, as"
+                                + " get(client) and run.model(client) do",
+                        size.get(0),
+                        MemoryLimit.text((double) size.size() * Float.BYTES),
+                        got),
+                cause);
     }
 
     /** Writes row r of {@code some} to its place among all, if that place is wanted. */
