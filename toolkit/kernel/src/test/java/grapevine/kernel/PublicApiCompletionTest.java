@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tab and Shift+Tab against reflection, on the toolkit's public types. */
@@ -129,14 +130,18 @@ class PublicApiCompletionTest {
                 heirs.stream().flatMap(type -> unknown(type, false).stream()).toList());
     }
 
-    @Test
-    @Tag("long")
-    void everyCallOfThePublicApiIsKnown() {
+    static List<Class<?>> types() {
         assertTrue(types.size() > 400, types.size() + " types");
+        return types;
+    }
+
+    @ParameterizedTest
+    @MethodSource("types")
+    @Tag("long")
+    void everyCallOfThePublicApiIsKnown(Class<?> type) {
         assertEquals(
                 List.of(),
-                types.stream()
-                        .flatMap(type -> Stream.concat(unknown(type, false).stream(), unknown(type, true).stream()))
+                Stream.concat(unknown(type, false).stream(), unknown(type, true).stream())
                         .toList());
     }
 
