@@ -63,6 +63,20 @@ class StaleValuesTest {
     }
 
     @Test
+    void scoresThatWereCollectedAreStaleUntilTheyAreReplaced() {
+        String fill = "scores.add(run.capacity()); best[0] = run.capacity();";
+        assertQuiet("var scores = new ArrayList<Integer>(); var best = new double[1];", fill);
+        assertQuiet("int shift() { return 1; }", RUN);
+        for (String name : List.of("scores", "best"))
+            assertNote("`" + name + "` was computed with the earlier `shift`", "(" + name + ")");
+        notebook.value(fill);
+        assertQuiet("(best)");
+        assertNote("`scores` was computed with the earlier `shift`", "(scores)");
+        notebook.value("scores.clear();");
+        assertQuiet("(scores)", fill, "(scores)");
+    }
+
+    @Test
     void aNoteNamesTheCellsThatEndIt() {
         String note = "`run` was computed with the earlier `Edm`; to update it, run ";
         assertQuiet(ALGORITHM.replace("n + rate", "n * rate")); // cell 5

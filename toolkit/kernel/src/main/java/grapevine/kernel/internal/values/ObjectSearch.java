@@ -30,6 +30,18 @@ final class ObjectSearch {
         return search(List.of(value), type -> type.isRecord() && !wrapper(type).isEmpty());
     }
 
+    /** The numbers and strings in a value's {@link #contents}; a hash stands for an array of numbers. */
+    static List<Object> plainContents(Object value) {
+        if (value == null) return List.of();
+        return contents(value).stream()
+                .map(part -> part.getClass().isArray()
+                                && part.getClass().componentType().isPrimitive()
+                        ? Arrays.deepHashCode(new Object[] {part})
+                        : part)
+                .filter(Definition::isPlain)
+                .toList();
+    }
+
     /** The wrappers of the records that results hold. One that was read from a file may have found them by name. */
     static Set<String> classesOfCellsIn(List<Object> results) {
         String library = results.get(0).getClass().getPackageName();

@@ -110,6 +110,7 @@ public final class ProvenanceTracker {
         private final Usage direct;
         private final Usage whole;
         private final Map<String, Integer> before = new HashMap<>();
+        private final Map<Variable, List<Object>> numbersBefore = new HashMap<>(); // if it reads a result
 
         private Statement(String wrapper, String source) {
             this.wrapper = wrapper;
@@ -117,6 +118,9 @@ public final class ProvenanceTracker {
             direct = new Usage(null).run(wrapper);
             whole = new Usage(null).run(wrapper).withDeferred();
             for (String name : whole.assigned) before.put(name, hash(name));
+            if (whole.readsResult)
+                for (Variable variable : whole.read)
+                    numbersBefore.put(variable, ObjectSearch.plainContents(variable.value()));
         }
 
         /** The variables that it reads, itself or in the methods that it calls. */
@@ -138,6 +142,7 @@ public final class ProvenanceTracker {
             Set<Variable> touched = new LinkedHashSet<>(whole.read);
             for (String name : whole.assigned) linker.variables().named(name).ifPresent(touched::add);
             touched.forEach(this::trackResults);
+            numbersBefore.forEach(this::trackNumbers);
             before.forEach((name, hash) -> {
                 if (hash != hash(name)) assigned(name);
             });
@@ -149,6 +154,16 @@ public final class ProvenanceTracker {
                         name,
                         Definition.ofVariable(name, source, linker.variables().value(name)));
             }
+        }
+
+        /** Scores may be collected in a list, a map or an array. The earlier ones count only if all of them are still there. */
+        private void trackNumbers(Variable variable, List<Object> earlier) {
+            List<Object> now = ObjectSearch.plainContents(variable.value());
+            if (now.equals(earlier) || !results.known(variable).isEmpty()) return;
+            Usage usage = !earlier.isEmpty() && now.containsAll(earlier)
+                    ? whole
+                    : new Usage(variable).run(wrapper).withDeferred();
+            ofVariables.put(variable.name(), provenance(variable.name(), usage.inputs, direct.code, usage.readsResult));
         }
 
         /** A result that is added to a list does not come from those that were in it. */
