@@ -126,7 +126,10 @@ class CollectivesTest {
         Experiment elsewhere = RING.trainWith(new WeightDecay(0.5))
                 .algorithm(new Phased(all -> all.clients(me ->
                         me.model().step(0.1, me.model().at(me.model().weights()).gradient()))));
-        for (Experiment twice : List.of(served(Learner::gradient, decaying), elsewhere))
+        for (Experiment twice : List.of(
+                served(Learner::gradient, decaying),
+                served(Learner::gradient, model -> model.with(new WeightDecay(0.1))),
+                elsewhere))
             assertTrue(
                     notes(twice).toString().contains("WeightDecay both in gradient() and in step"),
                     notes(twice)::toString);

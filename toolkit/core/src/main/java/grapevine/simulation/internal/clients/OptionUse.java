@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Where the options that change a gradient have acted in a round. Nobody knows which gradient a step was given, so an
@@ -36,7 +37,8 @@ final class OptionUse {
     static List<String> doubts(TrainingSettings experiment, OptionUse clients, OptionUse server) {
         List<String> doubts = new ArrayList<>();
         for (TrainingOption option : clients.inGradients)
-            if (clients.inGivenSteps.contains(option) || server.inGivenSteps.contains(option))
+            if (Stream.concat(clients.inGivenSteps.stream(), server.inGivenSteps.stream())
+                    .anyMatch(option.getClass()::isInstance))
                 doubts.add("has applied " + option.getClass().getSimpleName() + " both in gradient() and in step;"
                         + " unless it should act twice, take rawGradient()");
         for (TrainingOption option : of(experiment))
