@@ -1,5 +1,6 @@
 package grapevine.charts;
 
+import grapevine.base.internal.files.XmlLimits;
 import grapevine.charts.internal.render.Png;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -60,6 +61,7 @@ public final class PictureText {
     private static String svg(byte[] file) throws XMLStreamException {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        XmlLimits.OF_ENTITIES.forEach(limit -> factory.setProperty(limit, 0));
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         XMLStreamReader svg = factory.createXMLStreamReader(new ByteArrayInputStream(file));
         while (svg.hasNext())

@@ -37,7 +37,7 @@ import java.util.Set;
  *
  * <p>Features are found under the names {@code x}, {@code data}, {@code features}, {@code images}, {@code inputs},
  * {@code input_ids} or {@code tokens}, or as the first of two unnamed arrays. Labels are {@code y}, {@code label},
- * {@code labels}, {@code target}, {@code targets}, {@code mask} or {@code masks}. These names may have {@code train},
+ * {@code labels}, {@code target} or {@code mask}, the last two also in the plural. These names may have {@code train},
  * {@code test} or {@code val} in them. An array of strings named {@code classes}, {@code class_names} or {@code
  * target_names} names the classes. Pickled objects, sparse matrices and NaN are refused.
  *

@@ -21,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -161,6 +163,16 @@ class WorkbookTest {
         assertArrayEquals(
                 new double[] {2, 5},
                 values(new Csv(book.file(), "column 2").header(false).skipLines(1), "column 1"));
+    }
+
+    @Test
+    void manyEscapedCharactersAreReadOnEveryVersionOfJava() throws IOException {
+        String rows = IntStream.range(0, 1200)
+                .mapToObj(i -> row(i, "&amp;".repeat(100) + i % 2))
+                .collect(Collectors.joining());
+        Csv book = book(row("x", "label") + rows);
+        assertEquals(
+                List.of("&".repeat(100) + 0, "&".repeat(100) + 1), book.read().classes());
     }
 
     @Test

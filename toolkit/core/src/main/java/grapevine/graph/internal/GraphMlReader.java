@@ -1,10 +1,12 @@
 package grapevine.graph.internal;
 
+import grapevine.base.internal.files.XmlLimits;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.parsers.SAXParser;
 import javax.xml.parsers.SAXParserFactory;
 import org.xml.sax.Attributes;
 import org.xml.sax.InputSource;
@@ -36,7 +38,9 @@ final class GraphMlReader extends DefaultHandler {
         try {
             SAXParserFactory factory = SAXParserFactory.newDefaultNSInstance();
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            factory.newSAXParser().parse(new InputSource(new StringReader(text)), reader);
+            SAXParser parser = factory.newSAXParser();
+            for (String limit : XmlLimits.OF_ENTITIES) parser.setProperty(limit, 0);
+            parser.parse(new InputSource(new StringReader(text)), reader);
         } catch (SAXParseException e) {
             throw graph.error(e.getLineNumber(), "well-formed XML without a DOCTYPE", e.getMessage());
         } catch (SAXException | ParserConfigurationException | IOException e) {

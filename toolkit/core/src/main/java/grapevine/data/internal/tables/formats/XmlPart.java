@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.formats;
 
+import grapevine.base.internal.files.XmlLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.regex.Matcher;
@@ -34,6 +35,8 @@ final class XmlPart implements AutoCloseable {
         };
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        XmlLimits.OF_ENTITIES.forEach(limit -> factory.setProperty(limit, 0));
+        factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH + 1); // so that our own error comes first
         try {
             xml = factory.createXMLStreamReader(bytes);
         } catch (XMLStreamException e) {
