@@ -43,7 +43,7 @@ def home(version: int) -> Path:
 
 
 def warnings(version: int, java: Path) -> str:
-    """What a session prints to the error stream, with the options that ./lab gives this version."""
+    """What a session prints to the error stream besides its progress, with the options that ./lab gives this version."""
     lines = (line.split() for line in (ROOT / "toolkit/kernel/src/lab/java.args").read_text("utf-8").splitlines())
     options = [option for oldest, option in lines if min(SUPPORTED) < int(oldest) <= version]
     folder = ROOT / f"build/jdks/session-{version}"
@@ -52,7 +52,8 @@ def warnings(version: int, java: Path) -> str:
     environment = {name: value for name, value in os.environ.items() if name != "JDK_JAVA_OPTIONS"}  # Java would say so
     command = [str(java), *options, f"@{ROOT / 'build/java.args'}", "grapevine.kernel.Exec", "-"]
     done = subprocess.run(command, input=SESSION, cwd=folder, env=environment, capture_output=True, text=True, check=False)
-    return done.stderr or (f"it ended with the status {done.returncode}" if done.returncode else "")
+    said = re.sub(r"(?m)^round \d+/\d+ .*\n", "", done.stderr)
+    return said or (f"it ended with the status {done.returncode}" if done.returncode else "")
 
 
 if __name__ == "__main__":
