@@ -16,6 +16,7 @@ import grapevine.internal.settings.Setup;
 import grapevine.training.LocalEpochs;
 import grapevine.training.Momentum;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Claims count one gradient for each example that is drawn, however an algorithm takes its steps. */
@@ -67,8 +68,18 @@ class GradientCountTest {
                 Contender.of("avg", EPOCHS.algorithm(new FedAvg(0.1)).seed(1), 3);
         Setup setup = EPOCHS.algorithm(new FedAvg(0.1)).seed(1).evaluateEvery(3).setup();
         String released = Saved.name(setup, setup.learning().checksum() + "run(3)" + "loss bytes" + false);
-        assertEquals(released, contender.key(Double.NaN, 1, false, "loss bytes").name(), "other units keep their keys");
+        assertEquals(
+                released,
+                contender
+                        .key(Double.NaN, 1, false, "loss bytes")
+                        .among(Set.of(released))
+                        .name(),
+                "other units keep their keys");
         String miscounted = Saved.name(setup, setup.learning().checksum() + "run(3)" + "loss gradients" + false);
-        assertTrue(contender.key(Double.NaN, 1, false, "loss gradients").names().noneMatch(miscounted::equals));
+        assertTrue(contender
+                .key(Double.NaN, 1, false, "loss gradients")
+                .among(Set.of(miscounted))
+                .names()
+                .noneMatch(miscounted::equals));
     }
 }
