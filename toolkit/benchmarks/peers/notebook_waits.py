@@ -6,6 +6,7 @@ For each cell it prints the seconds until its last output, and the processor sec
 from __future__ import annotations
 
 import os
+import shutil
 import sys
 import time
 from pathlib import Path
@@ -19,10 +20,11 @@ LONGEST = 1800  # seconds for a cell
 
 
 class GivenPython(KernelSpecManager):
-    """Takes the name of a kernel as the path of its Python."""
+    """Takes the name of a kernel as that of its Python."""
 
     def get_kernel_spec(self, kernel_name: str) -> KernelSpec:
-        return KernelSpec(argv=[kernel_name, "-B", "-m", "ipykernel_launcher", "-f", "{connection_file}"])
+        python = shutil.which(kernel_name)  # Jupyter would replace a bare python3 by its own
+        return KernelSpec(argv=[python, "-B", "-m", "ipykernel_launcher", "-f", "{connection_file}"])
 
 
 def processor_seconds(process: int) -> float:
