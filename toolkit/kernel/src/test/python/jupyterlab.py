@@ -387,7 +387,7 @@ class JupyterLab(ControlTests, OtherFrontEndTests, unittest.TestCase):
         self.assertIn("got -1", self.run_cell(2, "var run = experiment.run(-1);"))
         self.assertIn("`run` was computed with the earlier `alpha` and `experiment`", self.run_cell(4))
         self.page.locator(".jp-CodeCell").nth(4).locator("svg.main-svg").first.wait_for()
-        self.assertRegex(self.run_cell(3), r"^`run` was computed with .*; to update it, run cell \d+ again\s*$")
+        self.assertRegex(self.run_cell(3), r"^`run` was computed with .*; to update it, run cell \d+ and cell \d+ again\s*$")
         self.picture("edited")
         self.assertIn("same: true", self.run_cell(5))
 

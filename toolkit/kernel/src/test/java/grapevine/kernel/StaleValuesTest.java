@@ -77,6 +77,15 @@ class StaleValuesTest {
     }
 
     @Test
+    void theCellsOfANoteStandInTheOrderInWhichTheyMustRun() {
+        assertQuiet("int score = run.capacity();", EXPERIMENT.replace("clients", "clients + 1"), "int clients = 9;");
+        assertEquals(
+                List.of(
+                        "`score` was computed with the earlier `clients` and `experiment`; to update it, run cell 6, cell 4 and cell 5 again"),
+                notebook.notes("(score)"));
+    }
+
+    @Test
     void aNoteNamesTheCellsThatEndIt() {
         String note = "`run` was computed with the earlier `Edm`; to update it, run ";
         assertQuiet(ALGORITHM.replace("n + rate", "n * rate")); // cell 5

@@ -6,6 +6,7 @@ import grapevine.kernel.internal.values.ProvenanceTracker.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,8 +32,8 @@ public final class StaleValues {
     /** A note on a variable or on the static fields of a class. */
     private record Told(String subject, Edit edit) {}
 
-    /** Variables that are stale for the same reason, and the cells that bring them up to date. */
-    private record Group(List<String> names, Set<Cell> cells) {}
+    /** Variables that are stale for the same reason, and the cells that bring them up to date, each with its {@link #outdated} rank. */
+    private record Group(List<String> names, Map<Cell, Long> cells) {}
 
     public StaleValues(Linker linker, ProvenanceTracker tracker) {
         this.linker = linker;
@@ -49,11 +51,12 @@ public final class StaleValues {
         Map<Set<String>, Group> byCause = new LinkedHashMap<>();
         for (Variable variable : statement.variables()) {
             Set<String> causes = new TreeSet<>();
-            Set<Cell> cells = new HashSet<>();
+            Map<Cell, Long> cells = new HashMap<>();
             BiConsumer<Provenance, Predicate<Definition>> check = (value, counts) -> {
                 untold(variable.name(), value, counts).forEach(edit -> causes.add(edit.name()));
                 List<Edit> edits = edits(value, counts).toList();
-                if (!edits.isEmpty()) outdated(value, edits).forEach(cells::add);
+                if (!edits.isEmpty())
+                    outdated(value, edits).forEach((cell, rank) -> cells.merge(cell, rank, Math::max));
             };
             Object value = linker.variables().value(variable.name());
             if (value == null) continue;
@@ -62,9 +65,9 @@ public final class StaleValues {
                     .filter(own -> own.fromResult() || !Definition.isPlain(value))
                     .ifPresent(own -> check.accept(own, input -> own.fromResult() || input.isType()));
             if (causes.isEmpty()) continue;
-            Group group = byCause.computeIfAbsent(causes, any -> new Group(new ArrayList<>(), new HashSet<>()));
+            Group group = byCause.computeIfAbsent(causes, any -> new Group(new ArrayList<>(), new HashMap<>()));
             group.names().add(variable.name());
-            group.cells().addAll(cells);
+            cells.forEach((cell, rank) -> group.cells().merge(cell, rank, Math::max));
         }
         List<String> notes = new ArrayList<>();
         byCause.forEach((causes, group) ->
@@ -99,8 +102,8 @@ public final class StaleValues {
 
     /** Running the present cell or script again would change nothing. */
     private String remedy(Group group) {
-        List<String> cells = group.cells().stream()
-                .sorted(Comparator.comparingInt(Cell::number))
+        List<String> cells = group.cells().keySet().stream()
+                .sorted(Comparator.<Cell, Long>comparing(group.cells()::get).thenComparingInt(Cell::number))
                 .map(Cell::label)
                 .filter(label -> !label.equals(tracker.cell().label()))
                 .distinct()
@@ -110,13 +113,31 @@ public final class StaleValues {
                 : "; to update " + (group.names().size() > 1 ? "them" : "it") + ", run " + enumerated(cells) + " again";
     }
 
-    /** The cell of a value, and those of the variables that would carry one of these edits' old versions into it again. */
-    private Stream<Cell> outdated(Provenance value, List<Edit> edits) {
-        Stream<Provenance> inputs = value.inputs().stream()
-                .flatMap(input -> linker.variables().named(input.key()).stream())
-                .flatMap(input -> Stream.concat(tracker.of(input).stream(), tracker.ofResultsIn(input).stream()))
-                .filter(input -> edits(input, any -> true).anyMatch(edits::contains));
-        return Stream.concat(inputs, Stream.of(value)).map(Provenance::cell);
+    /**
+     * The cell of a value, and those of the variables that would carry one of these edits' old versions into it again. A
+     * cell's rank is the number of these variables that it needs, so it is higher than the ranks of their cells.
+     */
+    private Map<Cell, Long> outdated(Provenance value, List<Edit> edits) {
+        Set<String> names = new HashSet<>();
+        List<Provenance> all = new ArrayList<>(List.of(value));
+        for (Definition input : value.inputs())
+            linker.variables().named(input.key()).stream()
+                    .flatMap(variable ->
+                            Stream.concat(tracker.of(variable).stream(), tracker.ofResultsIn(variable).stream()))
+                    .filter(own -> edits(own, any -> true).anyMatch(edits::contains))
+                    .forEach(own -> {
+                        names.add(input.key());
+                        all.add(own);
+                    });
+        return all.stream()
+                .collect(Collectors.toMap(
+                        Provenance::cell,
+                        own -> own.inputs().stream()
+                                .map(Definition::key)
+                                .distinct()
+                                .filter(names::contains)
+                                .count(),
+                        Math::max));
     }
 
     /** What this cell has computed from a value with a note needs no note of its own. */
