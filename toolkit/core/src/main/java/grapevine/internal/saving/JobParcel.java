@@ -73,7 +73,7 @@ public final class JobParcel {
                 files,
                 hashed.compiled().get(),
                 java.isEmpty() ? null : java,
-                !earlier && packer.hasCountedNeighbors() ? true : null);
+                (!earlier && packer.hasCountedNeighbors()) ? true : null);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.write(MARK);
