@@ -76,7 +76,7 @@ record JobFile(Path file) implements Cluster {
         return some;
     }
 
-    /** The same for the answers that earlier releases named otherwise, as 0.4 did on Windows if a job names files. */
+    /** Takes the answers that earlier releases named otherwise, as 0.4 did on Windows if a job names files. */
     private boolean takeEarlier(
             List<byte[]> jobs, Supplier<List<byte[]>> ready, Answers answers, BiConsumer<Integer, String> answered)
             throws IOException {

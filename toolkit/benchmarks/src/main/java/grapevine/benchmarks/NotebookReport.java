@@ -46,7 +46,7 @@ final class NotebookReport extends Report {
 
     private final List<Cell> cells;
 
-    /** The same work in both notebooks; the Python is a call of {@code notebook_torch.py}. */
+    /** One cell in Java, and the call of {@code notebook_torch.py} that does the same work. */
     private record Cell(String name, String java, String python) {}
 
     /** The seconds until a cell has ended, and the processor seconds of its kernel. */

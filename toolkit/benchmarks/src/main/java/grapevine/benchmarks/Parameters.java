@@ -32,7 +32,7 @@ record Parameters(Options line) {
         return rows(all, Trial::name);
     }
 
-    /** The same for rows of any type. */
+    /** The rows whose names {@code -p row} lists; by default all. */
     <T> List<T> rows(List<T> all, Function<T, String> naming) {
         List<String> names = all.stream().map(naming).toList(), chosen = words("row", names);
         for (String name : chosen)

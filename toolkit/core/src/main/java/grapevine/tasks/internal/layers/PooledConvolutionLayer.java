@@ -14,8 +14,8 @@ import java.util.List;
  * A convolution and the maxima of its squares of 2 x 2 pixels, for tests: it has no backward pass. Two lines of the
  * convolution's output are pooled while they are in the cache, and the biases are added afterwards.
  *
- * <p>U holds the {@link LineWindows} of the lines under the window, and each new line takes the place of the oldest.
- * Turning the weights accordingly makes a line of the output one product. As a first layer, it takes the filters of
+ * <p>U holds the {@link LineWindows} of the lines under the window, and each new line replaces the oldest.
+ * Rotating the weights accordingly makes a line of the output one product. As a first layer, it takes the filters of
  * several models in that product.
  *
  * @param relu whether a ReLU follows
@@ -85,7 +85,7 @@ record PooledConvolutionLayer(ConvolutionLayer convolution, boolean relu) implem
         return all;
     }
 
-    /** Each filter's weights twice in a row, so that every turn of them is a range of columns. */
+    /** Each filter's weights twice in a row, so that every rotation of them is a range of columns. */
     private Matrix weightsTwice(LineWindows windows, List<Matrix> models, Arena arena) {
         int filters = convolution.filters(), size = convolution.patches().size();
         Matrix twice = arena.padded(models.size() * filters, 2 * size), once = twice.columnRange(0, size);

@@ -60,7 +60,7 @@ public final class PythonAdvice {
         return callAt(caret, FailedCall::behind);
     }
 
-    /** The same for an error of type inference. */
+    /** The call whose types could not be inferred, for the error with its caret at this offset. */
     public Optional<FailedCall> genericCallAt(int caret) {
         return callAt(caret, FailedCall::notInferred);
     }
