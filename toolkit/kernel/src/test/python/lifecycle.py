@@ -18,7 +18,8 @@ from kernel import Kernel
 
 HEAP = ["-XX:MaxRAMPercentage=40", "-XX:+ExplicitGCInvokesConcurrent", "-XX:MaxHeapFreeRatio=40",
         "-XX:MinHeapSize=32m", "-XX:InitialHeapSize=128m", "-XX:MaxNewSize=48m", "-XX:G1HeapRegionSize=4m",
-        "-XX:MaxTenuringThreshold=1", "-XX:GCTimeRatio=1"]  # as in lab
+        "-XX:MaxTenuringThreshold=1", "-XX:GCTimeRatio=1", "-XX:-G1UseAdaptiveIHOP",
+        "-XX:InitiatingHeapOccupancyPercent=80"]  # as in lab
 ARRAY = "byte[] f{0}() {{ return new byte[100_000_000]; }}\nf{0}()"
 HELD = "var all = new ArrayList<Object>(); while (true) all.add(new byte[1000]);"
 FILL = "void fill() { var all = new ArrayList<byte[]>(); while (true) all.add(new byte[5_000_000]); }\nfill()"

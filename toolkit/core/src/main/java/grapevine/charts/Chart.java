@@ -17,18 +17,13 @@ import grapevine.charts.internal.figure.Words;
 import grapevine.charts.internal.render.Grid;
 import grapevine.charts.internal.render.Labels;
 import grapevine.charts.internal.render.MissingGlyphs;
-import grapevine.charts.internal.render.PageSize;
-import grapevine.charts.internal.render.Palette;
 import grapevine.charts.internal.render.Paper;
-import grapevine.charts.internal.render.Png;
 import grapevine.charts.internal.render.Still;
-import java.awt.image.BufferedImage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -354,21 +349,13 @@ public final class Chart implements Drawable {
 
     /** The still image for pages and notebooks, in few colours; drawn once. */
     synchronized String base64() {
-        if (base64 == null) base64 = Base64.getEncoder().encodeToString(Png.smallest(onScreen(), screen().dots()));
+        if (base64 == null) base64 = ScreenImages.SMALLEST.of(layout);
         return base64;
     }
 
     /** The same, larger but sooner, for a picture that the next one replaces. */
     String preview() {
-        return Base64.getEncoder().encodeToString(Png.of(onScreen(), screen().dots(), ""));
-    }
-
-    private PageSize screen() {
-        return layout.screen(Double.NaN);
-    }
-
-    private BufferedImage onScreen() {
-        return Palette.reduce(Paper.image(layout.still, screen()));
+        return ScreenImages.PREVIEWS.of(layout);
     }
 
     /** Part of a page that loads nothing from elsewhere: the still image, or the live chart if scripts run. */

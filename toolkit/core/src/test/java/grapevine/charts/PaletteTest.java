@@ -2,6 +2,8 @@ package grapevine.charts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.charts.internal.render.Palette;
@@ -14,7 +16,10 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Base64;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +81,19 @@ class PaletteTest {
         double farthest =
                 farthest(ImageIO.read(new ByteArrayInputStream(whole)), ImageIO.read(new ByteArrayInputStream(few)));
         assertTrue(farthest < 16, "colours differ by " + farthest);
+    }
+
+    @Test
+    void onlyAnEqualChartGetsThePictureThatWasDrawnLast() {
+        Supplier<Chart> chart = () -> SampleHistories.chart(SampleHistories.accuracy());
+        for (Function<Chart, String> picture : List.<Function<Chart, String>>of(Chart::base64, Chart::preview)) {
+            String first = picture.apply(chart.get());
+            assertSame(first, picture.apply(chart.get()));
+            for (Chart other : List.of(chart.get().title("other"), chart.get().size(Size.ONE_COLUMN))) {
+                assertNotEquals(first, picture.apply(other));
+                assertEquals(first, picture.apply(chart.get()));
+            }
+        }
     }
 
     @Test

@@ -1,5 +1,7 @@
 package grapevine.charts.internal.render;
 
+import it.unimi.dsi.fastutil.ints.Int2IntMap;
+import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBuffer;
 import java.awt.image.DataBufferByte;
@@ -8,9 +10,7 @@ import java.awt.image.IndexColorModel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Images of at most 256 colours. The edges of letters and lines have thousands of shades that nobody can tell apart;
@@ -31,15 +31,16 @@ public final class Palette {
     public static BufferedImage reduce(BufferedImage picture) {
         int width = picture.getWidth(), height = picture.getHeight();
         int[] pixels = ((DataBufferInt) picture.getRaster().getDataBuffer()).getData();
-        Map<Integer, Integer> counts = new HashMap<>();
-        for (int i = 0, from = 0; i < pixels.length; i++) {
-            if (i + 1 < pixels.length && pixels[i + 1] == pixels[i]) continue; // one look-up for equal neighbours
-            counts.merge(pixels[i] & RGB, i + 1 - from, Integer::sum);
-            from = i + 1;
+        Int2IntOpenHashMap counts = new Int2IntOpenHashMap();
+        for (int from = 0, to; from < pixels.length; from = to) {
+            to = endOfRun(pixels, from);
+            counts.addTo(pixels[from] & RGB, to - from);
         }
         List<Integer> colors = new ArrayList<>(counts.keySet());
-        colors.sort(Comparator.<Integer>comparingInt(counts::get).reversed().thenComparing(Comparator.naturalOrder()));
-        Map<Integer, Integer> places = new HashMap<>();
+        colors.sort(Comparator.<Integer>comparingInt(color -> counts.get((int) color))
+                .reversed()
+                .thenComparing(Comparator.naturalOrder()));
+        Int2IntMap places = new Int2IntOpenHashMap();
         int[] palette = {};
         for (int close = CLOSE; places.size() < colors.size(); close *= 2) palette = palette(colors, close, places);
         for (int color : colors) places.put(color, nearest(color, palette, palette.length)); // or gradients get stripes
@@ -52,16 +53,24 @@ public final class Palette {
         IndexColorModel model = new IndexColorModel(8, palette.length, palette, 0, false, -1, DataBuffer.TYPE_BYTE);
         BufferedImage reduced = new BufferedImage(width, height, BufferedImage.TYPE_BYTE_INDEXED, model);
         byte[] indices = ((DataBufferByte) reduced.getRaster().getDataBuffer()).getData();
-        for (int i = 0, color = 0, place = 0; i < pixels.length; i++) {
-            if (i == 0 || pixels[i] != color) place = places.get(pixels[i] & RGB);
-            color = pixels[i];
-            indices[i] = (byte) place;
+        for (int from = 0, to; from < pixels.length; from = to) {
+            to = endOfRun(pixels, from);
+            Arrays.fill(indices, from, to, (byte) places.get(pixels[from] & RGB));
         }
         return reduced;
     }
 
+    /**
+     * The first later pixel that has another colour. A loop over single pixels in {@link #reduce} would make Java optimise
+     * that whole method, which takes longer than many pictures do.
+     */
+    private static int endOfRun(int[] pixels, int from) {
+        int equal = Arrays.mismatch(pixels, from, pixels.length - 1, pixels, from + 1, pixels.length);
+        return equal < 0 ? pixels.length : from + 1 + equal;
+    }
+
     /** Gives each colour a place in a palette, that of a close one if there is one, until the palette is full. */
-    private static int[] palette(List<Integer> colors, int close, Map<Integer, Integer> places) {
+    private static int[] palette(List<Integer> colors, int close, Int2IntMap places) {
         places.clear();
         int[] palette = new int[MOST];
         int size = 0;
