@@ -2,11 +2,8 @@ package grapevine.machine.internal.vector;
 
 import static org.objectweb.asm.Type.FLOAT_TYPE;
 import static org.objectweb.asm.Type.INT_TYPE;
-import static org.objectweb.asm.Type.LONG_TYPE;
-import static org.objectweb.asm.Type.VOID_TYPE;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.commons.Method;
@@ -38,15 +35,11 @@ sealed interface LaneCode {
     void apply(String function);
 
     /** Vectors of the largest size that the processor has. */
-    record Vectors(GeneratorAdapter code) implements LaneCode {
+    record Vectors(GeneratorAdapter code, VectorAccess access) implements LaneCode {
         private static final Type VECTOR = Type.getObjectType("jdk/incubator/vector/Vector");
-        private static final Type FLOATS = Type.getObjectType("jdk/incubator/vector/FloatVector");
-        private static final Type SPECIES = Type.getObjectType("jdk/incubator/vector/VectorSpecies");
+        static final Type FLOATS = Type.getObjectType("jdk/incubator/vector/FloatVector");
+        static final Type SPECIES = Type.getObjectType("jdk/incubator/vector/VectorSpecies");
         private static final Type MASK = Type.getObjectType("jdk/incubator/vector/VectorMask");
-        private static final Type ORDER = Type.getType(ByteOrder.class);
-        private static final Type SOURCE = Type.getObjectType(VectorApi.SOURCE.replace('.', '/'));
-        private static final Type OFFSET = VectorApi.SEGMENTS ? LONG_TYPE : INT_TYPE;
-        private static final String KIND = VectorApi.SEGMENTS ? "MemorySegment" : "ByteBuffer";
 
         @Override
         public int lanes() {
@@ -60,34 +53,29 @@ sealed interface LaneCode {
 
         @Override
         public Type memoryType() {
-            return SOURCE;
+            return access.memoryType();
         }
 
         @Override
         public void memory(Type owner) {
-            code.getField(owner, "source", Type.getType(Object.class));
-            code.checkCast(SOURCE);
+            access.memory(code);
         }
 
         @Override
         public void broadcast(Runnable number) {
-            species();
+            species(code);
             number.run();
             code.invokeStatic(FLOATS, method("broadcast", FLOATS, SPECIES, FLOAT_TYPE));
         }
 
         @Override
         public void load(Runnable address) {
-            species();
-            inNativeOrder(address);
-            code.invokeStatic(FLOATS, method("from" + KIND, FLOATS, SPECIES, SOURCE, OFFSET, ORDER));
+            access.load(code, address);
         }
 
         @Override
         public void store(Runnable address, int value) {
-            code.loadLocal(value);
-            inNativeOrder(address);
-            code.invokeVirtual(FLOATS, method("into" + KIND, VOID_TYPE, SOURCE, OFFSET, ORDER));
+            access.store(code, address, value);
         }
 
         @Override
@@ -115,14 +103,9 @@ sealed interface LaneCode {
             code.invokeVirtual(FLOATS, method("blend", FLOATS, VECTOR, MASK));
         }
 
-        private void species() {
+        /** Pushes the species of these vectors. */
+        static void species(GeneratorAdapter code) {
             code.getStatic(FLOATS, "SPECIES_PREFERRED", SPECIES);
-        }
-
-        private void inNativeOrder(Runnable address) {
-            address.run();
-            code.cast(INT_TYPE, OFFSET);
-            code.getStatic(ORDER, ByteOrder.nativeOrder().toString(), ORDER);
         }
     }
 

@@ -1,5 +1,6 @@
 package grapevine.machine.internal.vector;
 
+import java.lang.ref.Reference;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,7 @@ public final class Loop {
         if (fast != null) {
             VectorApi.prepare(operands);
             fast.run(rows, operands, scalars, first);
+            Reference.reachabilityFence(operands); // their memory is freed with them
             return;
         }
         interpreter.run(rows, operands, scalars, first);

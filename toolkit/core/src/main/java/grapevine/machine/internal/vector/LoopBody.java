@@ -94,6 +94,25 @@ public final class LoopBody {
             return compute(Operation.MAXIMUM, Scalar.ONE, this, Scalar.ONE, other);
         }
 
+        /**
+         * The largest of this and the others, plus a shift, in half the instructions of {@link #max}. It is NaN if one of
+         * them is, and also if the sum of the others is infinite. A zero may have either sign.
+         */
+        public Value quickMax(List<Value> others, Scalar shift) {
+            Value largest = others.stream().reduce(this, Value::greater);
+            Value sum = others.stream().reduce(Value::add).orElseThrow();
+            return largest.add(sum.affine(Scalar.of(0), shift)); // brings back a NaN that a comparison has lost
+        }
+
+        /** As {@link #relu} in fewer instructions, but -0 may stay. */
+        public Value quickRelu() {
+            return greater(compute(Operation.FILL, Scalar.ONE, null, Scalar.of(0), null));
+        }
+
+        private Value greater(Value other) {
+            return compute(Operation.GREATER, Scalar.ONE, this, Scalar.ONE, other);
+        }
+
         /** The smaller of this and the other; NaN if one is. */
         public Value min(Value other) {
             return compute(Operation.MINIMUM, Scalar.ONE, this, Scalar.ONE, other);

@@ -94,7 +94,10 @@ public enum Operation {
             for (int x = 0; x < count; x++) out[x] = Math.min(u * a[x], v * b[x]);
         }
     },
-    /** {@link #MAXIMUM} of {@link #ORDERED} operands, which takes a third of the processor's instructions. */
+    /**
+     * {@link #MAXIMUM} of {@link #ORDERED} operands, which takes a third of the processor's instructions. With other
+     * operands, a compiled loop may lose a NaN in the second, and may give either of two zeros.
+     */
     GREATER {
         @Override
         void apply(float u, float[] a, float v, float[] b, float[] out, int count) {

@@ -41,6 +41,24 @@ final class VectorApi {
         return SOURCES != null;
     }
 
+    /** The fastest way to read and write vectors that this Java allows. Later versions have other intrinsics. */
+    static VectorAccess access() {
+        if (Runtime.version().feature() != 17) return new CheckedAccess();
+        try {
+            modules()
+                    .getMethod("addExports", Module.class, String.class, Module.class)
+                    .invoke(null, Object.class.getModule(), UncheckedAccess.PACKAGE, VectorApi.class.getModule());
+            return new UncheckedAccess();
+        } catch (ReflectiveOperationException closed) { // as with only --add-modules
+            System.getLogger(VectorApi.class.getName()).log(System.Logger.Level.DEBUG, "no intrinsics", closed);
+            return new CheckedAccess();
+        }
+    }
+
+    private static Class<?> modules() throws ClassNotFoundException {
+        return Class.forName("jdk.internal.module.Modules");
+    }
+
     /** Gives the operands their sources. Threads may do so at the same time, since any source will do. */
     static void prepare(Matrix[] operands) {
         for (Matrix operand : operands)
@@ -51,9 +69,7 @@ final class VectorApi {
     private static Function<ByteBuffer, Object> load() {
         try {
             if (ModuleLayer.boot().findModule(MODULE).isEmpty())
-                Class.forName("jdk.internal.module.Modules")
-                        .getMethod("loadModule", String.class)
-                        .invoke(null, MODULE);
+                modules().getMethod("loadModule", String.class).invoke(null, MODULE);
             Object species = Class.forName(MODULE + ".FloatVector")
                     .getField("SPECIES_PREFERRED")
                     .get(null);

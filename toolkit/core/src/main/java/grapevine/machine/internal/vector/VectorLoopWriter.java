@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.Type;
@@ -50,23 +51,32 @@ final class VectorLoopWriter {
 
     /** An object of a new class, which is unloaded with it. The Vector API must be {@link VectorApi#available}. */
     static VectorLoop generate(List<Instruction> instructions) throws ReflectiveOperationException {
+        return generate(instructions, VectorApi.access());
+    }
+
+    static VectorLoop generate(List<Instruction> instructions, VectorAccess access)
+            throws ReflectiveOperationException {
         ClassWriter file = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
         String type = Type.getInternalName(VectorLoop.class);
-        file.visit(V17, ACC_FINAL, type + instructions.size(), null, OBJECT.getInternalName(), new String[] {type});
+        String[] interfaces = Stream.concat(
+                        Stream.of(type), access.interfaces().stream().map(Type::getInternalName))
+                .toArray(String[]::new);
+        file.visit(V17, ACC_FINAL, type + instructions.size(), null, OBJECT.getInternalName(), interfaces);
+        access.implement(file);
         GeneratorAdapter constructor = new GeneratorAdapter(ACC_PUBLIC, CONSTRUCTOR, null, null, file);
         constructor.loadThis();
         constructor.invokeConstructor(OBJECT, CONSTRUCTOR);
         constructor.returnValue();
         constructor.endMethod();
-        new VectorLoopWriter(instructions, new GeneratorAdapter(ACC_PUBLIC, RUN, null, null, file)).write();
+        new VectorLoopWriter(instructions, new GeneratorAdapter(ACC_PUBLIC, RUN, null, null, file)).write(access);
         Class<?> made = MethodHandles.lookup()
                 .defineHiddenClass(file.toByteArray(), true)
                 .lookupClass();
         return (VectorLoop) made.getConstructor().newInstance();
     }
 
-    private void write() {
-        LaneCode vectors = new LaneCode.Vectors(code), floats = new LaneCode.Floats(code);
+    private void write(VectorAccess access) {
+        LaneCode vectors = new LaneCode.Vectors(code, access), floats = new LaneCode.Floats(code);
         int columns = local(INT_TYPE, () -> field(0, "columns")), rows = local(INT_TYPE, () -> code.loadArg(ROWS));
         int whole = local(INT_TYPE, () -> {
             code.loadLocal(columns);
@@ -84,6 +94,10 @@ final class VectorLoopWriter {
 
     /** Some columns of a row. The arguments are local variables. */
     private void columns(LaneCode lanes, int row, int from, int to) {
+        Label none = code.newLabel();
+        code.loadLocal(from);
+        code.loadLocal(to);
+        code.ifICmp(GeneratorAdapter.GE, none);
         Map<Scalar, Integer> scalars = new LinkedHashMap<>();
         Map<Integer, int[]> operands = new HashMap<>();
         for (Instruction instruction : instructions)
@@ -106,6 +120,7 @@ final class VectorLoopWriter {
                 }
             }
         });
+        code.mark(none);
     }
 
     private static int operand(Instruction access) {
@@ -215,15 +230,26 @@ final class VectorLoopWriter {
         return local;
     }
 
-    /** A counted loop between two local variables; the body gets that of the counter. */
+    /**
+     * A loop between two local variables; the body gets that of the counter. Java's compiler must not see that the step is
+     * constant, or it would unroll the loop, which takes it several times as long and makes short rows slower.
+     */
     private void loop(int from, int to, int step, IntConsumer body) {
+        int hiddenStep = local(INT_TYPE, () -> {
+            code.push(step);
+            code.loadLocal(to);
+            code.invokeStatic(Type.getType(Math.class), Method.getMethod("int min(int, int)"));
+        });
         int counter = local(INT_TYPE, () -> code.loadLocal(from));
         Label start = code.mark(), end = code.newLabel();
         code.loadLocal(counter);
         code.loadLocal(to);
         code.ifICmp(GeneratorAdapter.GE, end);
         body.accept(counter);
-        code.iinc(counter, step);
+        code.loadLocal(counter);
+        code.loadLocal(hiddenStep);
+        code.math(GeneratorAdapter.ADD, INT_TYPE);
+        code.storeLocal(counter);
         code.goTo(start);
         code.mark(end);
     }

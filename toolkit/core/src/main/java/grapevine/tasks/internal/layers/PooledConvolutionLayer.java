@@ -24,13 +24,10 @@ record PooledConvolutionLayer(ConvolutionLayer convolution, boolean relu) implem
     private static final int SIDE = 2;
     private static final int SHARED = 1 << 23; // numbers of the convolution that may be computed for several models
     private static final Loop POOL = Loop.of(body -> maximum(body).store(4)),
-            POOL_AND_RELU = Loop.of(body -> maximum(body).relu().store(4));
+            POOL_AND_RELU = Loop.of(body -> maximum(body).quickRelu().store(4));
 
     private static LoopBody.Value maximum(LoopBody body) {
-        return body.load(0)
-                .max(body.load(1))
-                .max(body.load(2).max(body.load(3)))
-                .affine(Scalar.ONE, Scalar.argument(0));
+        return body.load(0).quickMax(List.of(body.load(1), body.load(2), body.load(3)), Scalar.argument(0));
     }
 
     /** Whether this layer can replace these two. */

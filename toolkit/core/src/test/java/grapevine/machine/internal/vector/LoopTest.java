@@ -1,6 +1,7 @@
 package grapevine.machine.internal.vector;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,10 +111,46 @@ class LoopTest {
         for (int k = 0; k < 3 * Operation.values().length; k++) {
             List<Instruction> body = body(k, k < Operation.values().length ? 1 : 2 + random.nextInt(12), random);
             int columns = k % 13 == 12 ? 2100 : 17 + random.nextInt(60);
-            assertArrayEquals(
-                    after(new LoopInterpreter(body)::run, columns),
-                    after(VectorLoopWriter.generate(body), columns),
-                    body.toString());
+            for (VectorAccess access : List.of(VectorApi.access(), new CheckedAccess()))
+                assertArrayEquals(
+                        after(new LoopInterpreter(body)::run, columns),
+                        after(VectorLoopWriter.generate(body, access), columns),
+                        body.toString());
+        }
+    }
+
+    @Test
+    void java17ReadsVectorsWithoutChecks() {
+        assertEquals(Runtime.version().feature() == 17, VectorApi.access() instanceof UncheckedAccess);
+    }
+
+    @Test
+    void theQuickMaximumKeepsANaNInAnyPlace() throws ReflectiveOperationException {
+        assertTrue(VectorApi.available());
+        LoopBody body = new LoopBody();
+        body.load(0)
+                .quickMax(List.of(body.load(1), body.load(2), body.load(3)), Scalar.of(0.5f))
+                .quickRelu()
+                .store(4);
+        float[] choices = {-2, -0.25f, 3, Float.NaN};
+        int columns = 256; // every combination
+        float[] numbers = new float[5 * columns], expected = new float[columns];
+        for (int x = 0; x < columns; x++) {
+            float largest = Float.NEGATIVE_INFINITY;
+            for (int k = 0; k < 4; k++) {
+                numbers[k * columns + x] = choices[(x >> (2 * k)) % 4];
+                largest = Math.max(largest, numbers[k * columns + x]);
+            }
+            expected[x] = Math.max(0, largest + 0.5f);
+        }
+        for (VectorLoop loop : List.<VectorLoop>of(
+                new LoopInterpreter(body.instructions)::run, VectorLoopWriter.generate(body.instructions))) {
+            Matrix all = matrix(5, numbers);
+            Matrix[] operands =
+                    IntStream.range(0, 5).mapToObj(k -> all.rowRange(k, 1)).toArray(Matrix[]::new);
+            VectorApi.prepare(operands);
+            loop.run(1, operands, SCALARS, 0);
+            assertArrayEquals(expected, operands[4].toArray());
         }
     }
 
@@ -121,11 +159,11 @@ class LoopTest {
     @Tag("long")
     void loopsAreHandedOverOnceTheyAreOptimisedAndKeepTheirBits() throws Exception {
         Random random = new Random(1);
-        for (int k = 0; k <= Operation.values().length; k++) {
-            List<Instruction> body = body(k, k < Operation.values().length ? 1 : 40, random);
+        for (int k = 0, single = Operation.values().length; k < single + 3; k++) {
+            List<Instruction> body = body(k, k < single ? 1 : 40 * (k - single + 1), random);
             CompletableFuture<VectorLoop> compiled = new CompletableFuture<>();
             LoopCompiler.compileLater(body, compiled::complete);
-            VectorLoop loop = compiled.get();
+            VectorLoop loop = compiled.get(3, TimeUnit.MINUTES);
 
             for (int columns : new int[] {1, 77, 2100})
                 assertArrayEquals(
