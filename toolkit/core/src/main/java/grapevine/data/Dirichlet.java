@@ -50,14 +50,11 @@ public record Dirichlet(double alpha) implements Partition {
         for (int size : sizes) clients.add(new int[size]);
         int[] room = sizes.clone();
         for (int c : Pools.order(Pools.classes(labels), random)) {
-            double[] logs = logs(alpha, sizes.length, random); // (1)
-            double[] shares = null;
+            ClientLottery lottery = new ClientLottery(logs(alpha, sizes.length, random), room); // (1)
             for (int example : dealt) {
                 if (labels[example] != c) continue;
-                if (shares == null) shares = among(logs, room);
-                int i = draw(shares, room, random); // (2)
-                clients.get(i)[--room[i]] = example;
-                if (room[i] == 0) shares = null;
+                int i = lottery.draw(random.nextDouble()); // (2)
+                clients.get(i)[room[i]] = example;
             }
         }
         return clients;
@@ -71,30 +68,5 @@ public record Dirichlet(double alpha) implements Partition {
         return IntStream.range(0, categories) // Gamma(alpha) = Gamma(alpha + 1) u^(1 / alpha)
                 .mapToDouble(i -> Math.log(gamma.sample()) + Math.log(1 - random.nextDouble()) / shape)
                 .toArray();
-    }
-
-    /** The shares of the clients that still need examples, scaled so that the largest is 1. */
-    private static double[] among(double[] logs, int... room) {
-        double most = IntStream.range(0, room.length)
-                .filter(i -> room[i] > 0)
-                .mapToDouble(i -> logs[i])
-                .max()
-                .orElseThrow();
-        return IntStream.range(0, room.length)
-                .mapToDouble(i -> room[i] > 0 ? Math.exp(logs[i] - most) : 0)
-                .toArray();
-    }
-
-    private static int draw(double[] shares, int[] room, RandomGenerator random) {
-        double sum = 0;
-        for (int i = 0; i < shares.length; i++) sum += shares[i] * room[i];
-        double rest = random.nextDouble() * sum;
-        int drawn = -1;
-        for (int i = 0; i < shares.length && (drawn < 0 || rest >= 0); i++)
-            if (shares[i] > 0) {
-                drawn = i;
-                rest -= shares[i] * room[i];
-            }
-        return drawn;
     }
 }
