@@ -63,9 +63,10 @@ class LargeFederationTest {
         assertEquals(
                 "a server needs at most 10,000 clients in a round, got 15,000; choose fewer participants",
                 refusal(() -> served(15_000).run(1)));
-        assertTrue(refusal(() -> served(5).trainWith(new LocalLayers(1)).run(1))
-                .startsWith(
-                        "a server needs at most 10,000 clients in a round, got 20,000; absent ones are left out only"));
+        String all = "a server needs at most 10,000 clients in a round, got 20,000; the absent ones count too, since ";
+        assertEquals(
+                all + "each keeps local layers",
+                refusal(() -> served(5).trainWith(new LocalLayers(1)).run(1)));
         assertTrue(refusal(served(5)::topologyChart).startsWith("a drawing of a graph needs at most 10000 clients"));
     }
 }

@@ -26,16 +26,10 @@ record CohortRules(boolean separable, boolean possible, boolean oneModel, boolea
     private static final int MANY = 50; // clients; with a server and so many, W is dense and a cohort always pays
     private static final int MOST = 10_000; // rows of a round with a server
 
-    /** Messages that are remembered, or whose faults depend on the numbers of their clients, need all rows. */
     static CohortRules of(RunPlan plan, NDManager manager) {
         boolean separable = plan.algorithm().separable(),
                 wide = plan.task().layout().size() >= Rows.WIDE;
-        boolean plain = FaultDraws.withoutLosses(plan.channel()).reliable()
-                && plan.lateness() == 0
-                && !plan.keepsBroadcasts()
-                && !plan.pairwise()
-                && !plan.mixing().complete()
-                && !plan.training().gossipsOn();
+        boolean plain = remembered(plan).isEmpty();
         if (!plan.served()) return new CohortRules(separable, plain && wide, false, false, true);
         boolean endsWithOneModel = !plan.training().keepsLayersLocal() && plan.endsWithExchange();
         boolean possible = plain && (wide || plan.clients() >= MANY) && (plan.phased() || endsWithOneModel);
@@ -46,6 +40,17 @@ record CohortRules(boolean separable, boolean possible, boolean oneModel, boolea
                 && !plan.training().differentStarts()
                 && SparseRows.possibleOn(manager);
         return new CohortRules(separable, possible, !plan.phased(), sparse, false);
+    }
+
+    /** Messages that are remembered, or whose faults depend on the numbers of their clients, need all rows; this says which. */
+    private static Optional<String> remembered(RunPlan plan) {
+        if (plan.lateness() != 0) return Optional.of("messages can be late");
+        if (!FaultDraws.withoutLosses(plan.channel()).reliable())
+            return Optional.of("messages have other faults than drop");
+        if (plan.keepsBroadcasts()) return Optional.of("their latest messages are kept");
+        if (plan.pairwise()) return Optional.of("clients exchange in pairs");
+        if (plan.mixing().complete()) return Optional.of("the mixing takes all clients");
+        return plan.training().gossipsOn() ? Optional.of("gossipUntil compares all models") : Optional.empty();
     }
 
     /** Whether rounds without all clients may compute only the rows of those that take part. */
@@ -74,16 +79,25 @@ record CohortRules(boolean separable, boolean possible, boolean oneModel, boolea
     }
 
     /** Refuses a run whose rounds would need a server's W for more clients than it can have. */
-    void requireFewEnough(int clients, int participants) {
-        if (participants == 0 || clients <= MOST || (participants <= MOST && allowed())) return;
+    void requireFewEnough(RunPlan plan, int participants) {
+        if (participants == 0 || plan.clients() <= MOST || (participants <= MOST && allowed())) return;
         throw new IllegalArgumentException(String.format(
                 Locale.ROOT,
                 "a server needs at most %,d clients in a round, got %,d; %s",
                 MOST,
-                participants > MOST ? participants : clients,
+                participants > MOST ? participants : plan.clients(),
                 participants > MOST
                         ? "choose fewer participants"
-                        : "absent ones are left out only for a separable() algorithm, without local layers, gossipUntil,"
-                                + " or faults of messages other than drop"));
+                        : "the absent ones count too, since " + obstacle(plan)));
+    }
+
+    /** Why the rounds with a server need the rows of all clients. */
+    private String obstacle(RunPlan plan) {
+        if (!separable) return plan.algorithm().getClass().getSimpleName() + " does not say that it is separable()";
+        return remembered(plan)
+                .orElse(
+                        plan.training().keepsLayersLocal()
+                                ? "each keeps local layers"
+                                : "the algorithm's rounds do not end with the server's model");
     }
 }

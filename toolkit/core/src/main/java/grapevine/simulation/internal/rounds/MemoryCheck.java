@@ -64,7 +64,7 @@ public final class MemoryCheck {
     public MemoryCheck(RunPlan plan, NDManager base, boolean rounds) {
         this.plan = plan;
         cohorts = CohortRules.of(plan, base);
-        cohorts.requireFewEnough(plan.clients(), participants());
+        cohorts.requireFewEnough(plan, participants());
         limit = MemoryLimit.of(base);
         heap = MemoryLimit.isHeap(base);
         weights = plan.task().layout().size();
