@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.FedAvg;
 import grapevine.charts.Chart;
+import grapevine.core.Measurement;
 import grapevine.data.Digits;
+import grapevine.internal.settings.ClientSample;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +48,16 @@ class ClientSampleTest {
         Comparison both = run.compare(RING.seed(1).run(2));
         assertSays(run.chart("loss"), run.chart("loss_p90"), both.chart("loss_max"), both.chart("bytes", "loss"));
         assertCounts(run.table(), both.table());
+    }
+
+    @Test
+    void equalScoresAreThoseOfAllClientsOnlyIfTheModelsAreEqual() {
+        double[] equal = new double[100];
+        for (double distance : new double[] {0, 0.5}) {
+            var row = new Measurement(
+                    1, 0, 0, 0, Map.of("accuracy", equal, "consensusDistance", new double[] {distance}));
+            assertEquals(distance > 0 ? SAMPLE : "", ClientSample.words(RING.setup(), row, "accuracy"));
+        }
     }
 
     @Test

@@ -27,14 +27,16 @@ public final class ClientSample {
                 - (setup.attackers() == null ? 0 : setup.attackers().clients());
     }
 
-    /** Whether a metric is a statistic of the sample. If all have the same score, as under a server's model, it is that of all. */
+    /** Whether a metric is a statistic of the sample. If all have the same model, as with a server, it is that of all. */
     public static boolean usedFor(Setup setup, Measurement row, String metric) {
         if (size(setup) == honest(setup) || metric == null || metric.isEmpty()) return false;
         String watched = TargetCost.of(metric).map(TargetCost::metric).orElse(metric);
         String base = ClientStatistic.base(watched);
         double[] scores = row.values().getOrDefault(base, new double[0]);
         if (scores.length == size(setup))
-            return scores.length == 1 || Arrays.stream(scores).distinct().count() > 1;
+            return scores.length == 1
+                    || Arrays.stream(scores).distinct().count() > 1
+                    || row.mean("consensusDistance") > 0;
         // A published run has only means. Those of the task's scores stand beside the scores of the mean model.
         double common = row.mean("meanModel" + Character.toUpperCase(base.charAt(0)) + base.substring(1));
         return scores.length == 1 && (Thresholds.above(scores[0], common) || Thresholds.below(scores[0], common));
