@@ -9,6 +9,8 @@ import grapevine.algorithms.Scaffold;
 import grapevine.core.Algorithm;
 import grapevine.data.Points2d;
 import grapevine.fixtures.NotebookCells;
+import grapevine.graph.GraphSequence;
+import grapevine.graph.Topology;
 import grapevine.metrics.PersonalAccuracy;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -18,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -106,6 +109,7 @@ class AbsentClientsCostTest {
                     .algorithm(algorithm);
             ofRun(experiment);
             ofSweep(experiment);
+            if (algorithm instanceof Scaffold) withListedParticipants(experiment);
         }
 
         private void ofRun(Experiment experiment) throws Throwable {
@@ -134,6 +138,25 @@ class AbsentClientsCostTest {
             step(
                     "TensorBoard",
                     () -> experiment.tensorBoard(folder.resolve("logs")).run(1).close());
+        }
+
+        private void withListedParticipants(Experiment experiment) throws Throwable {
+            Experiment listed = experiment.graphs(new GraphSequence(IntStream.range(0, 50)
+                    .mapToObj(round -> Topology.served(
+                            clients,
+                            IntStream.range(0, 10)
+                                    .map(k -> (round + k) % clients)
+                                    .toArray()))
+                    .toList()));
+            Path saved = folder.resolve("listed.run"), jobs = folder.resolve("listed.jobs");
+            step(
+                    "listed participants",
+                    () -> listed.checkpointEvery(1, saved).run(1).close());
+            step("resume with listed participants", () -> Run.resume(saved).close());
+            Sweep sweep = Sweep.of(listed).algorithm("it", e -> e).seeds(1);
+            step("sweep with listed participants", () -> sweep.saveTo(folder.resolve("listed.json"))
+                    .on(Cluster.file(jobs))
+                    .run(1));
         }
 
         private void ofSweep(Experiment experiment) throws Throwable {

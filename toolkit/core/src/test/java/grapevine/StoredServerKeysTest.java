@@ -1,5 +1,6 @@
 package grapevine;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -14,6 +15,8 @@ import grapevine.core.Measurement;
 import grapevine.data.Points2d;
 import grapevine.fixtures.ForgedRuns;
 import grapevine.fixtures.StoredFiles;
+import grapevine.graph.GraphSequence;
+import grapevine.graph.Topology;
 import grapevine.internal.saving.JobParcel;
 import grapevine.internal.saving.ListedNeighbors;
 import grapevine.internal.saving.Parcel;
@@ -75,6 +78,42 @@ class StoredServerKeysTest {
         assertEquals(
                 key(clients).name(),
                 key(clients).among(Set.of(earlier, key(clients).name())).name());
+    }
+
+    private static Experiment scheduled() {
+        return Experiment.federated(12, 2)
+                .consensusOnly()
+                .engine("PyTorch")
+                .graphs(new GraphSequence(Topology.served(12, 11, 0), Topology.served(12), Topology.served(12, 5)));
+    }
+
+    /** The name is the one that the code with the lists gave. */
+    @Test
+    void theKeyOfListedParticipantsFindsItsEarlierName() {
+        String earlier = "5d9b8fd0-3121-3ba9-bb2d-38a20557baff";
+        assertEquals(
+                earlier,
+                RunIdentity.key(scheduled().setup(), "", "")
+                        .among(Set.of(earlier))
+                        .name());
+    }
+
+    @Test
+    void aRunWithListedParticipantsGoesOnFromEitherForm() throws IOException {
+        Path file = folder.resolve("today.run");
+        try (Run run = scheduled().run(2)) {
+            run.save(file);
+            String name = "\"served(12, [5])\",\"neighbors\":";
+            Path earlier = ForgedRuns.replaced(
+                    file, name + "\"served\"", name + "[[5],[5],[5],[5],[5],[],[5],[5],[5],[5],[5],[5]]");
+            run.run(4);
+            for (Path saved : List.of(file, earlier))
+                try (Run alone = Run.resume(saved);
+                        Run known = scheduled().resume(saved)) {
+                    assertArrayEquals(run.models(), alone.run(4).models());
+                    assertArrayEquals(run.models(), known.run(4).models());
+                }
+        }
     }
 
     @Test

@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The neighbours of {@code federated(n, m)} in JSON. They are n (n - 1) numbers, for which the number n stands. Any other
- * graph has its lists.
+ * The neighbours of {@code federated(n, m)} in JSON. They are n (n - 1) numbers, for which the number n stands. Those of
+ * {@code served(n, participants)} follow from its name, and the word {@link #SERVED} stands for them. Any other graph has
+ * its lists.
  */
 public final class StoredNeighbors {
     public static final String NAME = "neighbors";
+    public static final String SERVED = "served";
     private static final int MOST_COMPLETE = 10_000; // clients of a complete graph without a server
 
     private StoredNeighbors() {}
@@ -32,8 +34,19 @@ public final class StoredNeighbors {
         boolean served = participants.getAsInt() > 0;
         if (served && parts.get(NAME) instanceof JsonArray lists && complete(lists))
             parts.addProperty(NAME, lists.size());
+        else if (parts.get(NAME) instanceof JsonArray lists
+                && parts.get("name") instanceof JsonPrimitive name
+                && ServedName.of(name.getAsString())
+                        .filter(named -> has(lists, named))
+                        .isPresent()) parts.addProperty(NAME, SERVED);
         else if (!served && parts.get(NAME) instanceof JsonPrimitive n && n.isNumber() && n.getAsInt() <= MOST_COMPLETE)
             parts.add(NAME, lists(n.getAsInt()));
+    }
+
+    private static boolean has(JsonArray lists, ServedName named) {
+        return lists.size() == named.clients()
+                && IntStream.range(0, lists.size())
+                        .allMatch(i -> lists.get(i).toString().equals(named.listOf(i)));
     }
 
     /** A graph's lists are sorted, and have neither a client twice nor the client itself. */

@@ -2,6 +2,7 @@ package grapevine.internal.saving;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import grapevine.checkpoint.internal.ServedName;
 import grapevine.checkpoint.internal.StoredNeighbors;
 import grapevine.graph.Topology;
 import grapevine.internal.stored.StoredGraphs;
@@ -18,8 +19,8 @@ import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * Finds what releases up to 0.7.0 stored for {@code federated(n, m)}. Their keys and jobs listed the n (n - 1) neighbours
- * for which {@linkplain StoredNeighbors the number n} now stands. Such a key takes time in the square of n, so today's
+ * Finds what releases up to 0.7.0 stored for the graphs of a server. Their keys and jobs listed the neighbours for which
+ * {@linkplain StoredNeighbors a number or a word} now stands. Such a key takes time up to the square of n, so today's
  * names are {@linkplain #marked marked}, and a store that has no others is never searched for it.
  */
 public final class ListedNeighbors {
@@ -28,8 +29,8 @@ public final class ListedNeighbors {
     private static final char MARK = '_';
 
     private static final Pattern COUNTED = Pattern.compile(
-            "(\\{\"record\":\"Topology\",\"name\":\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\",\"neighbors\":)(\\d+)");
-    private static final Pattern CALL = Pattern.compile("federated\\((\\d{1,9}), ");
+            "(\\{\"record\":\"Topology\",\"name\":\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\",\"neighbors\":)(\\d+|\"served\")");
+    private static final Pattern CALL = Pattern.compile("(?:federated|served)\\((\\d{1,9})[,)]");
 
     /** Hashes that have got as far as the end of a text's first graph, which the runs of a sweep have in common. */
     private static final Map<String, MessageDigest> BEGUN = new ConcurrentHashMap<>();
@@ -47,7 +48,7 @@ public final class ListedNeighbors {
         return name.length() > PLACE && name.charAt(PLACE) == MARK;
     }
 
-    /** Whether the JSON of some settings has a graph with the number. */
+    /** Whether the JSON of some settings has a graph with the number or the word. */
     static boolean areCountedIn(String settings) {
         return COUNTED.matcher(settings).find();
     }
@@ -58,17 +59,26 @@ public final class ListedNeighbors {
         int done = 0;
         for (Matcher graph = COUNTED.matcher(text); graph.find(); done = graph.end()) {
             String before = text.substring(done, graph.end(1));
-            int n = Integer.parseInt(graph.group(2));
+            String name = graph.group(2), shorthand = graph.group(3);
             digest = done > 0
-                    ? withLists(digest, before, n)
+                    ? withLists(digest, before, name, shorthand)
                     : copy(BEGUN.computeIfAbsent(
-                            before + n, first -> withLists(DigestUtils.getMd5Digest(), before, n)));
+                            before + shorthand,
+                            first -> withLists(DigestUtils.getMd5Digest(), before, name, shorthand)));
         }
         byte[] hash = digest.digest(text.substring(done).getBytes(UTF_8));
         hash[6] = (byte) ((hash[6] & 0x0f) | 0x30); // the version and the variant of UUID.nameUUIDFromBytes
         hash[8] = (byte) ((hash[8] & 0x3f) | 0x80);
         ByteBuffer halves = ByteBuffer.wrap(hash);
         return new UUID(halves.getLong(), halves.getLong()).toString();
+    }
+
+    private static MessageDigest withLists(MessageDigest digest, String before, String name, String shorthand) {
+        if (!shorthand.contains(StoredNeighbors.SERVED)) return withLists(digest, before, Integer.parseInt(shorthand));
+        ServedName served = ServedName.of(name).orElseThrow();
+        for (int i = 0; i < served.clients(); i++)
+            DigestUtils.updateDigest(digest, (i == 0 ? before + "[" : ",") + served.listOf(i));
+        return DigestUtils.updateDigest(digest, "]");
     }
 
     private static MessageDigest withLists(MessageDigest digest, String before, int n) {
@@ -95,7 +105,7 @@ public final class ListedNeighbors {
         }
     }
 
-    /** The numbers of clients of the federated graphs that a text names. */
+    /** The numbers of clients of the graphs with a server that a text names. */
     public static Stream<Integer> clientsIn(String text) {
         return CALL.matcher(text).results().map(call -> Integer.valueOf(call.group(1)));
     }

@@ -9,6 +9,7 @@ import com.google.gson.JsonPrimitive;
 import com.google.gson.reflect.TypeToken;
 import grapevine.base.internal.files.StoredPaths;
 import grapevine.base.internal.stored.StoredComponents;
+import grapevine.checkpoint.internal.ServedName;
 import grapevine.checkpoint.internal.StoredNeighbors;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
@@ -175,8 +176,8 @@ public final class SettingsJson {
             if (!json.has(name) && StoredComponents.isAdded(type, name)) continue;
             Object part = type == Topology.class
                             && name.equals(StoredNeighbors.NAME)
-                            && json.get(name) instanceof JsonPrimitive clients
-                    ? Topology.federated(clients.getAsInt(), 1).neighbors()
+                            && json.get(name) instanceof JsonPrimitive shorthand
+                    ? neighbors(shorthand, String.valueOf(values.get("name")))
                     : value(json.get(name), component.getGenericType(), name, known.get(name));
             boolean fits = part == null
                     ? !component.getType().isPrimitive()
@@ -188,6 +189,12 @@ public final class SettingsJson {
             values.put(name, part);
         }
         return Records.rebuild(type, StoredComponents.withDefaults(type, values));
+    }
+
+    private List<List<Integer>> neighbors(JsonPrimitive shorthand, String graph) {
+        if (!shorthand.getAsString().equals(StoredNeighbors.SERVED))
+            return Topology.federated(shorthand.getAsInt(), 1).neighbors();
+        return StoredGraphs.neighbors(ServedName.of(graph).orElseThrow(() -> unknown(graph, StoredNeighbors.NAME)));
     }
 
     /** The class of a record from a notebook. Only its name and hash are stored, so it has to be here already. */
