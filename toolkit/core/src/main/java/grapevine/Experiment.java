@@ -199,7 +199,10 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
         return topology(GraphFamily.resized(topology(), clients));
     }
 
-    /** The mixing weights: a rule such as {@code new UniformWeights()}, or your own mixing matrix. */
+    /**
+     * The mixing weights: a rule such as {@code new UniformWeights()}, or your own mixing matrix from {@code
+     * MixingMatrix.of(graph, weights)}.
+     */
     public Experiment mixing(Weights weights) {
         return with("mixing", Arguments.required("mixing", weights));
     }
@@ -584,7 +587,10 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
         return with("draws", new Thinning(burnIn, every, most));
     }
 
-    /** The seed of all random numbers; equal seeds give equal runs. */
+    /**
+     * The seed of all random numbers. Equal seeds give equal runs, bit for bit, with the same operating system, kind of
+     * processor and engine. Another machine may round differently, and long runs amplify that.
+     */
     public Experiment seed(long seed) {
         return with("seed", seed);
     }

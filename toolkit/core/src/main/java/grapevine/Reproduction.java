@@ -43,7 +43,7 @@ import tech.tablesaw.api.Table;
  *   var paper = new Reproduction(Path.of("results", "my-paper"), Scale.chosen());
  *   var table1 = paper.run("table-1", sweep, 300);
  *   paper.table("Table 1", "Test accuracy", table1.table());
- *   paper.figure("Figure 2", table1.chart());
+ *   paper.figure("Figure 2", table1.plot("round", "accuracy").chart());
  * }</pre>
  *
  * <p>Only {@link Scale#NOTEBOOK} uses the folder; other scales write elsewhere. If {@code GRAPEVINE_FIGURES} names a
@@ -172,7 +172,7 @@ public final class Reproduction {
     /**
      * Runs a sweep. Runs that any sweep of the folder has are read, with their curves; the others are computed, and
      * added to the file of this sweep, which never loses a run. An interrupted sweep goes on from the user's cache. So that no data are loaded,
-     * give them with {@link Sweep#setting(String, grapevine.data.Source, java.util.function.UnaryOperator)}.
+     * give them with {@link Sweep#data}.
      *
      * <p>Records typed into a cell are found by their code; see {@link Sweep#saveTo}. Runs that it cannot save are computed
      * every time.

@@ -141,7 +141,7 @@ class WhatThereIsTest {
                 | `fedAvgCnn` | The network of the FedAvg paper: two 5x5 convolutions with max-pooling, and a dense layer of 512. |
                 | `dropoutCnn` | The network of the usual benchmark of federated simulators: two 3x3 convolutions, max-pooling, dropout, and a dense layer of 128. |
                 | `groupNormCnn` | Four convolutions with group normalisation. It learns photographs in few epochs. |
-                | `patchResNet` | A residual network with group normalisation whose windows do not overlap. It trains from scratch on a laptop. |
+                | `patchResNet` | A residual network with group normalisation, whose convolutions look at patches that do not overlap. That makes it cheap enough to train from scratch on a laptop. |
                 | `resNet8` | The smallest ResNet for small images, with group normalisation. |
                 | `resNet20` | ResNet-20, the usual network for CIFAR-10, with group normalisation in 8 groups, and 1x1 convolutions in the shortcuts that change the shape. |
                 | `resNet20BatchNorm` | The same with batch normalisation. |

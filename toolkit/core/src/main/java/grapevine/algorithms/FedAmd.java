@@ -16,7 +16,7 @@ import grapevine.core.internal.LooksAhead;
 
 /**
  * FedAMD: in each round some participants (anchors) send a precise gradient, and the others (miners) take local steps
- * that start from the mean of these gradients.
+ * whose direction begins as the mean of these gradients.
  *
  * <pre>
  *   anchor:  v_i &lt;- G_i(X_t) on a large batch,  V = mean of v over all clients          (1)

@@ -23,7 +23,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * KL-barycentric consensus, information form: clients merge posterior distributions instead of averaging weights.
+ * KL-Adam: each client keeps a Gaussian distribution over its weights, and neighbours merge these posteriors instead of
+ * averaging only the weights. This is KL-barycentric consensus in its information form.
  * Adam's second moment serves as the precision of the posterior, so the merge takes curvature into account.
  *
  * <pre>

@@ -5,8 +5,9 @@ import grapevine.core.Attack;
 import java.util.random.RandomGenerator;
 
 /**
- * Attackers send the honest mean with its classes shifted by one: a good model that is always wrong. Use it with
- * algorithms that exchange only the last layer, such as {@code Bristle}: a row of weights per class, then the biases.
+ * Attackers send the mean of the honest models, but shift its outputs by one class, so that it looks well trained and
+ * predicts the wrong classes. Use it with algorithms that exchange only the last layer, such as {@code Bristle}: a
+ * row of weights per class, then the biases.
  *
  * @param classes number of classes, >= 2
  */

@@ -11,7 +11,7 @@ import java.util.List;
  * The band around the mean over seeds, or over clients.
  *
  * <p>Unless you choose one, up to three curves have their range shaded. More curves have thin lines for the seeds, and
- * only the mean over the clients.
+ * only the mean over the clients. Dots and bars, such as the final scores of a sweep, have the standard deviation.
  */
 public enum Band {
     /** From the lowest to the highest number. */

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A coupling pulls each client towards its neighbours, by the power 2 p - 1 of their differences. It returns an update direction, not a new model, so that
+ * The pull of nonlinear gossip: each client is drawn towards its neighbours by the differences between their models,
+ * raised to the power 2p - 1, so that p = 1 is linear. It returns an update direction, not a new model, so that
  * algorithms can choose the step size.
  *
  * <pre>

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * Another source's examples in a random-looking order that depends only on their contents. Copies of a data set that
- * store the same examples in different orders then give the same splits, batches and results.
+ * Sorts another source's examples by their hashes, so that copies of a data set give the same results even if they
+ * store the examples in different orders. The new order looks random, and the copies get the same splits and batches.
  *
  * <pre>{@code
  *   Experiment.ring(10).data(new Standardised(new CanonicalOrder(new Cifar10())))

@@ -11,8 +11,9 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Some shards of another source's training examples, which are sorted by class and cut into equal parts. The others are
- * left out, so classes may be missing altogether; all test examples stay. {@link Shards} then deals them to clients.
+ * Sorts another source's training examples by class, cuts them into equal parts (shards), and keeps only some of these,
+ * drawn at random. So classes may be missing altogether; all test examples stay. {@link Shards} then deals the shards
+ * to clients.
  *
  * <pre>{@code
  *   Experiment.ring(10).data(new EachSeed(new DrawnShards(new Mnist(), 20, 300, 0))).shards(2)

@@ -2,7 +2,10 @@ package grapevine.graph;
 
 import java.util.function.Supplier;
 
-/** Every client sends equal shares, for push-sum; see {@link MixingMatrix#columnStochastic}. */
+/**
+ * The weights for push-sum: a client with k receivers keeps 1 / (k + 1) times its model, and sends the same to each of
+ * them. See {@link MixingMatrix#columnStochastic}.
+ */
 public record ColumnStochasticWeights() implements Weights {
     @Override
     public MixingMatrix on(Topology graph, Supplier<double[]> samples) {

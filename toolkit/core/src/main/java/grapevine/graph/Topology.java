@@ -105,7 +105,10 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
         return new Topology("federated(" + n + ", " + participants + ")", all, participants);
     }
 
-    /** The links of one round, in which these clients of n talk to a server; a {@link GraphSequence} takes several. */
+    /**
+     * A server with n clients, of which only the given ones take part. To choose the participants of each round
+     * yourself, give one such graph for each round to a {@link GraphSequence}.
+     */
     public static Topology served(int n, int... participants) {
         requireSize("served(clients, participants)", n, 2);
         require(participants != null, "served(clients, participants) needs participants, got null");

@@ -15,8 +15,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * How good predictions are that average over a client's posterior instead of using only its mean, and how well they
- * express their uncertainty.
+ * Averages the predictions of models that are drawn from a client's posterior, and measures how accurate this average
+ * is and how well it expresses its uncertainty.
  *
  * <pre>
  *   p(c | x) = 1/S sum_s p(c | x, w_s),    w_s drawn from N(m_i, T diag(s2_i))   (1)

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * SAPO: clients that learn by trial and error share their answers, so all can learn from what one of them has found.
+ * SAPO: clients train language models by reinforcement learning and share the answers that these give to their prompts,
+ * so that all can learn from a correct answer that one of them has found.
  *
  * <p>This is the small example of {@link SapoSwarm}, which has the equations and takes your own language model, tasks and
  * verifier. Here, each of 8 clients is a {@link TextPolicy#table} that writes words of four letters, and each of 40 prompts
