@@ -12,7 +12,6 @@ var reported = Map.of("α = 1", ofSix(0.2123, 0.1479, 0.4008, 0.5432, 0.5372, 0.
         "β = 0.5", ofSix(0.1331, 0.1206, 0.2960, 0.4353, 0.4725, 0.5384),
         "β = 0.02", ofSix(0.1353, 0.1093, 0.2493, 0.4285, 0.4487, 0.5282));
 double reportedBound = 0.6457;
-var reportedPooled = Map.of("all data", Map.of("centralized SGD", reportedBound));
 var reported16 = Map.of("α = 0.01", Map.of("QGM", 0.3473, "KL", 0.4209));
 var reportedDice = Map.of("α = 0.1", Map.of("QGM", 0.720, "KL", 0.767, "centralized Adam", 0.796),
         "noisy clients = 3", Map.of("KL", 0.750));

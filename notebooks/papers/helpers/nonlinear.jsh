@@ -26,7 +26,7 @@ void add(Table table, Object... cells) {
 }
 
 List<String> names(Results results) {
-    return results.table().columnNames().stream().filter(name -> !name.matches("setting|algorithm")).toList();
+    return results.table().columnNames().stream().filter(name -> !name.matches("setting|graph|algorithm")).toList();
 }
 
 List<String> gossiping(Results results) {
@@ -35,7 +35,7 @@ List<String> gossiping(Results results) {
 
 /** The runs on one split of a data set; `pooled` has those of centralized training. */
 record Trained(Results ring, Results others, Results pooled) {
-    Results on(String graph) { return graph.equals("ring") ? ring : others; }
+    Results on(String graph) { return graph.equals("ring") ? ring : others.where("graph", graph); }
     Trained withRing(Results other) { return new Trained(other, others, pooled); }
     Trained pooledAs(Trained other) { return new Trained(ring, others, other.pooled); }
 }
@@ -56,7 +56,7 @@ record Row(String name, Trained here) {
 
     double[] values(String graph, String method) {
         return method.equals("Centralized") ? here.pooled().values(method, metric())
-                : here.on(graph).values(graph, method, metric());
+                : here.on(graph).values(method, metric());
     }
 
     String score(String graph, String method) {
@@ -96,7 +96,7 @@ Table beside(String title, List<Row> rows) {
                     String.format("%.1f / %.1f", row.there(graph, "Gossip"), row.there(graph, "NGO")),
                     ours.stream().map(method -> row.score(graph, method)).collect(Collectors.joining(" / ")),
                     !ours.containsAll(List.of("Gossip", "NGO")) ? "" : row.here().on(graph)
-                            .difference(graph, "NGO", "Gossip", row.metric())
+                            .difference("NGO", "Gossip", row.metric())
                             .times(row.unit() * row.better()).format(1));
     }
     return all;
