@@ -29,9 +29,10 @@ case $release in
     for module in kernel peers pretrained studies; do
       [ ! -f "$scripts/$release-$module.jsh" ] || write "$module" begin "$release-$module" end
     done
-    own=$release-core
+    cell=$release-cell own=$release-core
+    [ -f "$scripts/$cell.jsh" ] || cell=
     [ -f "$scripts/$own.jsh" ] || own=
-    write core begin ${own:+"$own"} records
+    write core begin ${cell:+"$cell"} ${own:+"$own"} records
     exit
     ;;
 esac
