@@ -150,6 +150,16 @@ class ManualTest {
         assertEquals(List.of(), missing);
     }
 
+    /** A setting with data of its own is no earlier form, since {@code vary} would load all the data at once. */
+    @Test
+    @Tag("slow")
+    void onlyThePageOnUpgradingHasTheEarlierFormsOfSweeps() throws IOException {
+        String earlier = "(\\.setting\\([^,\n]+, (?:e ->|\\w+\\))|\\.along\\(|\\.grid\\([^()\n]*::new"
+                + "|\\bresults\\.(?:chart|heatMap|history)\\()";
+        for (Path page : pagesAndNotebooks())
+            if (!page.endsWith("upgrading.md")) assertEquals(List.of(), matches(earlier, page), page.toString());
+    }
+
     @Test
     void theIndexListsEveryPage() throws IOException {
         Path docs = ROOT.resolve("docs");
