@@ -112,6 +112,17 @@ class SiteTest(unittest.TestCase):
             self.assertIn("Mixes.", page.locator(":target").inner_text())
         self.assertIn("Who sends to whom.", (self.site / "docs/api.html").read_text("utf-8"))
 
+    def test_the_search_leads_to_the_section_that_has_the_words_together(self):
+        self.write("docs/guide.md", GUIDE + "## Restarts\nResume a run after a crash.\n")
+        self.write("README.md", "# Front\nA crash is rare.\n## Holidays\nWe resume in May.")
+        done = self.build()
+        self.assertEqual(0, done.returncode, done.stderr)
+        with offline_browser(self, self.site) as page:
+            page.goto((self.site / "search.html").as_uri() + "?q=resume+crash")
+            page.get_by_text("found 2 page(s)").wait_for()
+            follow(page.locator("#search-results li a").first)
+            self.assertIn("Resume a run after a crash.", page.locator("section:target").inner_text())
+
     def test_code_needs_no_scrolling_sideways_on_any_screen(self):
         self.write("docs/guide.md", GUIDE + f"```java\n{'ring.run(1); ' * 20}\n{'ring.seed(1)' * 20}\n```")
         done = self.build()
