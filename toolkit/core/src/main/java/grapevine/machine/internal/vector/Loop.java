@@ -63,8 +63,11 @@ public final class Loop {
         VectorLoop fast = compiled;
         if (fast != null) {
             VectorApi.prepare(operands);
-            fast.run(rows, operands, scalars, first);
-            Reference.reachabilityFence(operands); // their memory is freed with them
+            try {
+                fast.run(rows, operands, scalars, first);
+            } finally { // their memory is freed with them
+                Reference.reachabilityFence(operands);
+            }
             return;
         }
         interpreter.run(rows, operands, scalars, first);
