@@ -1,7 +1,5 @@
 package grapevine.charts.internal.render;
 
-import it.unimi.dsi.fastutil.ints.Int2IntMap;
-import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBuffer;
 import java.awt.image.DataBufferByte;
@@ -10,7 +8,9 @@ import java.awt.image.IndexColorModel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Images of at most 256 colours. The edges of letters and lines have thousands of shades that nobody can tell apart;
@@ -31,16 +31,14 @@ public final class Palette {
     public static BufferedImage reduce(BufferedImage picture) {
         int width = picture.getWidth(), height = picture.getHeight();
         int[] pixels = ((DataBufferInt) picture.getRaster().getDataBuffer()).getData();
-        Int2IntOpenHashMap counts = new Int2IntOpenHashMap();
+        Map<Integer, Integer> counts = new HashMap<>();
         for (int from = 0, to; from < pixels.length; from = to) {
             to = endOfRun(pixels, from);
-            counts.addTo(pixels[from] & RGB, to - from);
+            counts.merge(pixels[from] & RGB, to - from, Integer::sum);
         }
         List<Integer> colors = new ArrayList<>(counts.keySet());
-        colors.sort(Comparator.<Integer>comparingInt(color -> counts.get((int) color))
-                .reversed()
-                .thenComparing(Comparator.naturalOrder()));
-        Int2IntMap places = new Int2IntOpenHashMap();
+        colors.sort(Comparator.<Integer>comparingInt(counts::get).reversed().thenComparing(Comparator.naturalOrder()));
+        Map<Integer, Integer> places = new HashMap<>();
         int[] palette = {};
         for (int close = CLOSE; places.size() < colors.size(); close *= 2) palette = palette(colors, close, places);
         for (int color : colors) places.put(color, nearest(color, palette, palette.length)); // or gradients get stripes
@@ -55,7 +53,7 @@ public final class Palette {
         byte[] indices = ((DataBufferByte) reduced.getRaster().getDataBuffer()).getData();
         for (int from = 0, to; from < pixels.length; from = to) {
             to = endOfRun(pixels, from);
-            Arrays.fill(indices, from, to, (byte) places.get(pixels[from] & RGB));
+            Arrays.fill(indices, from, to, places.get(pixels[from] & RGB).byteValue());
         }
         return reduced;
     }
@@ -70,7 +68,7 @@ public final class Palette {
     }
 
     /** Gives each colour a place in a palette, that of a close one if there is one, until the palette is full. */
-    private static int[] palette(List<Integer> colors, int close, Int2IntMap places) {
+    private static int[] palette(List<Integer> colors, int close, Map<Integer, Integer> places) {
         places.clear();
         int[] palette = new int[MOST];
         int size = 0;

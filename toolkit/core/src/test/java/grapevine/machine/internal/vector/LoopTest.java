@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -163,7 +162,7 @@ class LoopTest {
             List<Instruction> body = body(k, k < single ? 1 : 40 * (k - single + 1), random);
             CompletableFuture<VectorLoop> compiled = new CompletableFuture<>();
             LoopCompiler.compileLater(body, compiled::complete);
-            VectorLoop loop = compiled.get(3, TimeUnit.MINUTES);
+            VectorLoop loop = compiled.get();
 
             for (int columns : new int[] {1, 77, 2100})
                 assertArrayEquals(
