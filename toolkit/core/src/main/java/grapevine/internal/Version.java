@@ -2,7 +2,7 @@ package grapevine.internal;
 /** The version of the toolkit. */
 public final class Version {
     /** As in pom.xml. */
-    public static final String CURRENT = "0.7.0";
+    public static final String CURRENT = "0.8.0";
 
     private Version() {}
 }
