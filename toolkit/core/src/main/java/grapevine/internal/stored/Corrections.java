@@ -5,7 +5,7 @@ import java.util.Optional;
 /** Counts the releases that have corrected results. Results from before the last of them are used with a note. */
 public final class Corrections {
     /** Stored with results; a file without it has revision 0. Raise it in each release that changes any result. */
-    public static final int REVISION = 5;
+    public static final int REVISION = 6;
 
     private Corrections() {}
 
