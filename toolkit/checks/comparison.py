@@ -62,6 +62,7 @@ CORRECTIONS: dict[str, Callable[[Case], bool]] = {
 # Patterns, and what replaces them in both warnings before these are compared.
 REWORDED: dict[str, str] = {
     r".* does not say what .* is relative to, .*": "",
+    r".* does not say what a client keeps if its upload is dropped, .*": "",
     r".* has forged the models of .*": "",
     r".* counts too few bytes: .*": "",
     r".* (lets clients catch up for free|are told the counter of each share|mixes several arrays without their kinds).*": "",
