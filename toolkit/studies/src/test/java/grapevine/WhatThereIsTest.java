@@ -60,6 +60,10 @@ class WhatThereIsTest {
             "An operator merges the models that a client has received, which are the rows of an array. "
                     + "Some operators merge posteriors instead, which have a mean and a variance for each weight.\n\n";
 
+    private static final String STUDIES =
+            "A study is a small simulation of a published system that does not train clients on a graph. "
+                    + "It runs by itself, without an `Experiment`.\n\n";
+
     /** Only upgrading.md names these. */
     private static final Set<Class<?>> FOR_EARLIER_FILES =
             Set.of(DirichletMixtures.class, EarlierSplit.class, EarlierTable.class, UngroupedSplit.class);
@@ -93,7 +97,7 @@ class WhatThereIsTest {
                 """
                 # What there is
 
-                These are the graphs, models, algorithms and other values that come with the toolkit. Each heading names the call
+                These are the graphs, models, algorithms and other values that come with Grapevine. Each heading names the call
                 that takes them, and Shift+Tab on a name has its details. A record of your own, typed into a cell, works in the same way.
                 """);
         page.append(graphs()).append(models());
@@ -108,6 +112,7 @@ class WhatThereIsTest {
         for (Map.Entry<String, Class<?>> axis : axes().entrySet()) {
             page.append("\n## ").append(axis.getKey()).append("\n\n");
             if (axis.getValue() == Consensus.class) page.append(CONSENSUS);
+            if (axis.getValue() == Study.class) page.append(STUDIES);
             page.append("| | |\n|---|---|\n");
             for (Class<?> type : records) if (axis.getValue().isAssignableFrom(type)) page.append(row(type));
         }

@@ -22,8 +22,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * ADOM+: synchronous rounds with momentum on the models x and on two dual variables y and z, for strongly convex
- * objectives on graphs that may change.
+ * ADOM+: an accelerated method for strongly convex objectives, on graphs that may change from round to round.
  *
  * <pre>
  *   x_g = tau_1 x + (1 - tau_1) x_f,    y_g and z_g alike with sigma_1,    q = G(x_g) - nu x_g          (1)

@@ -33,8 +33,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * Bristle: clients exchange only the last layer, and trust a neighbour's layer as far as it recognises their own
- * examples.
+ * Bristle: clients exchange only the last layer, and each client weights a neighbour's layer by how well that layer
+ * classifies the client's own examples.
  *
  * <pre>
  *   r_c, q_c = F1 score for class c of the client's and the neighbour's last layer, on the client's examples     (1)

@@ -15,8 +15,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * DFedSAM and DFedSAM-MGS: clients step along the gradient at the worst nearby point, which leads to flat minima, then
- * gossip one or more times.
+ * DFedSAM and DFedSAM-MGS: each client takes its gradient at a nearby point with a higher loss, which steers it to flat
+ * minima, and then gossips one or more times.
  *
  * <pre>
  *   G'_i    = G_i(x_i + rho G_i / ||G_i||)         on the same mini-batch          (1)

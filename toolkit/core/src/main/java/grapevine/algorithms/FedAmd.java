@@ -15,8 +15,8 @@ import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.LooksAhead;
 
 /**
- * FedAMD: in each round some participants (anchors) send a precise gradient, and the others (miners) take local steps
- * whose direction begins as the mean of these gradients.
+ * FedAMD: some participants (anchors) send a gradient from a large batch, and the others (miners) use the mean of these
+ * gradients to correct their local steps.
  *
  * <pre>
  *   anchor:  v_i &lt;- G_i(X_t) on a large batch,  V = mean of v over all clients          (1)

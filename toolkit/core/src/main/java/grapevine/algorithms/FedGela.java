@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * FedGELA: all clients share a fixed last layer with equal angles between the classes, and each client scales it by its
- * own class frequencies.
+ * FedGELA: the last layer is not trained, but fixed to one vector for each class, all at equal angles; each client
+ * scales these vectors by its own class frequencies.
  *
  * <pre>
  *   M = sqrt(C / (C - 1)) (I - 1 1' / C) P / tau,   P with C orthonormal rows         (1)

@@ -12,8 +12,8 @@ import grapevine.core.internal.Guarantee;
 import grapevine.core.internal.NeedsLocalSteps;
 
 /**
- * FedSpeed: clients are pulled towards the common model, and correct the bias of this pull so that they can take many
- * local steps.
+ * FedSpeed: a penalty keeps each client near the server's model, and a correction removes the bias of that penalty, so
+ * that clients can take many local steps.
  *
  * <pre>
  *   G' = G(Y + rho G / ||G||)                                                    (1)

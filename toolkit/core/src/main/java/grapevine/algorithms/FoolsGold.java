@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * FoolsGold in each neighbourhood: a client gives little weight to models that resemble each other, as those of sybils
- * do.
+ * FoolsGold in each neighbourhood: a client gives little weight to models that resemble each other, since they may come
+ * from sybils, the fake identities of one attacker.
  *
  * <pre>
  *   h_j = x_j after its local steps: the sum of all its changes, for the neighbours and the client itself      (1)

@@ -33,8 +33,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Just One Byte: clients send their slopes along random directions, one byte each, and regenerate each other's
- * directions from a shared seed.
+ * Just One Byte: each client measures the slope of its loss along random directions and sends one byte for each; the
+ * others rebuild these directions from a shared seed.
  *
  * <pre>
  *   p_is = (F_i(x + eps z_is) - F_i(x - eps z_is)) / (2 eps),    z_is from N(0, I)     (1)

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A variant of KL-Adam that follows the printed algorithm of its paper: clients average the first and second moments of
- * their posteriors, and train these with Adam. This is KL-barycentric consensus in its literal form.
- * The moments are the expectation parameters mu = (m, m^2 + s2) of N(m, diag(s2)), and each client
+ * A variant of KL-Adam that follows the printed algorithm of its paper: each weight w has a Gaussian distribution,
+ * whose E[w] and E[w^2] the clients average and optimize with Adam. This is KL-barycentric consensus in its literal
+ * form. These two moments are the expectation parameters mu = (m, m^2 + s2) of N(m, diag(s2)), and each client
  * maximises its share of the ELBO.
  *
  * <pre>

@@ -16,7 +16,8 @@ import grapevine.core.internal.Guarantee;
 import java.util.Set;
 
 /**
- * Adam with a merge by precision: in each weight, the neighbour with the larger recent gradients counts for more.
+ * Adam with a weighted merge: for each parameter, a client counts for more in the average if its recent gradients for
+ * that parameter were larger.
  *
  * <pre>
  *   h_i = 0.9 h_i + 0.1 g_i,    v_i = 0.999 v_i + 0.001 g_i^2,    p_i = sqrt(vhat_i) + c         (1)

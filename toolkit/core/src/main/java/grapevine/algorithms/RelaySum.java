@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * RelaySum (RelaySGD): clients on a tree pass on sums of models, so that each one averages the models of all, late but
- * with equal weights.
+ * RelaySum (RelaySGD): clients on a tree pass on sums of models, so that each client averages all models with equal
+ * weights, although those of distant clients are some rounds old.
  *
  * <pre>
  *   y_i   = x_i after H steps of SGD with rate eta                               (1)

@@ -31,8 +31,8 @@ import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * SybilWall: clients distrust neighbours whose updates are too similar, as those of sybils are, and tell each other
- * which updates they have seen.
+ * SybilWall: a defence against an attacker with many identities (sybils), in which clients distrust neighbours whose
+ * updates are too similar, and tell each other which updates they have seen.
  *
  * <pre>
  *   h_j  = the last model that j sent: the sum of all its changes                                  (1)

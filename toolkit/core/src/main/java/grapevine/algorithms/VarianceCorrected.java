@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Gossip SGD that restores the variance of the weights after averaging, for clients that start from different models.
+ * Gossip SGD for clients that start from different models: averaging shrinks the spread of each layer's weights, so the
+ * clients scale it back up.
  *
  * <pre>
  *   A     = W (X_t - eta G(X_t)),    v_i = sum_j w_ij Var(x_j)                     (1)

@@ -5,8 +5,8 @@ import grapevine.core.Attack;
 import java.util.random.RandomGenerator;
 
 /**
- * All attackers send the negative of the honest mean, so that its inner product with the merged result becomes
- * negative.
+ * All attackers send a negative multiple of the mean of the honest messages, so that the merged result points away from
+ * that mean.
  *
  * <pre>
  *   a'_i = - epsilon mean_j a_j,    over the honest j                           (1)

@@ -7,7 +7,8 @@ import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * QSGD: rounds each number at random to a multiple of 1/s of the row's norm, so that it is correct in expectation.
+ * QSGD: rounds each number at random to a multiple of the message's norm divided by {@code levels}, so that it is
+ * correct in expectation.
  *
  * <pre>
  *   Q(a)_k = sign(a_k) h floor(|a_k| / h + u_k),    h = ||a|| / s,  u_k uniform in [0, 1)    (1)

@@ -10,8 +10,8 @@ import java.util.DoubleSummaryStatistics;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends each number in a few bits, rounded to the nearest of 2^bits equally spaced values from the smallest to the
- * largest number of the row, which are sent as well.
+ * Sends each number in a few bits, rounded to the nearest of 2^bits equally spaced values between the message's
+ * smallest and largest number, which are sent as well.
  *
  * <pre>
  *   S = min + h round((A - min) / h),    h = (max - min) / (2^bits - 1)    (1)

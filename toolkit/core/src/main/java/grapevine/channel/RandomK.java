@@ -7,7 +7,8 @@ import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * Random-k: sends k = ceil(fraction d) numbers of each row, chosen at random and scaled to be correct in expectation.
+ * Random-k: sends a random fraction of a message's numbers, scaled up to be correct in expectation. These are k =
+ * ceil(fraction d) of d numbers.
  *
  * <pre>
  *   Q(a)_j = a_j d / k  at k positions, drawn without replacement, and 0 elsewhere    (1)

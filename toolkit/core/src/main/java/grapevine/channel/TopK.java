@@ -10,9 +10,9 @@ import grapevine.machine.internal.rows.FloatRows;
 import grapevine.machine.internal.rows.LargestChanges;
 
 /**
- * Sends only the numbers that changed most since they were last sent: k = ceil(fraction d) of each row, with their
- * positions. The other changes add up until they are among the k largest (error feedback). The first message has all
- * numbers. Of equal changes, the first are sent.
+ * Sends only the fraction of a message's numbers that changed most since they were last sent, together with their
+ * positions. These are k = ceil(fraction d) of d numbers. The other changes add up until they are among the k largest
+ * (error feedback). The first message has all numbers. Of equal changes, the first are sent.
  *
  * <pre>
  *   S_t = S_{t-1} + top_k(A_t - S_{t-1})              (1)

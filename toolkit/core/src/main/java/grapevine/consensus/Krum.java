@@ -7,7 +7,8 @@ import grapevine.core.Promise;
 import java.util.Set;
 
 /**
- * Krum and multi-Krum: the mean of the rows that are closest to their own nearest neighbours.
+ * Krum and multi-Krum: scores each row by its distances to the other rows nearest to it, and takes the row with the
+ * lowest score, or the mean of several such rows.
  *
  * <pre>
  *   s_j   = sum of the r - f - 2 smallest ||a_j - a_k||^2,  k != j               (1)

@@ -7,7 +7,8 @@ import grapevine.core.Promise;
 import java.util.Set;
 
 /**
- * The mean of the rows that are nearest to the client's own, without the f farthest ones, if there may be f attackers.
+ * Drops the f rows that are farthest from the client's own, and averages the rest; f is the argument, the number of
+ * attackers to expect.
  *
  * <pre>
  *   a_bar_i = mean of the r - f of r rows a_j with the least ||a_j - a_i||       (1)

@@ -8,7 +8,8 @@ import grapevine.core.internal.TrimsCoordinates;
 import java.util.Set;
 
 /**
- * The mean of each coordinate without its f largest and f smallest values, if there may be f attackers.
+ * The mean of each coordinate without its f largest and f smallest values; f is the argument, the number of attackers
+ * to expect.
  *
  * <pre>
  *   a_bar = mean of a_(f+1), ..., a_(r-f),    a_(1) ≤  ... ≤  a_(r) the r rows   (1)

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * CIFAR-10: 50,000 + 10,000 color photographs of ten things, (3, 32, 32) in [0, 1].
+ * CIFAR-10: 50,000 + 10,000 colour photographs of ten things, (3, 32, 32) in [0, 1].
  *
  * <p>If the folder has only some of the five training files, those are used, and the data set's name says so: "CIFAR-10
  * (1 of 5 batches)".

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * CIFAR-100: 50,000 + 10,000 color photographs, (3, 32, 32) in [0, 1], of 100 things in 20 groups.
+ * CIFAR-100: 50,000 + 10,000 colour photographs, (3, 32, 32) in [0, 1], of 100 things in 20 groups.
  *
  * <p>If the folder has only the first 10,000 training records ({@code train.first-10000.bin}), those are used, and the
  * data set's name says so: "CIFAR-100 (10,000 of 50,000 training images)".

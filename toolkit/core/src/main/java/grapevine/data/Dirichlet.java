@@ -10,8 +10,8 @@ import org.apache.commons.rng.UniformRandomProvider;
 import org.apache.commons.rng.sampling.distribution.AhrensDieterMarsagliaTsangGammaSampler;
 
 /**
- * Label skew whose strength is set by one number: each class is divided among the clients in its own random
- * proportions.
+ * Label skew whose strength is set by one number: each class is divided among the clients in random proportions, but
+ * all clients get equally many examples unless you add an imbalance.
  *
  * <pre>
  *   p_c ~ Dir(alpha, ..., alpha)        how much of class c each client gets        (1)

@@ -4,8 +4,8 @@ import grapevine.core.Records;
 import grapevine.data.internal.coupling.RowWise;
 
 /**
- * Synthetic data drawn anew for each seed of an experiment, so that the deviation over seeds includes that over data
- * sets. Otherwise, the seed changes only the split, the batches and the initial models.
+ * Synthetic data that are drawn anew for each seed of an experiment, so that results vary from seed to seed as they
+ * would from one data set to another. Otherwise, the seed changes only the split, the batches and the initial models.
  *
  * <pre>{@code
  *   Experiment.ring(8).data(new EachSeed(new Digits())).seed(1)

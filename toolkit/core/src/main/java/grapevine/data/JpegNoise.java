@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Compresses the training images of a few clients as JPEG, as a poor camera would: this leaves blocks of 8 x 8 pixels,
- * blurred edges and false colors.
+ * blurred edges and false colours.
  *
  * <p>The clients are drawn at random. Before the compression, pixels are rounded to 256 shades; gray images are
  * compressed as gray ones.

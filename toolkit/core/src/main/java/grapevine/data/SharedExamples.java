@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Every client draws its examples from all, with replacement, so clients may share examples: for more clients than
- * there are examples, or to let the number of clients grow while each has as many as before.
+ * Every client draws the given number of examples from the whole data set, with replacement, so clients may share
+ * examples, and there can be any number of clients.
  *
  * <pre>
  *   p_i ~ Dir(alpha, ..., alpha)     the classes of client i     (1)

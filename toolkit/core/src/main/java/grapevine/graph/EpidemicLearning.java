@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Epidemic Learning: in every round, each client sends its model to s neighbours that it draws at random, and takes the
- * plain mean of its own and those it receives.
+ * Epidemic Learning: in every round, each client sends its model to a few neighbours that it draws at random, and takes
+ * the plain mean of its own and those it receives.
  *
  * <pre>
  *   x_i &lt;- (x_i + sum_{j in R_i} x_j) / (1 + |R_i|),    R_i the clients that drew i    (1)

@@ -4,7 +4,8 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 
 /**
- * Clients with less data weigh more: a_ij = N_i / (N_i + N_j), with rows divided by their sums.
+ * Clients with less data weigh more: with N_i for the number of examples of client i, its weight for neighbour j is
+ * proportional to N_i / (N_i + N_j).
  *
  * <p>A third party's note on Beyond Euclidean Gossip, CVPR 2026, prints this formula without saying which client
  * receives. Here it is client i; if it is client j, the rule is {@link DataScaledWeights}.

@@ -4,8 +4,9 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * MoDeST with its whole protocol: federated learning without a server, with pings, timeouts and failures. Each round
- * has its own trainers and aggregators, which clients find by a common hash order, their own view of who is active, and pings.
+ * MoDeST with its whole protocol: clients take turns at the server's job, and use pings and timeouts to cope with
+ * failures. Each round has its own trainers and aggregators, which clients find by a common hash order, their own view
+ * of who is active, and pings.
  *
  * <pre>
  *   view_i[j] = the last round in which i knows j to have been active; merged by max              (1)

@@ -11,8 +11,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * A server draws the k participants of each round at random: all equally often, or in proportion to their data or to
- * given numbers.
+ * A server draws the participants of each round at random: all equally often, or in proportion to their data or to
+ * given numbers. Their number k is that of {@code Experiment.federated(n, k)}.
  *
  * <pre>
  *   P(client i takes part) = min(1, c p_i),   with c such that these sum to k                (1)

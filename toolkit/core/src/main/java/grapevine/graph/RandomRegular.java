@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * A new random graph in every round, in which all clients have the same number of neighbours; with gossip SGD, this is
- * Epidemic Learning's EL-Oracle.
+ * A new random graph in every round, in which all clients have the same number of neighbours. With gossip SGD, this is
+ * the method EL-Oracle of Epidemic Learning.
  *
  * <p>Degree 1 is a random matching. {@link Topology#randomRegular} is one such graph for the whole run. Each graph is
  * made from a circulant one by random swaps of the ends of two links, ten times as many as there are links, so all

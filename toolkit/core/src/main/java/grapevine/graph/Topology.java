@@ -153,7 +153,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
         });
     }
 
-    /** A rectangle of clients, each next to those left, right, above and below; client {@code r * columns + c}. */
+    /** A rectangle of clients, numbered row by row, each linked to those on its left and right, above and below. */
     public static Topology grid(int rows, int columns) {
         requireSize("grid(rows, columns)", (long) rows * columns, 0);
         require(
@@ -247,7 +247,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
                 RandomRegular.neighbors(n, degree, new SplittableRandom(seed)));
     }
 
-    /** A graph with these links, each given once as {@code {i, j}}, up to the highest client named. */
+    /** A graph with these links, each given once as {@code {i, j}}; its clients are 0 to the highest number in them. */
     public static Topology of(int[]... edges) {
         require(
                 edges != null && edges.length >= 1,
@@ -257,7 +257,7 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
         return heard("of" + list(edges), 1 + highest(edges), edges, true);
     }
 
-    /** A graph of n clients with these links, which may be none, as in a round of a {@link GraphSchedule}. */
+    /** A graph of n clients with these links; a client need not have any link. */
     public static Topology of(int n, int[]... edges) {
         requireSize("of(clients, edges)", n, 1);
         require(edges != null, "of(clients, edges) needs edges, got null");
@@ -269,7 +269,10 @@ public record Topology(String name, List<List<Integer>> neighbors, int participa
         return heard("of(" + n + (edges.length == 0 ? ")" : ", " + list(edges).substring(1)), n, edges, true);
     }
 
-    /** A graph with these one-way links, each given as {@code {from, to}}, up to the highest client named. */
+    /**
+     * A graph with these one-way links, each given as {@code {from, to}}; its clients are 0 to the highest number in
+     * them.
+     */
     public static Topology directed(int[]... links) {
         require(
                 links != null && links.length >= 1,

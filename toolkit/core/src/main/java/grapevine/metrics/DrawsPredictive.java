@@ -14,8 +14,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Averages the predictions of the models that a run has kept with {@code draws}, and measures how accurate and how well
- * calibrated this average is.
+ * Averages the predictions of the posterior samples that {@code experiment.draws(...)} keeps, and measures how accurate
+ * and how well calibrated this average is.
  *
  * <pre>
  *   p(c | x) = 1/S sum_s p(c | x, w_s),    w_s the draws that the run keeps        (1)

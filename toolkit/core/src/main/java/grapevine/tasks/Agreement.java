@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.DoubleStream;
 
 /**
- * Clients start at different models and only average: gradients are zero, in float64. This isolates how an algorithm
- * brings clients to agree.
+ * Clients start at different numbers and only average them, without any gradients. This isolates how an algorithm
+ * brings clients to agree. It computes in float64.
  *
  * <p>Score: {@code value}, x_i itself, if each client has a single number; otherwise none. Distances between clients
  * are measured as for every task.

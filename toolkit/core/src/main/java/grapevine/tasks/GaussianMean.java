@@ -18,8 +18,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Clients estimate the mean w of a Gaussian with known covariance S from their points x, in float64. The exact
- * posterior is known.
+ * Clients estimate the mean w of a Gaussian with known covariance S from their points x. The exact posterior is known.
+ * It computes in float64.
  *
  * <pre>
  *   F_i(w) = mean of 1/2 (w - x)^T S^-1 (w - x) over client i's mini-batch of points                     (1)

@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 
 /**
- * Each client minimises a parabola, with exact gradients and a known optimum, in float64. Theory can be checked in
- * milliseconds.
+ * Each client minimises a parabola, with exact gradients and a known optimum. Theory can be checked in milliseconds.
+ * It computes in float64.
  *
  * <pre>
  *   F_i(x) = 1/2 sum_k curvature[i][k] (x_k - center[i][k])^2                    (1)

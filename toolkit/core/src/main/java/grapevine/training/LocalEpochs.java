@@ -5,7 +5,7 @@ import static grapevine.core.Records.require;
 import grapevine.core.LocalWork;
 
 /**
- * Local epochs: in each round, a client goes through all its examples E times, each time in a new random order.
+ * Local epochs: in each round, a client goes through all its examples this many times, each time in a new random order.
  *
  * <pre>
  *   H_i = E ceil(N_i / b)          steps of a client with N_i examples, in batches of b      (1)

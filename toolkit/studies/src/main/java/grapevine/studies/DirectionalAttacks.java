@@ -22,8 +22,8 @@ import java.util.function.UnaryOperator;
 import org.ejml.data.DMatrixRMaj;
 
 /**
- * Directional attacks: finds the best input of a neural network by attacks on the network, and by direct search if
- * these fail.
+ * Directional attacks: searches for the input that maximises a function of a network's output, by the gradient steps of
+ * adversarial examples, and by direct search if these fail.
  *
  * <pre>
  *   max f(x, Phi(x))   such that c(x, Phi(x)) &lt;= 0,    x within bounds
