@@ -46,6 +46,7 @@ final class TwoRounds {
     private static final Set<String> LASTING = Set.of(
             "localSteps",
             "run",
+            "runSteps",
             "until",
             "untilBytes",
             "steps",

@@ -21,9 +21,14 @@ public record ClaimRunCheck(
         return seconds;
     }
 
+    /**
+     * The tuned hyperparameter may act on the score far more weakly than a learning rate, so each step of the nudge is
+     * ten times the one before. The third moves a proportional score by a tenth of what is allowed anyway.
+     */
     @Override
     public Recomputation recompute(double whole, int nudge) {
-        double now = compute.applyAsDouble(1 + nudge * LAST_PLACES), allowed = Tolerance.MOST * Math.abs(saved);
+        double change = Integer.signum(nudge) * LAST_PLACES * Math.pow(10, Math.abs(nudge) - 1);
+        double now = compute.applyAsDouble(1 + change), allowed = Tolerance.MOST * Math.abs(saved);
         return new Recomputation("whole", List.of(Pair.within(metric, -1, saved, now, allowed)));
     }
 }

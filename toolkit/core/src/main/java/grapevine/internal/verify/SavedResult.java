@@ -27,8 +27,8 @@ public interface SavedResult {
      * Computes it again. After an interrupt, the answer is not used.
      *
      * @param whole the most seconds of a run that is recomputed to its end
-     * @param nudge 0 for the run as it is; otherwise its learning rate is changed by this many steps of about eight
-     *     units in the last place of its numbers, and a sweep's run also gets {@link NudgedFeatures}
+     * @param nudge 0 for the run as it is; otherwise from -3 to 3, and the larger it is, the more it changes the last
+     *     digits of the learning rate or of a claim's hyperparameter. A sweep's run also gets {@link NudgedFeatures}
      * @throws Unverifiable if something that it needs is missing
      */
     Recomputation recompute(double whole, int nudge);

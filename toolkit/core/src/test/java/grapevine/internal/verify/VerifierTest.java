@@ -94,6 +94,17 @@ class VerifierTest {
         assertEquals(Map.of(Verifier.UNSTABLE, 1), verifier.report().skipped());
     }
 
+    /** The weight of an auxiliary loss reaches the score only if it changes the expert of some example. */
+    @Test
+    void aScoreThatMovesInJumpsAgreesEvenIfTheSmallestNudgesCauseNoJump() {
+        Verifier verifier = new Verifier();
+        DoubleUnaryOperator jumps = factor -> Math.abs(factor - 1) < 2e-5 ? 0.8035 : 0.7995;
+        verifier.check(new ClaimRunCheck("jumps", "run", "score", 0.8015, 1, jumps), 1, 600);
+        assertEquals(1, verifier.report().agreeing(), verifier.report().toString());
+        verifier.check(new ClaimRunCheck("smooth", "run", "score", 1.0011, 1, factor -> factor), 1, 600);
+        assertEquals(1, verifier.report().different(), verifier.report().toString());
+    }
+
     @Test
     void threeShortRunsAreCheckedEvenIfTheTimeIsUp() {
         Verifier verifier = new Verifier();
