@@ -49,16 +49,20 @@ class PlainPhasesTest {
                         new Phase(Answer.NONE, List.of(new Step(Action.TRAIN, 1), new Step(Action.TO_NEIGHBOURS, 0))),
                         new Phase(Answer.NONE, List.of(new Step(Action.READ_MEAN, 0)))),
                 false);
-        forSeeds(TestSize.LONG ? 300 : 9, seed -> {
-            boolean ring = seed % 3 == 0;
-            Scenario s = scenario(seed, new SplittableRandom(seed), true, ring);
-            check(s, script, ring, experiment(s, ring).algorithm(script));
-            check(
-                    s,
-                    script,
-                    ring,
-                    experiment(s, ring).trainWith(new OddClientsStepTwice()).algorithm(new FedAvg(PhasedScript.RATE)));
-        });
+        forSeeds(
+                TestSize.LONG ? 300 : 15,
+                seed -> { // with seed 14, all clients miss the first round
+                    boolean ring = seed % 3 == 0;
+                    Scenario s = scenario(seed, new SplittableRandom(seed), true, ring);
+                    check(s, script, ring, experiment(s, ring).algorithm(script));
+                    check(
+                            s,
+                            script,
+                            ring,
+                            experiment(s, ring)
+                                    .trainWith(new OddClientsStepTwice())
+                                    .algorithm(new FedAvg(PhasedScript.RATE)));
+                });
     }
 
     public record OddClientsStepTwice() implements LocalWork {
