@@ -80,8 +80,11 @@ final class ClientForms {
         }
     }
 
-    /** Clients with their {@code ownStarts} train from these until the server has answered, as the shipped ones do. */
-    record Averaging(boolean ownStarts) implements ClientAlgorithm {
+    /**
+     * Clients with their {@code ownStarts} train from these until the server has answered, as the shipped ones do. Only
+     * those with local layers keep their training if their upload is dropped.
+     */
+    record Averaging(boolean ownStarts, boolean keepsStateIfDropped) implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
             if (!ownStarts) all.server(Server::shareModel);
@@ -100,7 +103,12 @@ final class ClientForms {
 
     /** With the shipped algorithm's rules for a defence and for a compressor without error feedback. */
     record Scaffolding(
-            boolean ownStarts, boolean defended, boolean feedback, boolean localHead, Compression compression)
+            boolean ownStarts,
+            boolean defended,
+            boolean feedback,
+            boolean localHead,
+            Compression compression,
+            boolean declared)
             implements ClientAlgorithm {
         @Override
         public void round(Federation all) {
@@ -153,7 +161,8 @@ final class ClientForms {
             if (!defended && !feedback && compression != null && compression.unbiased())
                 change = change.div(1 + Math.max(0, compression.squaredError(x.size())));
             me.memory().put("change", change);
-            me.sendToServer("update", model.weights(), defended ? change.sub(correction) : change);
+            var sent = me.sendToServer("update", model.weights(), defended ? change.sub(correction) : change);
+            if (declared) sent.relativeTo(x, x.zerosLike());
         }
     }
 
@@ -180,35 +189,48 @@ final class ClientForms {
     /** The case with its algorithm written client by client. */
     static Case twin(Case c) {
         boolean ownStarts = c.has("differentStarts") || c.problem() == Problem.BOWLS;
+        boolean localHead = c.options().contains(new Option("trainWith", new LocalLayers(1)));
         Compression compression = (Compression) c.value("compress");
         List<ClientAlgorithm> twins = List.of(
                 new Gossip(),
                 new Tracking(),
-                new Averaging(ownStarts),
+                new Averaging(ownStarts, localHead),
                 new Scaffolding(
                         ownStarts,
                         c.has("consensus"),
                         compression != null && compression.remembers(),
-                        c.options().contains(new Option("trainWith", new LocalLayers(1))),
-                        compression));
+                        localHead,
+                        compression,
+                        false));
         return Records.with(c, "algorithm", twins.get(SHIPPED.indexOf(c.algorithm())));
     }
 
+    /** The run has to guess what an undeclared array is. If it warns that its guess has varied, its advice has to help. */
     static String check(Case c) {
-        Outcome expected = Trial.of(c).outcome(), found = Outcome.of(twin(c).experiment(), c.rounds());
+        Case twin = twin(c);
+        if (twin.algorithm() instanceof Scaffolding scaffolding
+                && Trial.of(twin).warnings().stream().anyMatch(line -> line.contains("a model in some rounds"))) {
+            requireSame(c, Records.with(twin, "algorithm", Records.with(scaffolding, "declared", true)));
+            return "same once it is declared";
+        }
+        requireSame(c, twin);
+        return "same";
+    }
+
+    private static void requireSame(Case c, Case twin) {
+        Outcome expected = Trial.of(c).outcome(), found = Trial.of(twin).outcome();
         assertEquals(expected.bytes(), found.bytes(), "bytes");
         assertEquals(expected.time(), found.time(), 1e-9 * expected.time(), "time");
         // In float32, a compressor turns a last bit into a whole level or another coordinate, and later rounds spread
         // that.
         if (c.problem().hasData() && c.has("compress")) {
             expected = Outcome.of(c.experiment(), 1);
-            found = Outcome.of(twin(c).experiment(), 1);
+            found = Outcome.of(twin.experiment(), 1);
         }
         if (!foreseesDrops(c) && !copiesAnAbsentClientsStep(c))
             assertEquals(0, expected.modelDistance(found), c.problem().hasData() ? 1e-4 : 1e-8, "models");
         if (Trial.of(c).warnings().isEmpty())
-            assertEquals(List.of(), Trial.of(twin(c)).warnings());
-        return "same";
+            assertEquals(List.of(), Trial.of(twin).warnings());
     }
 
     /** In the matrix form, a client that misses the first round is known by a step that it has never taken or sent. */

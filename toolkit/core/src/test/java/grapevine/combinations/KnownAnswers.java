@@ -68,7 +68,7 @@ final class KnownAnswers {
         Case steady =
                 c.without(option -> option.value() instanceof CosineDecay || option.value() instanceof InverseDecay);
         List<String> warnings = Trial.of(steady).warnings().stream()
-                .filter(line -> !line.contains("no effect"))
+                .filter(line -> !line.contains("no effect") && !line.contains("is made for many local steps"))
                 .toList();
         if (!warnings.isEmpty()) {
             assertFalse(promised(method.get(), steady), "is documented as exact, but says " + warnings);

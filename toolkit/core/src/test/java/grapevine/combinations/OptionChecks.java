@@ -28,6 +28,8 @@ import java.util.stream.LongStream;
 /** Compares what a run says about its options with what they do. */
 final class OptionChecks {
 
+    private static final double SMALL_RADIUS = 1e-4;
+
     private OptionChecks() {}
 
     /** One option of the case changes the models, bytes or time, unless the run says that it has no effect. */
@@ -57,6 +59,12 @@ final class OptionChecks {
                 && c.value("consensus") instanceof CentredClipping
                 && List.of("localSteps", "schedule").contains(option.name())) // longer updates are clipped to the same
         return effect(c.without(other -> other.name().equals("consensus")), option);
+        if (option.value() instanceof CentredClipping clipping // short updates are within its radius
+                && clipping.radius() > SMALL_RADIUS
+                && !showsLater(c, option)) {
+            Option tighter = new Option(option.name(), Records.with(clipping, "radius", SMALL_RADIUS));
+            return effect(without.with(tighter), tighter);
+        }
         boolean onUpdates = option.name().equals("compress") || option.value() instanceof OnUpdates;
         // Without gradients, all updates to a server are 0, and nothing changes after its first answer.
         if ((onUpdates || option.name().equals("crash")) && c.served() && c.problem() == Problem.MEAN)

@@ -8,6 +8,7 @@ import grapevine.algorithms.Extra;
 import grapevine.algorithms.FedAvg;
 import grapevine.algorithms.Fzoos;
 import grapevine.algorithms.GossipSgd;
+import grapevine.algorithms.JustOneByteWithLog;
 import grapevine.algorithms.PushSum;
 import grapevine.algorithms.RelaySum;
 import grapevine.algorithms.Scaffold;
@@ -16,7 +17,11 @@ import grapevine.channel.Choco;
 import grapevine.channel.Clocks;
 import grapevine.channel.Quantized;
 import grapevine.channel.TopK;
+import grapevine.consensus.CentredClipping;
 import grapevine.core.Algorithm;
+import grapevine.core.ClientAlgorithm;
+import grapevine.core.Federation;
+import grapevine.core.MessageKind;
 import grapevine.graph.Topology;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,6 +56,39 @@ class RareCombinationsTest {
     void aCrashLosesNoRelayedMessagesOfOtherClients() {
         assertEquals(
                 "same", Invariances.renumbered(onStar(Problem.BOWLS, new RelaySum(), STALE, new Option("crash", 3))));
+    }
+
+    @Test
+    void compressionIsSaidToHaveNoEffectWhileNobodyAsksForMissedRounds() {
+        Option compress = new Option("compress", new Quantized(8));
+        Case c = onStar(Problem.PARABOLAS, new JustOneByteWithLog(), compress);
+        assertEquals("none, and says so", OptionChecks.effect(c, compress));
+    }
+
+    record Counting() implements ClientAlgorithm {
+        @Override
+        public void round(Federation all) {
+            all.clients(me ->
+                    me.sendToNeighbors("count", me.model().weights().onesLike()).as(MessageKind.COUNTER));
+            all.clients(me -> me.inbox("count"));
+        }
+    }
+
+    @Test
+    void compressionIsSaidToHaveNoEffectOnClientsThatOnlyCount() {
+        Option compress = new Option("compress", new Quantized(8));
+        Case c = onStar(Problem.PARABOLAS, new Counting(), compress);
+        assertEquals("none, and says so", OptionChecks.effect(c, compress));
+    }
+
+    /** On parabolas that start at 0, the first change of a control variate is about as long as the model, and parallel to it. */
+    @Test
+    void aControlVariateThatLooksLikeAModelIsReportedAndCanBeDeclared() {
+        Option clipping = new Option("consensus", new CentredClipping(0.1));
+        Topology all = Topology.federated(Problem.CLIENTS, Problem.CLIENTS);
+        assertEquals(
+                "same once it is declared",
+                ClientForms.check(new Case(all, Problem.PARABOLAS, new Scaffold(), List.of(clipping), 0)));
     }
 
     @Test

@@ -276,6 +276,7 @@ final class PipelineCall {
     private MessageRules noted(MessageSpec spec) {
         MessageRules rules = MessageRules.ofInbox(plan, spec);
         network.usage().sentEnvelopes(rules);
+        all.forEach(one -> network.usage().sentEnvelope(one.parts, rules));
         if (all.stream().anyMatch(one -> IntStream.range(0, one.parts.size()).anyMatch(one::hasReference)))
             network.usage().declaredModels();
         return rules;

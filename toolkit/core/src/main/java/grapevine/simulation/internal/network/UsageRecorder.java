@@ -119,9 +119,7 @@ public final class UsageRecorder {
 
     /** The step sends arrays with a row for each client. */
     public void sentRows(NDList parts, MessageRules rules) {
-        boolean compressed = false;
-        for (int part = 0; part < parts.size(); part++) compressed |= rules.compresses(part, parts.get(part), false);
-        sent(rules, true, compressed);
+        sent(rules, true, compresses(parts, rules));
         carries(parts, rules, true);
         if (rules.kinds().isEmpty() && rules.merge() != MessageRules.Merge.INBOX && rules.linear())
             mixedWithoutKinds(parts.size());
@@ -138,14 +136,28 @@ public final class UsageRecorder {
                             + " MessageKind.SHARES for one whose sum matters, such as a gradient tracker, and otherwise MessageKind.MODEL");
     }
 
-    /** The step asks for messages to single receivers. */
+    /** The step asks for messages to single receivers. Whether any is compressed depends on what they turn out to hold. */
     public void sentEnvelopes(MessageRules rules) {
-        sent(rules, false, true);
+        sent(rules, false, false);
+    }
+
+    /** One of these messages has these parts. */
+    public void sentEnvelope(NDList parts, MessageRules rules) {
+        if (compresses(parts, rules)) describe(rules, false, true);
+    }
+
+    private static boolean compresses(NDList parts, MessageRules rules) {
+        return IntStream.range(0, parts.size())
+                .anyMatch(part -> parts.get(part) != null && rules.compresses(part, parts.get(part), false));
     }
 
     private void sent(MessageRules rules, boolean dense, boolean compressed) {
         calls++;
         names.add(rules.spec().name());
+        describe(rules, dense, compressed);
+    }
+
+    private void describe(MessageRules rules, boolean dense, boolean compressed) {
         boolean inbox = rules.merge() == MessageRules.Merge.INBOX;
         Call call = new Call(rules.kinds(), dense, rules.how().map(Object::getClass), inbox, compressed);
         if (messages.containsKey(call)) return;

@@ -280,6 +280,7 @@ public final class StepMessages implements Messages {
     NDList checked(int row, NDList parts, MessageRules rules) {
         if (parts == null || parts.isEmpty()) return parts;
         rules.spec().check(parts, step.clients.length, false);
+        network.usage().sentEnvelope(parts, rules);
         network.usage().carries(parts, rules, false);
         for (int part = 0; step.search != null && part < parts.size(); part++)
             step.search.sent(row, Fusion.read(parts.get(part)), part == 0 ? "model" : "message");
