@@ -43,6 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FrozenWeightsTest {
     private static final Lines TEXTS = new Lines(List.of("the quick brown f", "ox jumps over the"));
     private static final String FIRST = "base_model.model.transformer.h.0.attn.c_attn";
+    // After three rounds, PEFT's own loss in float32 is 2.2e-5 from that in float64. Two such errors can add up.
+    private static final double ROUNDING = 5e-5;
 
     @TempDir
     Path folder;
@@ -95,7 +97,7 @@ class FrozenWeightsTest {
                 Run plain = fedEx(name).algorithm(new FedAvg(0.1)).run(0)) {
             double before = run.value("loss");
             for (int t = 0; t < python.size(); t++)
-                assertEquals(python.get(t).getAsDouble(), run.run(1).value("loss"), 2e-5);
+                assertEquals(python.get(t).getAsDouble(), run.run(1).value("loss"), ROUNDING);
             assertNotEquals(run.value("loss"), plain.run(python.size()).value("loss"), 1e-3);
             try (Run fresh = fedEx(name).run(0)) {
                 assertEquals(before, fresh.value("loss"));

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 class TransformerTest {
     private static final Path FIXTURES = Path.of("src/test/resources/language");
     private static final String TEXT = "naïve quick fox."; // 17 bytes
+    // The stored gradients are up to 2.1e-5 from PyTorch's own in float64. Two such errors can add up.
+    private static final float ROUNDING = 5e-5f;
 
     @TempDir
     Path folder;
@@ -77,7 +79,7 @@ class TransformerTest {
                 for (String tensor : python.names()) {
                     float[] gradient = before.get(tensor).clone();
                     for (int k = 0; k < gradient.length; k++) gradient[k] -= after.get(tensor)[k];
-                    assertArrayEquals(python.read(tensor).values(), gradient, 1e-5f, tensor);
+                    assertArrayEquals(python.read(tensor).values(), gradient, ROUNDING, tensor);
                 }
             }
     }
