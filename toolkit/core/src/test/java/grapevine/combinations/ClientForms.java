@@ -40,7 +40,7 @@ final class ClientForms {
     private ClientForms() {}
 
     /** Like the shipped one, it declares its messages, so that timed pairwise exchanges get the same random faults. */
-    record Gossip() implements ClientAlgorithm, FixedMessages {
+    record Gossip(boolean keepsStateIfDropped) implements ClientAlgorithm, FixedMessages {
         @Override
         public void round(Federation all) {
             all.clients(me -> {
@@ -51,7 +51,7 @@ final class ClientForms {
         }
     }
 
-    record Tracking() implements ClientAlgorithm, FixedMessages {
+    record Tracking(boolean keepsStateIfDropped) implements ClientAlgorithm, FixedMessages {
         @StatesMessages
         List<MessageShape> messageShapes(Layout layout, int clients) {
             return MessageShape.statedBy(new GradientTracking(), layout, clients);
@@ -192,8 +192,8 @@ final class ClientForms {
         boolean localHead = c.options().contains(new Option("trainWith", new LocalLayers(1)));
         Compression compression = (Compression) c.value("compress");
         List<ClientAlgorithm> twins = List.of(
-                new Gossip(),
-                new Tracking(),
+                new Gossip(localHead),
+                new Tracking(localHead),
                 new Averaging(ownStarts, localHead),
                 new Scaffolding(
                         ownStarts,

@@ -157,8 +157,9 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         long[] bytes = encoded.bytes;
         boolean inFull = !links.hasNeighbors() && !plan().rules().countsAllAsCompressed();
         long answer = inFull ? Traffic.bytes(parts) : bytes[0];
-        if (plan().compressesAnswers() && links.graph().participants() > 0) // nobody is answered if all are absent
-        exchange.traffic.viaServer(links, bytes[0], new MeanAnswer(exchange, encoded, rules).bytes(parts));
+        // Nobody is answered if all clients are absent.
+        if (plan().compressesAnswers() && links.graph().participants() > 0)
+            exchange.traffic.viaServer(links, bytes[0], new MeanAnswer(exchange, encoded, rules).bytes(parts));
         else if (bytes.length == 1) exchange.traffic.toAll(links, bytes[0], answer, rules.addsUp());
         else
             exchange.traffic.between(
