@@ -97,7 +97,7 @@ class WhatThereIsTest {
                 """
                 # What there is
 
-                These are the graphs, models, algorithms and other values that come with Grapevine. Each heading names the call
+                These are the graphs, models, algorithms and other building blocks that come with Grapevine. Each heading names the call
                 that takes them, and Shift+Tab on a name has its details. A record of your own, typed into a cell, works in the same way.
                 """);
         page.append(graphs()).append(models());
@@ -141,7 +141,7 @@ class WhatThereIsTest {
                 | `softmax` | Softmax regression: one linear layer. |
                 | `linear` | Linear regression, for numeric targets. |
                 | `mlp(64)` | A multilayer perceptron with ReLU; `mlp(128, 64)` has two hidden layers. |
-                | `convNet` | Two convolutions and two linear layers, with dropout, as in the nonlinear gossip paper. |
+                | `convNet` | Two convolutions and two linear layers, with dropout, after PyTorch's MNIST example. |
                 | `leNet` | LeNet-5 with ReLU and max-pooling. |
                 | `fedAvgCnn` | The network of the FedAvg paper: two 5x5 convolutions with max-pooling, and a dense layer of 512. |
                 | `dropoutCnn` | The network of the usual benchmark of federated simulators: two 3x3 convolutions, max-pooling, dropout, and a dense layer of 128. |

@@ -8,8 +8,8 @@ import grapevine.core.MessageKind;
 import grapevine.core.Round;
 
 /**
- * Asynchronous federated averaging: the server averages the updates of the clients that have finished, and gives more
- * weight to slower clients.
+ * Asynchronous federated averaging: the server averages the updates of the clients that have finished, and if
+ * {@code fair} is true, it gives more weight to slower clients.
  *
  * <pre>
  *   Y_i &lt;- Y_i - eta G(Y_i)                 H times, from the model that client i was sent   (1)

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.Experiment;
@@ -247,5 +249,21 @@ class TextSourcesTest {
             Files.write(second, bytes);
             refused("b.txt needs text in UTF-8, got other bytes; save it in that encoding", source::texts);
         }
+    }
+
+    record Reread(String text) implements TextSource {
+        @Override
+        public Texts texts() {
+            List<Example> both = List.of(new Example(text, 0, 0), new Example("other words", 1, 0));
+            return new Texts("reread", List.of("first", "second"), List.of("only"), both, both);
+        }
+    }
+
+    @Test
+    void aSourceThatMakesItsTextsAnewIsEncodedOnceUnlessTheyChange() {
+        Dataset first = new Reread("some words").load();
+        System.gc();
+        assertSame(first, new Reread("some words").load());
+        assertNotSame(first, new Reread("more words").load());
     }
 }

@@ -12,8 +12,11 @@ import java.util.function.Supplier;
 
 /** Keeps loaded data while there is memory, so that the second {@code Source.load()} is immediate. */
 public final class Memory {
-    private static final Map<Object, ConcurrentMap<List<?>, SoftReference<Object>>> KEPT =
+    private static final Map<Object, ConcurrentMap<List<?>, SoftReference<Kept>>> KEPT =
             Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** It holds on to the record that the data were made from, so that an equal one finds them later. */
+    private record Kept(Object origin, Object data) {}
 
     private Memory() {}
 
@@ -27,19 +30,21 @@ public final class Memory {
     }
 
     /**
-     * The same for data made from other data, and kept as long as these.
+     * The same for data made from other data.
      *
-     * @param from the features of the others; arrays are equal only to themselves
+     * @param from the others. Unless they are a record, such as texts, they are equal only to themselves, and what was
+     *     made from them is dropped with them
      */
     @SuppressWarnings("unchecked") // a key begins with its source, which always loads the same type
     public static <T> T recall(Object from, List<?> key, Supplier<T> load) {
         Object[] found = new Object[1];
         KEPT.computeIfAbsent(from, any -> new ConcurrentHashMap<>())
                 .compute(List.of(key, EarlierDraw.applies()), (same, before) -> {
-                    found[0] = before == null ? null : before.get();
+                    Kept kept = before == null ? null : before.get();
+                    found[0] = kept == null ? null : kept.data();
                     if (found[0] != null) return before;
                     found[0] = load.get();
-                    return new SoftReference<>(found[0]);
+                    return new SoftReference<>(new Kept(from instanceof Record ? from : null, found[0]));
                 });
         return (T) found[0];
     }
