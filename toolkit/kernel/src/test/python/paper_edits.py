@@ -128,7 +128,7 @@ class PaperEdits(LabCase):
     def assert_no_edit_is_ignored(self, name):
         shutil.copytree(PAPERS, self.folder, dirs_exist_ok=True)
         nbformat.write(new_notebook(cells=trials(name)), self.folder / "edited.ipynb")
-        self.environment |= {"GRAPEVINE_CHARTS": "none", "LAB_STRICT": "no"}
+        self.environment |= {"GRAPEVINE_SCALE": "notebook", "GRAPEVINE_CHARTS": "none", "LAB_STRICT": "no"}
         self.lab("run", "edited.ipynb", "--output", "out")
         ran = nbformat.read(next((self.folder / "out").rglob("edited.ipynb")), 4)
         errors = {
