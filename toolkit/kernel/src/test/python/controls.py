@@ -36,13 +36,13 @@ LATENCY = f"""async attackers => {{
   return performance.now() - start;
 }}"""
 
-# The colours of a playground's PNG in squares of 20 pixels, whatever its resolution.
-THUMBNAIL = """async png => {
-  const file = new Blob([Uint8Array.from(atob(png), letter => letter.charCodeAt(0))]);
-  const canvas = new OffscreenCanvas(49, 20).getContext('2d');
-  canvas.drawImage(await createImageBitmap(file, {resizeWidth: 49, resizeHeight: 20, resizeQuality: 'high'}), 0, 0);
-  return [...canvas.getImageData(0, 0, 49, 20).data];
-}"""
+# Draws the playground's present frame with one and two dots per pixel. No public call has the first resolution.
+FRAME_AS_PNG = """var session = Playground.class.getDeclaredMethod("session");
+session.setAccessible(true);
+var frame = ((grapevine.internal.playground.PlaySession<?>) session.invoke(playground)).frame();
+var png = frame.getClass().getDeclaredMethod("png", int.class);
+png.setAccessible(true);
+for (int dots : List.of(1, 2)) Files.write(Path.of("frame-" + dots + ".png"), (byte[]) png.invoke(frame, dots));"""
 
 MEGABYTES = """System.gc();
 System.out.println((Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()) / 1e6 + " "
@@ -118,10 +118,9 @@ class ControlTests:
         _, label, still = self.saved_outputs()
         self.assertEqual(code, "".join(label["text/plain"]))
         self.assertEqual(self.page.evaluate(SAYS), "".join(still["text/plain"]))
-        self.run_cell(2, 'playground.save("paused.png")')
-        pictures = base64.b64encode((self.folder / "paused.png").read_bytes()).decode(), still["image/png"]
-        saved, stored = (self.page.evaluate(THUMBNAIL, png) for png in pictures)
-        self.assertLess(max(abs(one - other) for one, other in zip(saved, stored)), 25)
+        self.run_cell(2, FRAME_AS_PNG + '\nplayground.save("paused.png")')
+        self.assertEqual((self.folder / "frame-1.png").read_bytes(), base64.b64decode(still["image/png"]))
+        self.assertEqual((self.folder / "frame-2.png").read_bytes(), (self.folder / "paused.png").read_bytes())
         self.assertEqual([], [url for url in requests if not url.startswith((self.address, "data:", "blob:"))])
 
     def test_the_keyboard_plays_and_a_playground_out_of_sight_or_run_again_rests(self):
