@@ -173,6 +173,19 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
         return run.history() == null ? List.of() : run.history().rows();
     }
 
+    /** A measurement with the statistics that a saved one has, on the test sample and on the whole test set. */
+    private static Measurement inTheFormOf(Measurement saved, Measurement now) {
+        String[] derived = saved.values().keySet().stream()
+                .filter(metric -> !now.values().containsKey(metric))
+                .toArray(String[]::new);
+        Measurement sample = now, full = TestSample.finalScores(now);
+        for (String metric : derived) {
+            sample = DerivedMetrics.with(sample, metric, true);
+            full = DerivedMetrics.with(full, metric, true);
+        }
+        return TestSample.usedIn(saved) ? TestSample.withFinal(sample, full, derived) : full;
+    }
+
     /** The numbers of a saved measurement, with the main metric first. */
     private List<Pair> compare(Measurement saved, List<Measurement> rows) {
         Measurement now = rows.stream()
@@ -181,8 +194,7 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
                 .orElse(rows.get(rows.size() - 1));
         if (now.round() != saved.round())
             return List.of(Pair.within("round of a measurement:", -1, saved.round(), now.round(), 0));
-        if (!TestSample.usedIn(saved)) now = TestSample.finalScores(now);
-        for (String metric : saved.values().keySet()) now = DerivedMetrics.with(now, metric, true);
+        now = inTheFormOf(saved, now);
         Tolerance tolerance = TaskStarts.tolerance(setup(), saved.round());
         if (saved.round() < last().round()) tolerance = tolerance.forDigits(PublishedRuns.CURVE.getPrecision());
         String main = MetricTable.mainMetric(saved.values().keySet());

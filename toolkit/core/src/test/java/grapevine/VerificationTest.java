@@ -149,6 +149,23 @@ class VerificationTest {
         assertTrue(said.contains(column + " in round " + round + ": "), said);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"accuracy_min", "loss_max"})
+    void aKeptStatisticAgreesOnATestSampleAndOnTheWholeTestSet(String statistic) throws IOException {
+        Sweep sampled = Sweep.of(RING.dirichlet(0.3).evaluateOn(15))
+                .algorithm("SGD", e -> e.gossipSgd())
+                .seeds(0)
+                .keep(statistic, "rounds until accuracy >= 0.1");
+        Consumer<Reproduction> notebook = paper -> paper.run("table-1", sampled, 6);
+        notebook.accept(paper());
+        Report report = verify(notebook);
+        assertEquals(List.of(1, 0, 0), counts(report), report.toString());
+
+        edit(6, statistic + "_full", number -> number + 0.1);
+        String said = verify(notebook).lines().get(0);
+        assertTrue(said.contains("in 1 of ") && said.contains(statistic + "_full in round 6: "), said);
+    }
+
     /** Runs for tuning train on a part of the data, and are saved with the checksum of all. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

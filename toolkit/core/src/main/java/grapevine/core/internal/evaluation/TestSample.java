@@ -94,11 +94,16 @@ public final class TestSample {
 
     /** A history whose last row also has these of its final scores, if it was measured on a sample. */
     public static History withFinal(History history, Measurement full, String... metrics) {
-        if (!usedIn(history.last())) return history;
-        Map<String, double[]> values = new LinkedHashMap<>(history.last().values());
+        return usedIn(history.last()) ? endingWith(history, withFinal(history.last(), full, metrics)) : history;
+    }
+
+    /** A row that also has these of its final scores, if it was measured on a sample. */
+    public static Measurement withFinal(Measurement last, Measurement full, String... metrics) {
+        if (!usedIn(last)) return last;
+        Map<String, double[]> values = new LinkedHashMap<>(last.values());
         for (String metric : metrics)
             if (values.containsKey(metric)) values.put(metric + FULL, new double[] {full.mean(metric)});
-        return endingWith(history, Records.with(history.last(), "values", values));
+        return Records.with(last, "values", values);
     }
 
     private static History endingWith(History history, Measurement last) {
