@@ -18,7 +18,10 @@ public interface Source {
         return this;
     }
 
-    /** How the data are split unless the experiment says otherwise: {@link ByClient} if they name their clients. */
+    /**
+     * How the data are split unless the experiment says otherwise. The default splits them at random. A source whose
+     * data name their clients overrides this to return {@link ByClient}, as the readers of files do.
+     */
     default Partition partition() {
         return new Iid();
     }

@@ -9,9 +9,11 @@ import grapevine.channel.internal.Intervals;
 import grapevine.core.LocalOptimizer;
 import grapevine.core.Records;
 import grapevine.core.internal.NeedsLocalSteps;
+import grapevine.core.internal.Overrides;
 import grapevine.core.internal.messages.SendsNothing;
 import grapevine.data.Dataset;
 import grapevine.data.Derived;
+import grapevine.data.Iid;
 import grapevine.data.IndexPartition;
 import grapevine.data.Source;
 import grapevine.data.internal.coupling.Coupling;
@@ -100,6 +102,7 @@ public final class OptionWarnings {
         honestStatistics(setup, run).ifPresent(notes::add);
         untestedSites(setup).ifPresent(notes::add);
         shuffledIndices(setup).ifPresent(notes::add);
+        ignoredClients(setup).ifPresent(notes::add);
         rawPhotos(setup).ifPresent(notes::add);
         return new Findings(warnings, notes, target);
     }
@@ -181,6 +184,20 @@ public final class OptionWarnings {
                 .map(steps ->
                         "The indices of IndexPartition count the training examples after the test split, and not the"
                                 + " rows of the file; Npz.write(source.load(), file) exports them in that order.");
+    }
+
+    /** The default partition cannot follow the data of a user's source, since it is chosen before they are loaded. */
+    private static Optional<String> ignoredClients(Setup setup) {
+        if (setup.centralized() || !(setup.learning() instanceof FromData from) || !(from.partition() instanceof Iid))
+            return Optional.empty();
+        Source origin = from.data().forSeed(setup.seed());
+        while (origin instanceof Derived derived) origin = derived.source();
+        if (Overrides.has(origin, Source.class, "partition")) return Optional.empty();
+        Dataset data = from.source().forSeed(setup.seed()).load();
+        if (data.clients().size() < 2) return Optional.empty();
+        return Optional.of(data.name() + " names " + data.clients().size()
+                + " clients, but its examples are split at random. To keep these clients, let the method partition() of "
+                + origin.getClass().getSimpleName() + " return new ByClient(); new Iid() there ends this note.");
     }
 
     /** The sites that own scores leave out, unless the reader of the data has named them. */

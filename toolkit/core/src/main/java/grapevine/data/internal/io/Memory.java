@@ -30,10 +30,10 @@ public final class Memory {
     }
 
     /**
-     * The same for data made from other data.
+     * Returns the data that were made from other data and kept under this key, or makes them now.
      *
-     * @param from the others. Unless they are a record, such as texts, they are equal only to themselves, and what was
-     *     made from them is dropped with them
+     * @param from the other data. Unless they are a record, such as texts, they are equal only to themselves, and
+     *     what was made from them is dropped with them
      */
     @SuppressWarnings("unchecked") // a key begins with its source, which always loads the same type
     public static <T> T recall(Object from, List<?> key, Supplier<T> load) {
