@@ -2,8 +2,12 @@ package grapevine;
 
 import static grapevine.fixtures.StandardError.linesOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.ByClient;
+import grapevine.data.Dataset;
+import grapevine.data.Derived;
+import grapevine.data.Digits;
 import grapevine.data.Iid;
 import grapevine.data.Partition;
 import grapevine.data.Source;
@@ -33,10 +37,48 @@ class IgnoredClientsTest {
         }
     }
 
+    /** Like a table without a column of clients, it chooses a partition although it names none. */
+    record Unnamed() implements TextSource {
+        @Override
+        public Texts texts() {
+            return new Letters(false).texts();
+        }
+
+        @Override
+        public Partition partition() {
+            return new Iid();
+        }
+    }
+
     record Chosen(Partition partition) implements TextSource {
         @Override
         public Texts texts() {
             return new Letters(true).texts();
+        }
+    }
+
+    /** Gives the examples of another source to two sites in turn. */
+    interface Sites extends Derived {
+        @Override
+        default Dataset change(Dataset all) {
+            int[] sites = IntStream.range(0, all.train().size()).map(k -> k % 2).toArray();
+            return all.with(all.train().of(sites), all.test()).clients(List.of("north", "south"));
+        }
+    }
+
+    record Undecided(Source source) implements Sites {}
+
+    record Decided(Source source, Partition partition) implements Sites {}
+
+    @Test
+    void theNoteNamesTheSourceThatAddsTheClientsAndEndsIfThatOneChooses() {
+        for (Source plain : List.of(new Digits(40, 20, 0), new Unnamed())) {
+            Source undecided = new Standardised(new Undecided(plain));
+            List<String> said = notes(() -> TWO.data(undecided).run(1).close());
+            assertEquals(1, said.size());
+            assertTrue(said.get(0).contains("partition() of Undecided "), said.get(0));
+            Source decided = new Standardised(new Decided(plain, new Iid()));
+            assertEquals(List.of(), notes(() -> TWO.data(decided).run(1).close()));
         }
     }
 

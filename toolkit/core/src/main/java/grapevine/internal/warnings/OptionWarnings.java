@@ -188,16 +188,22 @@ public final class OptionWarnings {
 
     /** The default partition cannot follow the data of a user's source, since it is chosen before they are loaded. */
     private static Optional<String> ignoredClients(Setup setup) {
-        if (setup.centralized() || !(setup.learning() instanceof FromData from) || !(from.partition() instanceof Iid))
-            return Optional.empty();
-        Source origin = from.data().forSeed(setup.seed());
-        while (origin instanceof Derived derived) origin = derived.source();
-        if (Overrides.has(origin, Source.class, "partition")) return Optional.empty();
+        if (setup.centralized() || !(setup.learning() instanceof FromData from)) return Optional.empty();
+        if (!(from.partition() instanceof Iid && from.data().partition() instanceof Iid)) return Optional.empty();
         Dataset data = from.source().forSeed(setup.seed()).load();
         if (data.clients().size() < 2) return Optional.empty();
+        Source origin = from.data().forSeed(setup.seed());
+        while (origin instanceof Derived derived
+                && !choosesPartition(origin)
+                && !derived.source().load().clients().isEmpty()) origin = derived.source();
+        if (choosesPartition(origin)) return Optional.empty();
         return Optional.of(data.name() + " names " + data.clients().size()
                 + " clients, but its examples are split at random. To keep these clients, let the method partition() of "
                 + origin.getClass().getSimpleName() + " return new ByClient(); new Iid() there ends this note.");
+    }
+
+    private static boolean choosesPartition(Source source) {
+        return Overrides.has(source, source instanceof Derived ? Derived.class : Source.class, "partition");
     }
 
     /** The sites that own scores leave out, unless the reader of the data has named them. */
