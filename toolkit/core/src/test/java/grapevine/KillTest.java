@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class KillTest {
     private static final int LONG = 1_000_000;
+    private static final int NO_PROCESS = 999_999_999; // an id that no system gives out
 
     @TempDir
     Path folder;
@@ -87,8 +88,10 @@ class KillTest {
         int before = 0;
         try (Run whole = unsaved.run(0)) {
             for (int k = 0; k < times; k++) {
+                Path stale = Files.createFile(place.resolve("run." + NO_PROCESS + ".1.part"));
                 killOnce(kind, file, random);
-                assertTrue(left(place) <= 1, "what was left before is swept");
+                List<Path> left = left(place);
+                assertTrue(left.size() <= 1 && !left.contains(stale), "only the last kill leaves a file: " + left);
                 try (Run resumed = unsaved.resume(file)) {
                     assertTrue(resumed.rounds() > before, kind + " went on from " + before);
                     before = resumed.rounds();
@@ -152,10 +155,12 @@ class KillTest {
         }
     }
 
-    /** How many files there are beside the run. */
-    private static int left(Path place) throws IOException {
+    /** The files beside the run, its lock and the folder of its kept copies. */
+    private static List<Path> left(Path place) throws IOException {
+        List<String> own = List.of("run", ".run.lock", "run.kept");
         try (Stream<Path> files = Files.list(place)) {
-            return (int) files.filter(file -> !file.endsWith(".run.lock")).count() - 1;
+            return files.filter(file -> !own.contains(file.getFileName().toString()))
+                    .toList();
         }
     }
 }
