@@ -12,7 +12,7 @@ from release import Release
 from sources import new_files
 from tools import HERE, NoHistory, Unavailable
 
-LAST_RELEASE = "9e57561e2583678a19367c9ea705b9ee72f57aa1"  # its public API must not break; see RELEASING.md
+LAST_RELEASE = "82a61c72758c496070449d1744bb7f37b194e366"  # its public API must not break; see RELEASING.md
 SKIPPED = 77  # the exit status of a check that cannot run here, as in Automake
 LINTERS = {
     "error-prone": linters.error_prone,

@@ -48,26 +48,9 @@ class Case:
 
 
 # What may change a result, and thereby its warnings. The changelog tells users of each.
-CORRECTIONS: dict[str, Callable[[Case], bool]] = {
-    "local steps repeat no momentum or correction": lambda case: (
-        case.has("local steps|epochs") and case.calls(r"new (QuasiGlobalMomentum|D2|Extra|AdomPlus)\(")
-    ),
-    "clients at work take part": lambda case: case.calls(r"new Dadao\(") and case.calls(r"\.availability\(") and case.changes_only("models"),
-    "a server's bytes take their time": lambda case: case.has("server") and case.calls(r"\.bandwidth\(") and case.changes_only("time"),
-    "a dropped upload erases no training": lambda case: (
-        case.has("server", "drop") and case.calls(r"new (LocalLayers|DiLoCo|FineTunedFedAvg|FedGela|CurriculumFedAvg|FederatedActiveLearning|Kafal)\(")
-    ),
-    "an attack sees no dropped upload": lambda case: case.has("server", "drop", "attack") and case.changes_only("models", "time"),
-}
+CORRECTIONS: dict[str, Callable[[Case], bool]] = {}
 # Patterns, and what replaces them in both warnings before these are compared.
-REWORDED: dict[str, str] = {
-    r".* does not say what .* is relative to, .*": "",
-    r".* does not say what a client keeps if its upload is dropped, .*": "",
-    r".* has forged the models of .*": "",
-    r".* counts too few bytes: .*": "",
-    r".* (lets clients catch up for free|are told the counter of each share|mixes several arrays without their kinds).*": "",
-    r".* is made for many local steps\. .*": "",
-}
+REWORDED: dict[str, str] = {}
 
 
 def verdict(case: Case) -> str:
