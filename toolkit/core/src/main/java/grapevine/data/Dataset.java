@@ -125,7 +125,8 @@ public record Dataset(
     }
 
     /**
-     * Names the subjects 0, 1, ... of {@link Samples#of}. Each becomes a client; see {@link ByClient}.
+     * Names the subjects 0, 1, ... of {@link Samples#of}. The partition {@link ByClient} makes each a client. It is
+     * the default if you give this data set to an experiment, but a {@link Source} of your own has to ask for it.
      *
      * @throws IllegalArgumentException if a training example belongs to none of them
      */
