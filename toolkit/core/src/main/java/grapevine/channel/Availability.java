@@ -74,17 +74,7 @@ public record Availability(
 
     /** All clients are always available. */
     public Availability() {
-        this(0, 1, List.of(), List.of());
-    }
-
-    /** An availability without a trace. */
-    public Availability(double churn, int away, List<Crash> crash, List<Split> split) {
-        this(churn, away, crash, split, null);
-    }
-
-    /** An availability under today's rules. */
-    public Availability(double churn, int away, List<Crash> crash, List<Split> split, AvailabilityTrace trace) {
-        this(churn, away, crash, split, trace, false);
+        this(0, 1, List.of(), List.of(), null, false);
     }
 
     public Availability {

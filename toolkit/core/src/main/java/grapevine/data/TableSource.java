@@ -99,144 +99,6 @@ public record TableSource(
         rows.check(label, test != null);
     }
 
-    /** With all choices but {@code select} and {@code scaleBySite}. */
-    public TableSource(
-            MemoryTable table,
-            String label,
-            long seed,
-            List<String> words,
-            List<String> leaveOut,
-            boolean fillMissing,
-            List<String> keep,
-            List<String> missing,
-            Target target,
-            String clients,
-            MemoryTable test,
-            String decimal,
-            Boolean dayFirst,
-            List<Replacement> replace,
-            List<GapMark> missingIn,
-            List<Rescaling> rescale,
-            boolean dropUnlabelled,
-            List<String> holdOutLatest,
-            boolean holdOutLastRows,
-            String holdOutGroups,
-            Window window,
-            String splitBy) {
-        this(
-                table,
-                label,
-                seed,
-                words,
-                leaveOut,
-                fillMissing,
-                keep,
-                missing,
-                target,
-                clients,
-                test,
-                decimal,
-                dayFirst,
-                replace,
-                missingIn,
-                rescale,
-                dropUnlabelled,
-                holdOutLatest,
-                holdOutLastRows,
-                holdOutGroups,
-                window,
-                splitBy,
-                List.of(),
-                false);
-    }
-
-    /** With the choices up to {@code window}. */
-    public TableSource(
-            MemoryTable table,
-            String label,
-            long seed,
-            List<String> words,
-            List<String> leaveOut,
-            boolean fillMissing,
-            List<String> keep,
-            List<String> missing,
-            Target target,
-            String clients,
-            MemoryTable test,
-            String decimal,
-            Boolean dayFirst,
-            List<Replacement> replace,
-            List<GapMark> missingIn,
-            List<Rescaling> rescale,
-            boolean dropUnlabelled,
-            List<String> holdOutLatest,
-            boolean holdOutLastRows,
-            String holdOutGroups,
-            Window window) {
-        this(
-                table,
-                label,
-                seed,
-                words,
-                leaveOut,
-                fillMissing,
-                keep,
-                missing,
-                target,
-                clients,
-                test,
-                decimal,
-                dayFirst,
-                replace,
-                missingIn,
-                rescale,
-                dropUnlabelled,
-                holdOutLatest,
-                holdOutLastRows,
-                holdOutGroups,
-                window,
-                null);
-    }
-
-    /** With choices about columns, missing values and test rows. */
-    public TableSource(
-            MemoryTable table,
-            String label,
-            long seed,
-            List<String> words,
-            List<String> leaveOut,
-            boolean fillMissing,
-            List<String> keep,
-            List<String> missing,
-            Target target,
-            String clients,
-            MemoryTable test,
-            String decimal,
-            Boolean dayFirst) {
-        this(
-                table,
-                label,
-                seed,
-                words,
-                leaveOut,
-                fillMissing,
-                keep,
-                missing,
-                target,
-                clients,
-                test,
-                decimal,
-                dayFirst,
-                List.of(),
-                List.of(),
-                List.of(),
-                false,
-                List.of(),
-                false,
-                null,
-                null);
-    }
-
     /** Split with a seed. */
     public TableSource(Table table, String label, long seed) {
         this(table == null ? null : new MemoryTable(table), label, seed);
@@ -262,7 +124,18 @@ public record TableSource(
                 null,
                 null,
                 null,
-                null);
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                false,
+                null,
+                null,
+                null,
+                List.of(),
+                false);
     }
 
     /** Reads these columns as words exactly as written, even if they look like numbers or missing values: grades, or NA for Namibia. */

@@ -183,9 +183,10 @@ public final class EarlierReaders {
 
     private static Source format4(Source source) {
         if (source instanceof Csv csv
-                && csv.equals(
-                        new Csv(csv.file(), csv.label(), csv.seed(), csv.words(), csv.leaveOut(), csv.fillMissing())))
-            return csv.legacy(true);
+                && csv.equals(new Csv(csv.file(), csv.label(), csv.seed())
+                        .words(csv.words().toArray(String[]::new))
+                        .leaveOut(csv.leaveOut().toArray(String[]::new))
+                        .fillMissing(csv.fillMissing()))) return csv.legacy(true);
         if (source instanceof LibSvm svm && svm.target() == Target.AUTO) return svm.target(Target.CLASSES);
         return source;
     }

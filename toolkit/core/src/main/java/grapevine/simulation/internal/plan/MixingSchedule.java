@@ -62,7 +62,8 @@ public record MixingSchedule(
     /** Whether each client is {@link #online}, and not kept away by churn. */
     public IntPredicate available(RandomStreams streams, int round, double time) {
         if (availability.churn() == 0) return online(round, time);
-        Availability churn = new Availability(availability.churn(), availability.away(), List.of(), List.of());
+        Availability churn =
+                new Availability(availability.churn(), availability.away(), List.of(), List.of(), null, false);
         return online(round, time).and(i -> churn.there(streams, i, round));
     }
 
