@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs that releases saved open whole, and continue as they did there. */
 class StoredRunsTest {
-    private static final Csv PLAIN = new Csv(file("data", "plain.csv"), "label");
+    static final Csv PLAIN = new Csv(file("data", "plain.csv"), "label");
     private static final List<String> SAMPLED = List.of(
             "predictiveAccuracy", "predictiveLoss", "predictiveEntropy", "mutualInformation", "calibrationError");
     static final Experiment RING =
