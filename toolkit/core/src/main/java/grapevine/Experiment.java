@@ -45,7 +45,6 @@ import grapevine.internal.Arguments;
 import grapevine.internal.ChosenLearningRate;
 import grapevine.internal.cards.ExperimentCard;
 import grapevine.internal.cards.LoadedData;
-import grapevine.internal.settings.DeprecatedValues;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Given;
 import grapevine.internal.settings.GraphFamily;
@@ -86,7 +85,7 @@ import java.util.function.UnaryOperator;
  * one local step, a constant learning rate, measurements after rounds 1, 2, 5 and every tenth, seed 0, a suitable
  * engine.
  */
-public final class Experiment extends DeprecatedExperiment<Experiment> {
+public final class Experiment {
     private final Setup setup;
     private final ChosenLearningRate chosenRate; // only for a warning; null unless learningRate(eta) set the rate
     private final boolean partitionChosen; // then other data do not replace it, even if it equals the default
@@ -120,7 +119,6 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
         return new Experiment(other, null, false, tensorBoard, loaded);
     }
 
-    @Override
     Experiment with(String axis, Object value) {
         Setup next = setup.with(axis, value);
         if (setup.learning() instanceof OwnTask own && next.learning() instanceof FromData from)
@@ -234,7 +232,7 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
 
     /** When clients compute and exchange models, and how long that takes. */
     public Experiment timing(Timing timing) {
-        return with("timing", DeprecatedValues.replace(Arguments.required("timing", timing)));
+        return with("timing", Arguments.required("timing", timing));
     }
 
     /** Changes the timing, such as {@code t -> t.compute(new ExponentialTime(1))}. */
@@ -421,6 +419,11 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
         return with("learning", Setup.averaging(setup.topology()));
     }
 
+    /** No learning: the clients average these numbers, one for each client, as in {@code consensusOnly(0, 6, 12)}. */
+    public Experiment consensusOnly(double... values) {
+        return task(Agreement.from(Arguments.required("consensusOnly", values)));
+    }
+
     /** The algorithm: a shipped one such as {@code new NonlinearGossip(0.5, 0.3)}, or your own record. */
     public Experiment algorithm(Algorithm<?> algorithm) {
         Experiment chosen = with("algorithm", algorithm);
@@ -544,7 +547,7 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
 
     /** How the learning rate changes over the rounds, such as {@code new CosineDecay(500)}. */
     public Experiment schedule(Schedule schedule) {
-        return with("schedule", DeprecatedValues.replace(Arguments.required("schedule", schedule)));
+        return with("schedule", Arguments.required("schedule", schedule));
     }
 
     /** Repeats the averaging in each round until the squared distances to the mean sum to at most V. */
@@ -740,52 +743,7 @@ public final class Experiment extends DeprecatedExperiment<Experiment> {
         return FileLabels.withFolders(() -> ExperimentText.of(setup));
     }
 
-    @Override
     Setup setup() {
         return setup;
-    }
-
-    // Deprecated factories. Being static, they cannot use the type parameter of DeprecatedExperiment.
-
-    /** @deprecated use {@code on(Topology.twoHopRing(clients))} */
-    @Deprecated
-    public static Experiment twoHopRing(int clients) {
-        return on(Topology.twoHopRing(clients));
-    }
-
-    /** @deprecated use {@code on(Topology.tree(clients, branching))} */
-    @Deprecated
-    public static Experiment tree(int clients, int branching) {
-        return on(Topology.tree(clients, branching));
-    }
-
-    /** @deprecated use {@code on(Topology.grid(rows, columns))} */
-    @Deprecated
-    public static Experiment grid(int rows, int columns) {
-        return on(Topology.grid(rows, columns));
-    }
-
-    /** @deprecated use {@code on(Topology.hypercube(dimension))} */
-    @Deprecated
-    public static Experiment hypercube(int dimension) {
-        return on(Topology.hypercube(dimension));
-    }
-
-    /** @deprecated use {@code on(Topology.exponential(clients))} */
-    @Deprecated
-    public static Experiment exponential(int clients) {
-        return on(Topology.exponential(clients));
-    }
-
-    /** @deprecated use {@code on(Topology.directedRing(clients))} */
-    @Deprecated
-    public static Experiment directedRing(int clients) {
-        return on(Topology.directedRing(clients));
-    }
-
-    /** @deprecated use {@code on(Topology.directedExponential(clients))} */
-    @Deprecated
-    public static Experiment directedExponential(int clients) {
-        return on(Topology.directedExponential(clients));
     }
 }

@@ -19,7 +19,6 @@ final class ExperimentText {
     /** The methods that change an experiment. */
     private static final List<Method> CHOICES = Arrays.stream(Experiment.class.getMethods())
             .filter(m -> m.getReturnType() == Experiment.class && !Modifier.isStatic(m.getModifiers()))
-            .filter(Text::isCurrent)
             .sorted(Text.SHORTEST)
             .toList();
 
@@ -55,7 +54,6 @@ final class ExperimentText {
         String method = graph.name().replaceAll("\\(.*", "");
         boolean named = !graph.name().endsWith(".largestComponent()")
                 && Arrays.stream(Experiment.class.getMethods())
-                        .filter(Text::isCurrent)
                         .anyMatch(m -> Modifier.isStatic(m.getModifiers())
                                 && m.getName().equals(method)
                                 && !method.equals("on"));

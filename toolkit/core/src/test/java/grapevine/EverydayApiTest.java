@@ -45,6 +45,17 @@ class EverydayApiTest {
     }
 
     @Test
+    void theListOfHiddenNamesHasOnlyTypesAndPackagesThatExist() throws IOException {
+        List<String> unknown = Files.readAllLines(LIST.resolveSibling("hidden.txt")).stream()
+                .filter(name -> !name.isEmpty() && !name.startsWith("#"))
+                .filter(name -> Stream.of("src/main/java/", "../spark/src/main/java/")
+                        .map(sources -> sources + name.replace('.', '/'))
+                        .noneMatch(path -> Files.isDirectory(Path.of(path)) || Files.exists(Path.of(path + ".java"))))
+                .toList();
+        assertEquals(List.of(), unknown);
+    }
+
+    @Test
     void thePageExplainsExactlyWhatTabOffersFirst() throws IOException {
         assertEquals(
                 Files.readAllLines(LIST).stream()
@@ -69,7 +80,7 @@ class EverydayApiTest {
                 Stream.of(Object.class.getMethods()).map(Method::getName).collect(Collectors.toSet());
         return Stream.of(Experiment.class, Run.class, Comparison.class)
                 .flatMap(type -> Stream.of(type.getMethods())
-                        .filter(method -> !method.isAnnotationPresent(Deprecated.class) && !method.isSynthetic())
+                        .filter(method -> !method.isSynthetic())
                         .filter(method -> !ofObject.contains(method.getName()))
                         .map(method -> type.getName()
                                 + (Modifier.isStatic(method.getModifiers()) ? "." : "#")

@@ -98,7 +98,7 @@ import java.util.function.IntToDoubleFunction;
         })
 public record GossipLangevin(
         double learningRate, double decay, double beta, List<Integer> steps, double priorVariance, double temperature)
-        implements Algorithm<GossipLangevin.State>, Sampler, DeprecatedGossipLangevin, FixedMessages {
+        implements Algorithm<GossipLangevin.State>, Sampler, FixedMessages {
 
     /**
      * @param models w, shape (n, d)

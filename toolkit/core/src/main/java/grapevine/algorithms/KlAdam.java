@@ -85,7 +85,7 @@ public record KlAdam(
         boolean momentumConsensus,
         GossipSgd.Order order,
         boolean varianceConsensus)
-        implements Algorithm<KlAdam.State>, DeprecatedKlAdam, FixedMessages {
+        implements Algorithm<KlAdam.State>, FixedMessages {
     private static final double MAX_STEP = 10; // in (2), in units of eta
 
     /**
@@ -226,18 +226,5 @@ public record KlAdam(
     /** The precision of the prior, divided by the number of examples. */
     private double prior(Round round) {
         return 1 / (round.local().totalSamples() * priorVariance);
-    }
-
-    /** @deprecated use {@code new KlAdam(learningRate).order(GossipSgd.Order.SIMULTANEOUS)} */
-    @Deprecated
-    public KlAdam(
-            double learningRate,
-            double b1,
-            double b2,
-            double eps,
-            double priorVariance,
-            Geometry geometry,
-            boolean momentumConsensus) {
-        this(learningRate, b1, b2, eps, priorVariance, geometry, momentumConsensus, GossipSgd.Order.SIMULTANEOUS, true);
     }
 }

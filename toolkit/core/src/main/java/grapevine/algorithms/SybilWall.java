@@ -69,13 +69,7 @@ public record SybilWall(double learningRate, double decay, boolean gossip)
      * @param source the neighbour that sent each history, counted from 1, shape (n, n); 0 if it is not known
      */
     public record State(NDArray models, NDArray known, NDArray distance, NDArray newest, @Added NDArray source)
-            implements Algorithm.State {
-
-        /** A state that does not know who sent its histories. */
-        public State(NDArray models, NDArray known, NDArray distance, NDArray newest) {
-            this(models, known, distance, newest, distance.zerosLike());
-        }
-    }
+            implements Algorithm.State {}
 
     public SybilWall {
         Hyperparameters.positive("SybilWall", "learningRate", learningRate);
@@ -119,7 +113,8 @@ public record SybilWall(double learningRate, double decay, boolean gossip)
     public State init(NDArray X0) {
         long n = X0.getShape().get(0), d = X0.getShape().get(1);
         NDArray none = X0.getManager().zeros(new Shape(n, n), X0.getDataType());
-        return new State(X0, X0.getManager().zeros(new Shape(n, n * d), X0.getDataType()), none, none);
+        return new State(
+                X0, X0.getManager().zeros(new Shape(n, n * d), X0.getDataType()), none, none, none.zerosLike());
     }
 
     @Override

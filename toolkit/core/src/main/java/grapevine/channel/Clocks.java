@@ -53,10 +53,4 @@ public record Clocks(On on, double rate, double computing) {
         String exchanges = "Clocks." + (on == On.CLIENTS ? "clients" : "edges") + "(" + rate + ")";
         return computing > 0 ? exchanges + ".computing(" + computing + ")" : exchanges;
     }
-
-    /** @deprecated use {@code Clocks.clients(rate)} or {@code Clocks.edges(rate)} */
-    @Deprecated
-    public Clocks(On on, double rate) {
-        this(on, rate, 0);
-    }
 }

@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
  * How long something takes, in units of virtual time: one gradient of a client, or one exchange over a link.
  * Implementations are records, so they can be saved with a run.
  */
-public interface Times extends DeprecatedTimes {
+public interface Times {
 
     /**
      * One duration, > 0.

@@ -34,14 +34,9 @@ public record Timing(
         @Added("0") double deadline,
         @Added("0") int waitFor,
         @Added("0") int buffer) {
-    /** A timing in which a server waits for all participants. */
-    public Timing(Clocks clocks, Times compute, Times link, double trigger) {
-        this(clocks, compute, link, trigger, 0, 0, 0);
-    }
-
     /** Synchronous rounds that take a unit of time each. */
     public Timing() {
-        this(null, null, null, 0);
+        this(null, null, null, 0, 0, 0, 0);
     }
 
     /** Rejects numbers out of range, and durations that cannot be saved. */
@@ -147,17 +142,5 @@ public record Timing(
     private static double checked(double time, Times law) {
         if (time > 0 && Double.isFinite(time)) return time;
         throw new IllegalArgumentException("a duration needs to be finite and > 0, got " + time + " from " + law);
-    }
-
-    /** @deprecated use {@code new Timing().clocks(clocks).compute(compute).link(link)} */
-    @Deprecated
-    public Timing(Clocks clocks, Times compute, Times link) {
-        this(clocks, compute, link, 0);
-    }
-
-    /** @deprecated use {@code new Timing()} */
-    @Deprecated
-    public static Timing synchronous() {
-        return new Timing();
     }
 }

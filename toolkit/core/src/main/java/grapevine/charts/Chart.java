@@ -441,10 +441,4 @@ public final class Chart implements Drawable {
                 .collect(Collectors.joining(", "));
         return "Chart: " + title() + (legend.isEmpty() ? "" : " (" + legend + ")");
     }
-
-    /** @deprecated use {@code save("chart.html")} */
-    @Deprecated
-    public String page() {
-        return Page.whole(this);
-    }
 }

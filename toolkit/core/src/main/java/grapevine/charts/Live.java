@@ -185,8 +185,4 @@ public final class Live {
                 ? whole / 60 + " min " + whole % 60 + " s"
                 : whole / 3600 + " h " + whole % 3600 / 60 + " min";
     }
-
-    /** @deprecated leave the call out: the kernel prepares charts while it starts */
-    @Deprecated
-    public static void prepare() {}
 }

@@ -129,11 +129,4 @@ public final class Scores {
         if (!MetricTable.coversCrashed(metric)) Words.noteCrashes(plot.layout, runs);
         plot.layout.put("showlegend", true);
     }
-
-    /** @deprecated use {@code results.chart(metric)} */
-    @Deprecated
-    public static Chart of(
-            List<String> settings, Map<String, double[]> means, Map<String, double[]> deviations, String metric) {
-        return of(settings, DeprecatedCharts.histories(settings, means, deviations, metric), metric, Band.DEVIATION);
-    }
 }

@@ -81,26 +81,6 @@ public record Size(double width, double height, double letters, int dots) {
     }
 
     /**
-     * The same size with another font size.
-     *
-     * @deprecated use {@link #fontSize(double)}
-     */
-    @Deprecated
-    public Size letters(double points) {
-        return fontSize(points);
-    }
-
-    /**
-     * The same size with another resolution.
-     *
-     * @deprecated use {@link #dpi(int)}
-     */
-    @Deprecated
-    public Size dots(int perInch) {
-        return dpi(perInch);
-    }
-
-    /**
      * A chart on a screen, with two dots to a pixel.
      *
      * @param fontSize in points; NaN for 9, which gives 96 pixels to an inch

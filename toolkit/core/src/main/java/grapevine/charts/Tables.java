@@ -109,16 +109,4 @@ public final class Tables {
                 "csv(path) needs a file to be written, got " + file);
         return Paper.save("a table needs", file, SpreadsheetCsv.format(table).getBytes(StandardCharsets.UTF_8));
     }
-
-    /** @deprecated use {@code measured(row.values())} on the rows of a {@code History} */
-    @Deprecated
-    public static Table clients(History history) {
-        return clients(Map.of("", history)).removeColumns("run");
-    }
-
-    /** @deprecated use {@code measured(row.values())} on the rows of a {@code History} */
-    @Deprecated
-    public static Table clients(Map<String, History> runs) {
-        return DeprecatedCharts.clients(of(runs), runs);
-    }
 }

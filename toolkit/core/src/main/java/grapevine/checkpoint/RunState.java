@@ -39,56 +39,6 @@ public record RunState<S extends Record & Algorithm.State>(
         if (network == null) network = SavedNetwork.UNKNOWN;
     }
 
-    /** The state of a run whose messages have no names or addresses. */
-    public RunState(
-            S state,
-            List<NDArray> draws,
-            List<List<NDList>> underWay,
-            double time,
-            Upcoming upcoming,
-            List<Met> overtaken,
-            NDArray buffers,
-            List<PrivacyUse> privacy,
-            List<Shares> shares) {
-        this(state, draws, underWay, time, upcoming, overtaken, buffers, privacy, shares, null);
-    }
-
-    /** The state of a run without shares in transit. */
-    public RunState(
-            S state,
-            List<NDArray> draws,
-            List<List<NDList>> underWay,
-            double time,
-            Upcoming upcoming,
-            List<Met> overtaken,
-            NDArray buffers,
-            List<PrivacyUse> privacy) {
-        this(state, draws, underWay, time, upcoming, overtaken, buffers, privacy, List.of());
-    }
-
-    /** The state of a run without privacy. */
-    public RunState(
-            S state,
-            List<NDArray> draws,
-            List<List<NDList>> underWay,
-            double time,
-            Upcoming upcoming,
-            List<Met> overtaken,
-            NDArray buffers) {
-        this(state, draws, underWay, time, upcoming, overtaken, buffers, List.of());
-    }
-
-    /** A state without buffers of an optimizer. */
-    public RunState(
-            S state,
-            List<NDArray> draws,
-            List<List<NDList>> underWay,
-            double time,
-            Upcoming upcoming,
-            List<Met> overtaken) {
-        this(state, draws, underWay, time, upcoming, overtaken, null);
-    }
-
     /**
      * The clocks and exchanges on which the next ones depend.
      *

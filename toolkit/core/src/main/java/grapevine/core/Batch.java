@@ -18,14 +18,9 @@ import java.util.stream.LongStream;
 public record Batch(
         int[] clients, int[][] samples, long[] seeds, List<Augmentation> augmentations, List<Double> classWeights) {
 
-    /** Mini-batches in which all classes have the same weight. */
-    public Batch(int[] clients, int[][] samples, long[] seeds, List<Augmentation> augmentations) {
-        this(clients, samples, seeds, augmentations, List.of());
-    }
-
     /** Mini-batches of the examples as they are. */
     public Batch(int[] clients, int[][] samples, long[] seeds) {
-        this(clients, samples, seeds, List.of());
+        this(clients, samples, seeds, List.of(), List.of());
     }
 
     /** The mini-batches of all clients in order, with the seeds {@code seed}, {@code seed + 1}, ... */

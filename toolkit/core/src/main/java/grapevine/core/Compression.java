@@ -28,7 +28,9 @@ public interface Compression {
      * @param known their copy before it, shape (n, d); null before the first message
      */
     default NDArray sent(NDArray A, NDArray known) {
-        return DeprecatedCompression.sent(this, A, known);
+        throw new IllegalArgumentException(
+                "compress(compression) needs a method public NDArray sent(NDArray A, NDArray known), got "
+                        + getClass().getSimpleName() + " without one");
     }
 
     /**
@@ -117,11 +119,5 @@ public interface Compression {
      */
     default boolean unbiased() {
         return false;
-    }
-
-    /** @deprecated use {@code sent(A, known)} */
-    @Deprecated
-    default NDArray said(NDArray A, NDArray known) {
-        return sent(A, known);
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Ways to send and receive in a round beyond {@link Round#mix}. Every message is counted. */
-public interface Messages extends DeprecatedMix {
+public interface Messages {
 
     /**
      * A message with a name, which clients can send in some rounds only, to chosen neighbours, or to a server.
@@ -85,8 +85,6 @@ public interface Messages extends DeprecatedMix {
     NDList mix(NDList parts, Consensus how);
 
     /** {@link #mix(NDList, Consensus)} with a single part. */
-    @Override
-    @SuppressWarnings("deprecation") // only on Round
     default NDArray mix(NDArray A, Consensus how) {
         return mix(new NDList(A), how).singletonOrThrow();
     }

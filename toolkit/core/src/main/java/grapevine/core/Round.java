@@ -8,7 +8,7 @@ import ai.djl.ndarray.NDArray;
  * <p>A pairwise exchange is a round whose arrays have two rows. All arrays created in a round are freed when it ends,
  * except those of the state.
  */
-public interface Round extends DeprecatedRound {
+public interface Round {
 
     /** The learning rate of this round: {@code learningRate} times the schedule's factor. */
     double scheduled(double learningRate);

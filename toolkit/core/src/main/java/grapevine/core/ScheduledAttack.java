@@ -17,11 +17,6 @@ import java.util.random.RandomGenerator;
  */
 public record ScheduledAttack(Attack attack, List<Integer> clients, int from, int until, @Added("false") boolean models)
         implements Attack {
-    /** An attack that does not say whether it is meant for models. */
-    public ScheduledAttack(Attack attack, List<Integer> clients, int from, int until) {
-        this(attack, clients, from, until, false);
-    }
-
     public ScheduledAttack {
         Records.require(attack != null && clients != null, "ScheduledAttack needs an attack and clients, got null");
         Records.require("ScheduledAttack", attack, "Attack");
@@ -41,7 +36,7 @@ public record ScheduledAttack(Attack attack, List<Integer> clients, int from, in
         if (attack instanceof OnUpdates updates) return of(updates.attack());
         return attack instanceof ScheduledAttack given
                 ? given
-                : new ScheduledAttack(attack, List.of(), 0, Integer.MAX_VALUE);
+                : new ScheduledAttack(attack, List.of(), 0, Integer.MAX_VALUE, false);
     }
 
     static Attack with(Attack attack, String component, Object value) {

@@ -37,17 +37,7 @@ public record Subject(
 
     /** A single run. */
     public Subject(String method, List<String> setting) {
-        this(method, setting, false);
-    }
-
-    /** A run or a sweep without forks. */
-    public Subject(String method, List<String> setting, boolean overSeeds) {
-        this(method, setting, overSeeds, List.of());
-    }
-
-    /** A run, or a sweep with all its seeds. */
-    public Subject(String method, List<String> setting, boolean overSeeds, List<Change> changes) {
-        this(method, setting, overSeeds, changes, "");
+        this(method, setting, false, List.of(), "");
     }
 
     /** Keeps its own copies of the lists; null changes and null missing seeds are none. */

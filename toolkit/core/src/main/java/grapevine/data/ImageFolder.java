@@ -79,19 +79,9 @@ public record ImageFolder(
         thumbnails &= size == DEFAULT_SIZE;
     }
 
-    /** With classes and without sites. */
-    public ImageFolder(Path folder, Path test, int size, boolean gray, long seed, boolean thumbnails) {
-        this(folder, test, size, gray, seed, thumbnails, false, null, null);
-    }
-
-    /** With a size that holds for all models. */
-    public ImageFolder(Path folder, Path test, int size, boolean gray, long seed) {
-        this(folder, test, size, gray, seed, true);
-    }
-
     /** In colour, at 32 x 32 pixels or the size of a pretrained model. */
     public ImageFolder(Path folder) {
-        this(folder, null, DEFAULT_SIZE, false, 0, false);
+        this(folder, null, DEFAULT_SIZE, false, 0, false, false, null, null);
     }
 
     /** As {@link #ImageFolder(Path)}, by the folder's name: {@code new ImageFolder("pets")}. */

@@ -59,14 +59,9 @@ public record Leaf(Path path, Path test, int users, Path images, Target target, 
                         + imageSize);
     }
 
-    /** With images of the default size. */
-    public Leaf(Path path, Path test, int users, Path images, Target target, long seed) {
-        this(path, test, users, images, target, seed, 0);
-    }
-
     /** With all users. */
     public Leaf(Path path) {
-        this(path, null, 0, null, Target.AUTO, 0);
+        this(path, null, 0, null, Target.AUTO, 0, 0);
     }
 
     /** Tests on this file, or folder of files. */

@@ -28,8 +28,7 @@ import java.util.stream.IntStream;
  *     client itself and its neighbours, in ascending order, which is how they are kept. With a server, all rows
  *     may be one array of the participants' weights
  */
-public record MixingMatrix(String name, Topology topology, double[][] weights)
-        implements Weights, DeprecatedMixingMatrix {
+public record MixingMatrix(String name, Topology topology, double[][] weights) implements Weights {
 
     private static final double TOLERANCE = 1e-9;
     static final int MOST_DENSE = 10_000; // clients whose full matrix fits into memory

@@ -72,10 +72,4 @@ public final class Parallel {
             JniUtils.setNumThreads(threads);
         }
     }
-
-    /** @deprecated use {@code concurrent(engine) ? 0 : Workers.number()} */
-    @Deprecated
-    public static int ahead(String engine) {
-        return concurrent(engine) ? 0 : Workers.number();
-    }
 }

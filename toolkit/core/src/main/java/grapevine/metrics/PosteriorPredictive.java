@@ -133,10 +133,4 @@ public record PosteriorPredictive(int samples, long seed, double temperature) im
         row.attach(scope);
         return row;
     }
-
-    /** @deprecated use {@code temperature(other)} */
-    @Deprecated
-    public PosteriorPredictive cooled(double other) {
-        return temperature(other);
-    }
 }

@@ -120,12 +120,6 @@ abstract sealed class BlockTask extends DataTask implements PassTask, CommonStar
         return further.differ();
     }
 
-    /** @deprecated a run calls this itself; {@code Experiment.publicExamples(share)} chooses the examples */
-    @Deprecated
-    public final void prepareFurtherNetworks(int[] publicExamples, boolean pyTorchInitialisation) {
-        prepareFurtherNetworks(publicExamples, false, pyTorchInitialisation);
-    }
-
     @Override
     public final void prepareFurtherNetworks(int[] publicExamples, boolean validation, boolean pyTorchInitialisation) {
         further.publish(publicExamples, validation);

@@ -9,7 +9,6 @@ import ai.djl.nn.convolutional.Conv2d;
 import ai.djl.nn.core.Linear;
 import ai.djl.nn.norm.BatchNorm;
 import ai.djl.nn.norm.Dropout;
-import grapevine.core.Engines;
 import grapevine.core.Quoted;
 import grapevine.data.Dataset;
 import grapevine.data.internal.labels.LabelSpace;
@@ -454,12 +453,5 @@ public final class Models {
 
     static Block linear(long units) {
         return Linear.builder().setUnits(units).build();
-    }
-
-    /** @deprecated use {@code Engines.standard()} */
-    @Deprecated
-    public static String engine(String name) {
-        named(name); // rejects unknown names
-        return Engines.standard();
     }
 }

@@ -118,12 +118,6 @@ abstract sealed class ScoredTask extends BlockTask
         return Math.min(TestSample.MOST_CLIENTS, clients());
     }
 
-    /** @deprecated a run calls this itself; {@code Experiment.evaluateOn(examples)} chooses the size */
-    @Deprecated
-    public final void drawTestSample(int examples) {
-        drawTestSample(examples, false);
-    }
-
     @Override
     public final void drawTestSample(int examples, boolean everyClass) {
         if (examples >= testSize()) return;

@@ -114,7 +114,12 @@ class SybilWallTest {
 
         @Override
         public State step(State state, Round round) {
-            var whole = new SybilWall.State(state.models(), state.known(), state.distance(), state.newest());
+            var whole = new SybilWall.State(
+                    state.models(),
+                    state.known(),
+                    state.distance(),
+                    state.newest(),
+                    state.distance().zerosLike());
             return without(new SybilWall().step(whole, round));
         }
     }

@@ -96,16 +96,6 @@ class VirtualTimeByHandTest {
         assertEquals(3 * Math.exp(0.5 * z), new LogNormalTime(3, 0.5).draw(new Random(1)), 1e-12);
     }
 
-    @Test
-    @SuppressWarnings({"deprecation", "NonCanonicalType"}) // as released programs name them
-    void theDeprecatedTimesFollowTheSameLaws() {
-        assertEquals(3, new Times.Constant(3).draw(new Random(1)));
-        assertEquals(3 * new Random(1).nextExponential(), new Times.Exponential(3).draw(new Random(1)));
-        assertEquals(3, new Times.LogNormal(3, 0).draw(new Random(1)));
-        assertEquals(15, new Times.Stragglers(THREE, 5, 2).draw(new Random(1), 2));
-        assertEquals(new Timing(), Timing.synchronous());
-    }
-
     record TwoGradients() implements Algorithm<Averaging.State> {
         @Override
         public int gradients(int client) {

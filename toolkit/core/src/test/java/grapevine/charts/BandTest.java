@@ -51,7 +51,7 @@ class BandTest {
 
     @Test
     void theSubtitleSaysWhatTheBandSpans() throws Exception {
-        Subject run = new Subject("KlAdam", List.of()), sweep = new Subject("KlAdam", List.of(), true);
+        Subject run = new Subject("KlAdam", List.of()), sweep = new Subject("KlAdam", List.of(), true, List.of(), "");
         assertEquals("mean and range over 2 clients", subtitle(chart(run, null)));
         assertEquals("mean ± standard error over 2 seeds", subtitle(chart(sweep, Band.ERROR)));
         assertEquals("mean and each of 2 seeds", subtitle(chart(sweep, Band.LINES)));

@@ -120,12 +120,6 @@ class PaperTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void theEarlierNamesOfFontSizeAndResolutionStillWork() {
-        assertEquals(new Size(3.3, 2.3, 9, 600), Size.ONE_COLUMN.letters(9).dots(600));
-    }
-
-    @Test
     void cellsTooSmallForTheirNumbersHaveNone() {
         Chart few = LabelsChart.of(new int[8][10], List.of("0123456789".split(""))),
                 many = LabelsChart.of(new int[40][10], List.of("0123456789".split("")));

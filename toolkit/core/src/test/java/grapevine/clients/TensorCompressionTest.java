@@ -77,6 +77,13 @@ class TensorCompressionTest {
         }
     }
 
+    record Unfinished() implements Compression {
+        @Override
+        public long bytes(long width, DataType type, boolean first) {
+            return width;
+        }
+    }
+
     private static NDArray signs(NDArray A) {
         return A.sign().mul(A.abs().mean(new int[] {1}, true));
     }
@@ -191,5 +198,12 @@ class TensorCompressionTest {
         assertRefusal(
                 "compress(compression) needs a method public long bytes(long width, DataType type, boolean first), got Priceless without one",
                 DIGITS.channel(c -> c.compress(new Priceless())));
+    }
+
+    @Test
+    void aCompressionThatSendsNothingIsToldWhichMethodToWrite() {
+        assertRefusal(
+                "compress(compression) needs a method public NDArray sent(NDArray A, NDArray known), got Unfinished without one",
+                DIGITS.channel(c -> c.compress(new Unfinished())));
     }
 }

@@ -78,7 +78,6 @@ public final class GrapevineKernel extends BaseKernel
     private Publisher publisher;
     private Cells cells;
     private Assistant assistant;
-    private boolean replacesStreams = true;
 
     /** Creates a kernel that shows values as text, unless an extension registers something better. */
     public GrapevineKernel() {
@@ -339,18 +338,6 @@ public final class GrapevineKernel extends BaseKernel
     @Override
     public List<String> formatError(Throwable e) {
         return super.formatError(e);
-    }
-
-    /** @deprecated this kernel always shows {@code System.out} below the cell */
-    @Deprecated
-    public boolean shouldReplaceStdStreams() {
-        return replacesStreams;
-    }
-
-    /** @deprecated this kernel always shows {@code System.out} below the cell */
-    @Deprecated
-    public void setShouldReplaceStdStreams(boolean replace) {
-        replacesStreams = replace;
     }
 
     /** Prints the exception that ended one of the user's threads, unless its cell was interrupted. */

@@ -110,22 +110,9 @@ public record AlfLb(
                         + " and " + layers);
     }
 
-    /** One layer of experts. */
-    public AlfLb(
-            int experts,
-            int chosen,
-            double step,
-            Rule rule,
-            int units,
-            double auxiliaryLoss,
-            double learningRate,
-            int batch) {
-        this(experts, chosen, step, rule, units, auxiliaryLoss, learningRate, batch, 0, 0);
-    }
-
     /** Uses (2), 16 units per expert, no auxiliary loss, the learning rate 0.003 and batches of 128. */
     public AlfLb(int experts, int chosen, double step) {
-        this(experts, chosen, step, Rule.SIGN, 16, 0, 0.003, 128);
+        this(experts, chosen, step, Rule.SIGN, 16, 0, 0.003, 128, 0, 0);
     }
 
     /** Uses 16 experts, 2 for each token, and step 0.001. */

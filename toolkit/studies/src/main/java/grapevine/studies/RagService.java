@@ -56,11 +56,6 @@ public final class RagService {
             weights = List.copyOf(weights);
         }
 
-        /** An answer whose passages count equally. */
-        public Answer(String question, String text, List<String> asked, List<Passage> passages) {
-            this(question, text, asked, passages, Collections.nCopies(passages == null ? 0 : passages.size(), 1.0));
-        }
-
         /** The passages in which the answer stands. */
         public List<Passage> sources() {
             return passages.stream()

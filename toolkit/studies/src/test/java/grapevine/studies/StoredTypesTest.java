@@ -60,15 +60,10 @@ class StoredTypesTest {
     }
 
     @Test
-    void theSearchFindsEveryTypeThatAReleaseStored() throws IOException {
-        Set<String> found =
-                stored().stream().map(type -> StoredNames.of(type.reflect())).collect(Collectors.toSet());
-        assertEquals(
-                List.of(),
-                released().stream()
-                        .map(parts -> parts.get(0))
-                        .filter(name -> !found.contains(name))
-                        .toList());
+    void theSearchFindsEveryTypeThatAReleaseStored() throws IOException, ClassNotFoundException {
+        Set<Class<?>> found = stored().stream().map(JavaClass::reflect).collect(Collectors.toSet());
+        for (List<String> line : released())
+            assertTrue(found.contains(StoredNames.find(line.get(0), getClass().getClassLoader())), line.get(0));
     }
 
     @Test

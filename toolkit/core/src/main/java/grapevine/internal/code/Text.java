@@ -37,11 +37,6 @@ public final class Text {
 
     private Text() {}
 
-    /** Whether the call may be printed: deprecated ones never are. */
-    public static boolean isCurrent(Executable call) {
-        return !call.isAnnotationPresent(Deprecated.class);
-    }
-
     public static Object[] arguments(Executable call, Map<String, Object> parts) {
         List<String> names =
                 Arrays.stream(call.getParameters()).map(Parameter::getName).toList();
@@ -107,7 +102,6 @@ public final class Text {
     private static String made(Record made) {
         Map<String, Object> parts = Records.components(made);
         List<Constructor<?>> constructors = Arrays.stream(made.getClass().getDeclaredConstructors())
-                .filter(Text::isCurrent)
                 .filter(constructor -> !Modifier.isPrivate(constructor.getModifiers()))
                 .sorted(SHORTEST)
                 .toList();
@@ -132,7 +126,6 @@ public final class Text {
         for (Map.Entry<String, Object> part : Records.components(to).entrySet()) {
             if (Objects.equals(part.getValue(), before.get(part.getKey()))) continue;
             Optional<String> call = Arrays.stream(to.getClass().getMethods())
-                    .filter(Text::isCurrent)
                     .filter(m -> (m.getName().equals(part.getKey()) || isOverloadFor(m, part.getKey(), before))
                             && m.getReturnType() == to.getClass()
                             && m.getParameterCount() > 0)

@@ -31,7 +31,6 @@ import grapevine.data.IndexPartition;
 import grapevine.data.Source;
 import grapevine.graph.ColumnStochasticWeights;
 import grapevine.graph.GraphSchedule;
-import grapevine.graph.LazyWeights;
 import grapevine.graph.MetropolisWeights;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Participants;
@@ -189,9 +188,6 @@ public record Setup(
 
     /** A copy with one setting changed. Choosing data, a partition or a model replaces a task. */
     public Setup with(String axis, Object value) {
-        if (value instanceof MixingMatrix && mixing instanceof LazyWeights)
-            System.err.println("mixing(matrix) replaces the lazy weights chosen before it; for (I + W) / 2,"
-                    + " call mixing(new LazyWeights(matrix))");
         if (axis.equals("topology") && learning.equals(averaging(topology)))
             return Records.with(this, axis, value).with("learning", averaging((Topology) value));
         boolean aboutData = Records.components(new FromData()).containsKey(axis);

@@ -211,7 +211,10 @@ class PlainSimulatorTest {
                 .localSteps(s.localSteps())
                 .channel(channel)
                 .availability(a -> a.churn(s.churn()))
-                .timing(new Timing(s.asynchronous() ? Clocks.clients(1) : null, times(s.compute()), times(s.link()), 0))
+                .timing(new Timing()
+                        .clocks(s.asynchronous() ? Clocks.clients(1) : null)
+                        .compute(times(s.compute()))
+                        .link(times(s.link())))
                 .metric(new ClientTraffic())
                 .evaluateEvery(1)
                 .seed(s.seed());

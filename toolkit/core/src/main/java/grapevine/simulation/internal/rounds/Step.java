@@ -27,7 +27,6 @@ import java.util.function.DoubleSupplier;
 import java.util.function.UnaryOperator;
 
 /** One step of the clients that are active in it, all at once: the {@link Round} that an algorithm gets. */
-@SuppressWarnings("deprecation") // Round has deprecated copies of methods of Local
 public final class Step extends LocalStep implements Round, UploadEffects, PhasedRound, RepeatedSteps {
     final Execution<?> execution;
     final Network network;

@@ -51,7 +51,7 @@ class EventsTest {
     }
 
     private static Events events(Topology graph, Clocks clocks, Times compute, Times link) {
-        return new Events(graph, new Timing(clocks, compute, link, 0), STREAMS, new Alike(1, true));
+        return new Events(graph, new Timing().clocks(clocks).compute(compute).link(link), STREAMS, new Alike(1, true));
     }
 
     private static List<Events.Event> first(Events events, int count) {
@@ -142,7 +142,7 @@ class EventsTest {
 
     @Test
     void theSlowerOfTwoDecidesAndGradientsAreCounted() {
-        Timing timing = new Timing(Clocks.clients(1), new Stragglers(new ConstantTime(1), 10, 0), null, 0);
+        Timing timing = new Timing().clocks(Clocks.clients(1)).compute(new Stragglers(new ConstantTime(1), 10, 0));
         Events events = new Events(Topology.complete(2), timing, STREAMS, new Alike(3, true));
         Events other =
                 new Events(Topology.complete(2), new Timing().clocks(Clocks.clients(1)), STREAMS, new Alike(3, true));
@@ -240,7 +240,10 @@ class EventsTest {
 
     @Test
     void whoIsSilentExchangesNothing() {
-        Timing timing = new Timing(Clocks.clients(1), new ConstantTime(1), new ConstantTime(100), 0);
+        Timing timing = new Timing()
+                .clocks(Clocks.clients(1))
+                .compute(new ConstantTime(1))
+                .link(new ConstantTime(100));
         Events silent = new Events(Topology.complete(2), timing, STREAMS, new Alike(1, false));
         Events talking = new Events(Topology.complete(2), timing, STREAMS, new Alike(1, true));
         assertEquals(talking.next().time() - 100, silent.next().time(), 1e-9);
