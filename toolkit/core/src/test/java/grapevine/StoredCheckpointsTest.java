@@ -1,13 +1,16 @@
 package grapevine;
 
+import static grapevine.fixtures.StoredFiles.LATEST;
 import static grapevine.fixtures.StoredFiles.SINCE_SIXTH;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.noted;
+import static grapevine.fixtures.StoredFiles.notes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.channel.ConstantTime;
 import grapevine.checkpoint.internal.KeptCopies;
+import grapevine.fixtures.StoredCells;
 import grapevine.internal.stored.Corrections;
 import grapevine.tasks.Quadratic;
 import java.io.IOException;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.commons.io.file.PathUtils;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +58,20 @@ class StoredCheckpointsTest {
             assertFinds(release, "long.run.kept/3-round-6.run", path -> parent.fork(
                             e -> e.learningRate(0.125).checkpointEvery(3, path))
                     .run(4));
+        }
+    }
+
+    @Test
+    void cellsWithAForkATableOrOwnCodeGoOnFromTheCheckpointsOfTheLatestRelease() throws IOException {
+        boolean current = noted(LATEST, "revision", Integer.class) == Corrections.REVISION;
+        try (StoredCells cells = new StoredCells(LATEST + "-cell")) {
+            for (String name : List.of("checkpoint", "checkpoint-fork", "checkpoint-table", "own-checkpoint")) {
+                Path copy = Files.copy(file(LATEST, name + ".run"), folder.resolve(name + ".run"));
+                String call = "checkpointed.get(\"%s\").apply(java.nio.file.Path.of(java.net.URI.create(\"%s\")))";
+                String said = notes(() -> cells.value(Run.class, call.formatted(name, copy.toUri()))
+                        .close());
+                assertTrue(said.contains(current ? "goes on from round 6" : "of another version"), said);
+            }
         }
     }
 

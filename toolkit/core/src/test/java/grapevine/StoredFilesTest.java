@@ -263,7 +263,9 @@ class StoredFilesTest {
         assertEquals(
                 file.body().getAsJsonObject("numbers").get("privacy."),
                 again.body().getAsJsonObject("numbers").get("privacy."));
-        if (file.checksum() != null) assertEquals(file.checksum(), again.checksum());
+        Map<?, ?> early = noted(StoredFiles.LATEST, "checksums", Map.class); // of the files that have none
+        Object checksum = file.checksum() == null ? early.get(stored.path()) : file.checksum();
+        if (checksum != null || typed(stored.name()) == null) assertEquals(checksum, again.checksum());
     }
 
     private void checkPicture(Stored stored) throws IOException {
@@ -347,7 +349,7 @@ class StoredFilesTest {
         return switch (model.name()) {
             case "plain", "private", "batch-norm" -> "data/plain.csv";
             case "libsvm" -> "data/test.svm";
-            case "classifier", "regression", "edited", "windows" -> model.folder() + "/inputs/visits.csv";
+            case "classifier", "regression", "words", "edited", "windows" -> model.folder() + "/inputs/visits.csv";
             case "images" -> model.folder() + "/inputs/photos";
             case "split-by" -> model.folder() + "/inputs/folds.csv";
             case "average", "totals-by-name", "totals-by-numbers" -> "0.5.0/tables/average.csv";

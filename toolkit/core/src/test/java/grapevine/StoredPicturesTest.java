@@ -5,7 +5,6 @@ import static grapevine.fixtures.StoredFiles.SINCE_FIFTH;
 import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
-import static grapevine.fixtures.StoredFiles.later;
 import static grapevine.fixtures.StoredFiles.noted;
 import static grapevine.fixtures.StoredFiles.notes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -16,7 +15,6 @@ import com.google.gson.Gson;
 import grapevine.core.Measurement;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -24,36 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Pictures of other releases and other machines are repeated. */
+/** What stored pictures hold beside the runs that {@link StoredFilesTest} repeats. */
 class StoredPicturesTest {
-    @Test
-    void aPictureOfARunIsRepeated() throws IOException {
-        for (String picture : List.of("run.png", "run.pdf", "run.svg"))
-            try (Run run = Run.from(file(FORMAT_4, picture))) {
-                assertNear(later(FORMAT_4, "kl-adam"), run.history().last());
-            }
-    }
-
     @Test
     void aPictureWithoutFinalNumbersSaysSo() {
         assertTrue(notes(() -> Run.from(file(FORMAT_4, "run.svg")).close())
                 .endsWith("The picture carries no final numbers to compare with."));
-    }
-
-    @Test
-    void aTableIsReadAsWhenThePictureWasMade() throws IOException {
-        try (Run run = Run.from(file(FORMAT_4, "messy.svg"))) {
-            assertNear(later(FORMAT_4, "csv-messy"), run.history().last());
-        }
-    }
-
-    @Test
-    void aPictureOfAComparisonIsRepeated() throws IOException {
-        try (Comparison both = Comparison.from(file(FORMAT_4, "comparison.svg"))) {
-            for (String name : List.of("kl-adam", "centralized"))
-                assertNear(
-                        later(FORMAT_4, name), both.runs().get(name).history().last());
-        }
     }
 
     @Test
@@ -66,24 +40,7 @@ class StoredPicturesTest {
 
     @ParameterizedTest
     @MethodSource(SINCE_THIRD)
-    void picturesWithTrainingOptionsAndStartingWeightsAreRepeated(String release) throws IOException {
-        Map<String, String> runs = Map.of(
-                "run.png",
-                "training-options",
-                "run.pdf",
-                "training-options",
-                "run.svg",
-                "training-options",
-                "start-from.svg",
-                "start-from");
-        for (String picture : runs.keySet())
-            try (Run run = Run.from(file(release, picture))) {
-                assertNear(later(release, runs.get(picture)), run.history().last());
-            }
-        try (Comparison both = Comparison.from(file(release, "comparison.svg"))) {
-            for (String name : List.of("training-options", "batch-norm"))
-                assertNear(later(release, name), both.runs().get(name).history().last());
-        }
+    void aPictureOfASweepWithTrainingOptionsIsRepeated(String release) throws IOException {
         assertArrayEquals(
                 noted(release, "sweep", double[].class),
                 Results.from(file(release, "sweep.svg")).values("skewed", "sgd", "loss"),

@@ -5,31 +5,36 @@ import static grapevine.fixtures.StoredFiles.FORMAT_3;
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
 import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
 import static grapevine.fixtures.StoredFiles.SINCE_FIFTH;
-import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.SIXTH_RELEASE;
+import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
 import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
-import static grapevine.fixtures.StoredFiles.later;
 import static grapevine.fixtures.StoredFiles.noted;
 import static grapevine.fixtures.StoredFiles.notes;
 import static grapevine.fixtures.StoredFiles.since;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonParser;
-import grapevine.core.Measurement;
-import grapevine.core.Records;
+import grapevine.algorithms.AdomPlus;
+import grapevine.algorithms.D2;
+import grapevine.algorithms.Dadao;
+import grapevine.algorithms.Extra;
+import grapevine.algorithms.FedProx;
+import grapevine.algorithms.QuasiGlobalMomentum;
+import grapevine.algorithms.Scaffold;
+import grapevine.attacks.ALittleIsEnough;
+import grapevine.channel.Clocks;
 import grapevine.data.Csv;
 import grapevine.data.LibSvm;
+import grapevine.data.Source;
 import grapevine.fixtures.ForgedRuns;
+import grapevine.fixtures.SavedRunFile;
 import grapevine.fixtures.StoredFiles;
-import grapevine.fixtures.TestSize;
-import grapevine.tasks.Models;
+import grapevine.graph.Topology;
+import grapevine.metrics.ClientTraffic;
 import grapevine.tasks.Quadratic;
 import grapevine.training.GradientClipping;
 import grapevine.training.Momentum;
@@ -38,13 +43,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,11 +53,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs that releases saved open whole, and continue as they did there. */
+/** Stored runs are resumed by the lines that made them, and refuse others. {@link StoredFilesTest} opens them all. */
 class StoredRunsTest {
     static final Csv PLAIN = new Csv(file("data", "plain.csv"), "label");
-    private static final List<String> SAMPLED = List.of(
-            "predictiveAccuracy", "predictiveLoss", "predictiveEntropy", "mutualInformation", "calibrationError");
     static final Experiment RING =
             Experiment.ring(4).data(PLAIN).model("softmax").batch(4).engine("PyTorch");
 
@@ -66,101 +65,121 @@ class StoredRunsTest {
     @TempDir
     private Path folder;
 
-    /** The experiments that a file cannot hold, typed again; null for all others. */
-    private static Experiment typed(String name) {
-
-        return switch (name) {
-            case "own-data" -> RING.data(PLAIN.load());
-            case "own-block" -> RING.model(() -> Models.mlp(3, 2));
-            case "own-task" ->
-                Experiment.complete(2).task(Quadratic.of(new double[][] {{1}, {2}}, new double[][] {{3}, {-1}}));
-            case "own-schedule" -> RING.schedule(StoredFiles.halvedAfter(8));
-            default -> null;
-        };
-    }
-
-    /** Each kind of run from one of the releases that saved it, and in the long run from all of them. */
-    static Stream<Arguments> storedRuns() throws IOException {
-        List<Arguments> runs = new ArrayList<>();
-        for (String release : StoredFiles.RELEASES) {
-            if (release.equals(SIXTH_RELEASE) && !TestSize.LONG) break; // StoredOptionsTest has a sample
-            Set<Object> earlier = runs.stream().map(run -> run.get()[0]).collect(Collectors.toSet());
-            for (StoredFiles.Expected expected : StoredFiles.expected(release))
-                if (since(FORMAT_3).contains(release) || !earlier.contains(expected.name()))
-                    runs.add(Arguments.of(expected.name(), release, expected));
-        }
-        Set<String> withModels = noted(FOURTH_RELEASE).keySet(); // StoredOptionsTest always resumes these
-        if (!TestSize.LONG) runs.removeIf(run -> withModels.contains(run.get()[0] + ".run"));
-        return TestSize.oneForEach(runs.stream());
-    }
-
-    @ParameterizedTest
-    @MethodSource("storedRuns")
-    void aRunOfAReleaseIsWholeAndContinuesAsItDidThere(String name, String release, StoredFiles.Expected expected)
-            throws IOException {
-        Path saved = file(release, name + ".run");
-        Experiment typed = typed(name);
-        try (Run run = Run.resume(typed, saved)) {
-            assertEquals(expected.models(), Arrays.deepHashCode(run.models()));
-            assertEquals(history(saved), history(save(run)));
-            try (Run again = Run.resume(typed, save(run))) {
-                Measurement later = run.run(6).history().last();
-                if (StoredOptionsTest.isCorrected(release, name) || StoredOptionsTest.isReweighted(release, name))
-                    assertEquals(expected.later().bytes(), later.bytes());
-                else assertNear(comparable(release, StoredFiles.uncorrected(release, name, expected.later())), later);
-                assertArrayEquals(run.models(), again.run(6).models());
-            }
-        }
-    }
-
-    /** Format 3 sampled from KL-Adam's variance after the local step; resuming says so. */
-    private static Measurement comparable(String release, Measurement later) {
-        Map<String, double[]> values = new HashMap<>(later.values());
-        if (release.equals(FORMAT_3)) values.keySet().removeAll(SAMPLED);
-        return Records.with(later, "values", values);
-    }
-
     private Path save(Run run) {
         Path saved = folder.resolve("again.run");
         run.save(saved);
         return saved;
     }
 
-    private static JsonElement history(Path saved) throws IOException {
-        String json = new String(ForgedRuns.entries(Files.readAllBytes(saved)).get("run.json"), UTF_8);
-        return JsonParser.parseString(json)
-                .getAsJsonObject()
-                .getAsJsonObject("body")
-                .get("history");
+    /** The lines that made some runs, by the runs' files. */
+    static Stream<Arguments> typedLines() {
+        Map<String, Experiment> lines = new TreeMap<>();
+        for (String release : since(FORMAT_3))
+            lines.put(release + "/kl-adam", RING.dirichlet(0.1).klAdam());
+        for (String release : since(THIRD_RELEASE))
+            lines.put(release + "/start-from", RING.model("mlp(3)").startFrom(file(release, "plain.safetensors")));
+        for (String release : List.of(FORMAT_3, FORMAT_4)) {
+            lines.put(release + "/csv-indexed", RING.data(new Csv(file("data", "indexed.csv"), "label", 3)));
+            lines.put(release + "/libsvm", RING.data(new LibSvm(file("data", "copies.svm"))));
+            lines.put(
+                    release + "/sizes",
+                    RING.dirichlet(0.5).imbalance(0.5).euclideanAdam().seed(1L << 60));
+            lines.put(
+                    release + "/default-model",
+                    Experiment.complete(2).data(PLAIN).engine("PyTorch"));
+        }
+        for (String release : since(SIXTH_RELEASE)) lines.put(release + "/own-code/mix-stale", withNamedMessages());
+        lines.putAll(onTablesThatAreReadDifferently());
+        lines.putAll(underCorrectedRules());
+        return lines.entrySet().stream().map(line -> Arguments.of(line.getKey(), line.getValue()));
     }
 
-    @Test
-    void aRunOfAReleaseIsResumedByTheLineThatMadeIt() throws IOException {
-        for (String release : since(FORMAT_3)) {
-            Path saved = file(release, "kl-adam.run");
-            try (Run run = RING.dirichlet(0.1).klAdam().resume(saved)) {
-                try (Run again = RING.dirichlet(0.1).klAdam().resume(save(run.run(3)))) {
-                    assertNear(later(release, "kl-adam"), again.run(3).history().last());
-                }
-            }
-            assertTrue(refusal(() -> RING.dirichlet(0.2).klAdam().resume(saved))
-                    .startsWith("resume(path) needs the experiment that was saved"));
+    private static Experiment withNamedMessages() {
+        return Experiment.ring(4)
+                .task(Quadratic.of(
+                        new double[][] {{1, 1, 2}, {1, 2, 1}, {2, 1, 1}, {1, 3, 1}},
+                        new double[][] {{1, 0.3, 2}, {3, 2.2, 1}, {-2, 1, 5}, {1, 7, 1.9}}))
+                .metric(new ClientTraffic())
+                .algorithm(StoredFiles.namedMix())
+                .channel(c -> c.staleness(2).reorder(0.3));
+    }
+
+    private static Map<String, Experiment> onTablesThatAreReadDifferently() {
+        Map<String, Source> tables = new TreeMap<>(Map.of(
+                "0.5.0/tables/average",
+                new Csv(file("0.5.0", "tables/average.csv"), "label"),
+                "0.7.0/splits/table",
+                new Csv(file("0.7.0", "splits/people.csv"), "label").clients("site")));
+        for (String name : List.of("case.arff", "dur.xlsx", "folders", "reviews.jsonl", "shards")) {
+            Csv table = new Csv(file(FOURTH_RELEASE, "tables/data/" + name), "label").fillMissing(true);
+            tables.put(FOURTH_RELEASE + "/tables/" + name, name.startsWith("reviews") ? table.texts("text") : table);
+        }
+        Map<String, Experiment> lines = new TreeMap<>();
+        tables.forEach((name, table) -> lines.put(
+                name,
+                Experiment.complete(name.endsWith("shards") ? 3 : 2).data(table).model("softmax")));
+        return lines;
+    }
+
+    private static Map<String, Experiment> underCorrectedRules() {
+        Experiment server = Experiment.federated(5, 5)
+                .task(Quadratic.of(
+                        new double[][] {{1}, {2}, {1}, {3}, {1}}, new double[][] {{10}, {11}, {2}, {13}, {5}}));
+        Experiment ring = server.topology(Topology.ring(5)), local = ring.localSteps(3);
+        return Map.of(
+                "0.7.0/rules/bandwidth", server.channel(c -> c.bandwidth(8)),
+                "0.7.0/rules/momentum", local.algorithm(new QuasiGlobalMomentum(0.1)),
+                "0.7.0/rules/d2", local.algorithm(new D2(0.1)),
+                "0.7.0/rules/extra", local.algorithm(new Extra(0.1)),
+                "0.7.0/rules/adom", local.algorithm(new AdomPlus(3, 1, 0.4)),
+                "0.7.0/rules/dadao",
+                        ring.algorithm(new Dadao(3, 1, Topology.ring(5)))
+                                .timing(t -> t.clocks(Clocks.edges(0.1).computing(9)))
+                                .availability(a -> a.crash(1, 0, 1))
+                                .seed(1),
+                "0.7.0/rules/attack",
+                        server.algorithm(new Scaffold(0.1))
+                                .channel(c -> c.drop(0.3))
+                                .attack(1, new ALittleIsEnough(1)),
+                "0.5.0/fedprox/momentum",
+                        Experiment.federated(2, 2)
+                                .task(Quadratic.of(new double[][] {{1}, {2}}, new double[][] {{1}, {3}}))
+                                .algorithm(new FedProx(0.01, 1))
+                                .localSteps(10)
+                                .trainWith(new Momentum(0.9)));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("typedLines")
+    void theLineThatMadeARunResumesItWithItsDataAlsoAfterItIsSavedAgain(String name, Experiment typed)
+            throws IOException {
+        Path saved = StoredFiles.FOLDER.resolve(name + ".run");
+        Experiment ownCode = name.contains("own-code") ? typed : null;
+        try (Run read = Run.resume(ownCode, saved);
+                Run resumed = typed.resume(saved);
+                Run again = typed.resume(save(resumed.run(1)))) {
+            assertArrayEquals(read.run(3).models(), again.run(2).models());
+            assertNear(read.history().last(), again.history().last());
+            assertEquals(
+                    SavedRunFile.read(save(read)).checksum(),
+                    SavedRunFile.read(save(again)).checksum());
         }
     }
 
     @Test
-    void aTypedExperimentGetsTheReaderAndDefaultsOfItsRelease() throws IOException {
-        Map<String, Experiment> lines = Map.of(
-                "csv-indexed", RING.data(new Csv(file("data", "indexed.csv"), "label", 3)),
-                "libsvm", RING.data(new LibSvm(file("data", "copies.svm"))),
-                "sizes", RING.dirichlet(0.5).imbalance(0.5).euclideanAdam().seed(1L << 60),
-                "default-model", Experiment.complete(2).data(PLAIN).engine("PyTorch"));
-        for (String release : List.of(FORMAT_3, FORMAT_4))
-            for (String name : lines.keySet())
-                try (Run run = lines.get(name).resume(file(release, name + ".run"));
-                        Run again = lines.get(name).resume(save(run))) {
-                    assertNear(later(release, name), again.run(6).history().last());
-                }
+    void aNewRunOnSuchATableGetsTheCorrectedData() throws IOException {
+        for (String name : List.of("0.5.0/tables/average", "0.7.0/splits/table", "7711a0ec/tables/case.arff"))
+            try (Run run = onTablesThatAreReadDifferently().get(name).run(0)) {
+                SavedRunFile stored = SavedRunFile.read(StoredFiles.FOLDER.resolve(name + ".run"));
+                assertNotEquals(stored.checksum(), SavedRunFile.read(save(run)).checksum(), name);
+            }
+    }
+
+    @Test
+    void aRunOfAReleaseRefusesAnotherLine() {
+        for (String release : since(FORMAT_3))
+            assertTrue(refusal(() -> RING.dirichlet(0.2).klAdam().resume(file(release, "kl-adam.run")))
+                    .startsWith("resume(path) needs the experiment that was saved"));
     }
 
     @Test
@@ -170,15 +189,6 @@ class StoredRunsTest {
         for (Experiment other : List.of(RING, RING.schedule(StoredFiles.halvedAfter(9))))
             assertTrue(
                     refusal(() -> other.resume(saved)).startsWith("resume(path) needs the experiment that was saved"));
-    }
-
-    @Test
-    void aRunOfFormat3SaysWhatItIsToday() {
-        String notes = notes(() -> Run.resume(file(FORMAT_3, "kl-adam.run")).close());
-        assertTrue(notes.contains(".partition(new DirichletMixtures(0.1))") && notes.contains("SIMULTANEOUS"), notes);
-        assertFalse(notes.contains("UngroupedSplit"), "the table has no copies");
-        assertTrue(notes(() -> Run.resume(file(FORMAT_3, "geometry.run")).close())
-                .contains("the variance right after the exchange."));
     }
 
     @Test
@@ -231,15 +241,6 @@ class StoredRunsTest {
             try (Run run = Run.resume(moved)) {
                 assertEquals(9, run.rounds());
             }
-        }
-    }
-
-    @ParameterizedTest
-    @MethodSource(SINCE_THIRD)
-    void aRunThatStartedFromWeightsIsResumedByTheLineThatMadeIt(String release) throws IOException {
-        Experiment typed = RING.model("mlp(3)").startFrom(file(release, "plain.safetensors"));
-        try (Run run = typed.resume(file(release, "start-from.run"))) {
-            assertNear(later(release, "start-from"), run.run(6).history().last());
         }
     }
 

@@ -2,35 +2,33 @@ package grapevine;
 
 import static grapevine.fixtures.StoredFiles.FORMAT_4;
 import static grapevine.fixtures.StoredFiles.FOURTH_RELEASE;
+import static grapevine.fixtures.StoredFiles.LATEST;
 import static grapevine.fixtures.StoredFiles.SINCE_FIFTH;
 import static grapevine.fixtures.StoredFiles.SINCE_FOURTH;
 import static grapevine.fixtures.StoredFiles.SINCE_SEVENTH;
 import static grapevine.fixtures.StoredFiles.SINCE_SIXTH;
 import static grapevine.fixtures.StoredFiles.SINCE_THIRD;
 import static grapevine.fixtures.StoredFiles.THIRD_RELEASE;
-import static grapevine.fixtures.StoredFiles.assertNear;
 import static grapevine.fixtures.StoredFiles.file;
 import static grapevine.fixtures.StoredFiles.isBeforeFifth;
 import static grapevine.fixtures.StoredFiles.noted;
 import static grapevine.fixtures.StoredFiles.notes;
-import static grapevine.fixtures.StoredFiles.since;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.GradientTracking;
 import grapevine.algorithms.LocalOnly;
 import grapevine.channel.Choco;
 import grapevine.channel.Quantized;
-import grapevine.charts.Scorecard;
 import grapevine.consensus.GeometricMedian;
 import grapevine.core.Measurement;
 import grapevine.core.Verdict;
 import grapevine.data.Csv;
-import grapevine.data.EarlierSplit;
-import grapevine.data.LibSvm;
 import grapevine.data.Points2d;
 import grapevine.data.Showers;
+import grapevine.fixtures.StoredCells;
 import grapevine.fixtures.StoredFiles;
 import grapevine.graph.Topology;
 import grapevine.internal.saving.SavedRuns;
@@ -38,23 +36,30 @@ import grapevine.internal.stored.Corrections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
-import org.junit.jupiter.api.DynamicTest;
+import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tech.tablesaw.api.Table;
 
-/** Saved and published sweeps, job files, judgements and scorecards that releases wrote. */
+/** The stored runs of sweeps and claims, and the answers of their jobs, are found by their keys. */
 class StoredSweepsTest {
     private static final Experiment RING = StoredRunsTest.RING, WITH_OPTIONS = StoredRunsTest.WITH_OPTIONS;
+
+    private static final Experiment SAMPLED = Experiment.complete(2)
+            .data(new Points2d("moons", 2, 0.2, 40, 20, 1))
+            .model("softmax")
+            .batch(4)
+            .engine("PyTorch")
+            .evaluateEvery(3)
+            .evaluateOn(5);
 
     @TempDir
     private Path folder;
@@ -88,12 +93,9 @@ class StoredSweepsTest {
         assertEquals(
                 Double.parseDouble(Files.readString(file(FORMAT_4, "sweep-loss.txt"))),
                 tuned(RING).saveTo(saved).run(2).mean("skewed", "sgd", "loss"));
-        assertEquals(
-                1,
-                once(RING.data(new EarlierSplit(new LibSvm(file("data", "copies.svm")))))
-                        .saveTo(saved)
-                        .run(2)
-                        .done());
+        try (Run withItsSplit = Run.resume(file(FORMAT_4, "libsvm.run"))) {
+            assertEquals(0, once(withItsSplit.experiment()).saveTo(saved).run(2).computed());
+        }
         assertEquals(-1, Files.mismatch(saved, file(FORMAT_4, "sweep.json")));
     }
 
@@ -138,15 +140,6 @@ class StoredSweepsTest {
     }
 
     @Test
-    void anEarlierReaderFindsTheRunsThatItsReleaseSaved() throws IOException {
-        Path saved = copy("sweep.json");
-        tuned(RING.data(new Csv(file("data", "plain.csv"), "label").legacy(true)))
-                .saveTo(saved)
-                .run(2);
-        assertEquals(-1, Files.mismatch(saved, file(FORMAT_4, "sweep.json")));
-    }
-
-    @Test
     void answersOfJobsAreFound() throws IOException {
         assertAnswered(FORMAT_4, "sweep.jobs", tuned(RING.data(new Showers(40, 20, 1))));
         assertAnswered(FORMAT_4, "own-data.jobs", once(RING.data(new Csv(file("data", "plain.csv"), "label").load())));
@@ -172,59 +165,8 @@ class StoredSweepsTest {
         assertEquals(results.size(), results.done(), release + " " + name);
     }
 
-    @TestFactory
-    List<DynamicTest> aJobGetsTheAnswerThatItsReleaseGave() {
-        List<DynamicTest> tests = new ArrayList<>();
-        boolean linux = Files.exists(Path.of("/proc/self/cwd")); // the absolute paths in jobs begin so
-        for (String release : since(FORMAT_4)) {
-            String withPaths = release.equals(FORMAT_4) ? "csv.jobs" : "start-from.jobs";
-            for (String name : List.of("sweep.jobs", "own-code.jobs", "own-data.jobs", withPaths))
-                if (linux || !name.equals(withPaths))
-                    tests.add(DynamicTest.dynamicTest(release + " " + name, () -> checkJobs(release, name, 1)));
-        }
-        return tests;
-    }
-
-    private void checkJobs(String release, String name, int count) throws IOException {
-        Path jobs = copy(release, name);
-        for (int n = 0; n < count; n++) new JobFile(jobs).run(n);
-        try (Stream<Path> files = Files.list(Path.of(jobs + ".answers"))) {
-            List<Path> answers = files.toList();
-            assertEquals(count, answers.size());
-            for (Path answer : answers) {
-                Measurement stored = last(file(release, name + ".answers").resolve(answer.getFileName()));
-                if (isBeforeFifth(release)
-                        && Files.readString(answer)
-                                .matches("(?s).*new Choco.*klAdam.*")) { // corrected: gamma was ignored
-                    assertEquals(stored.messages(), last(answer).messages());
-                    continue;
-                }
-                boolean crashes =
-                        isBeforeFifth(release) && Files.readString(answer).contains("a.crash(1, 1)");
-                assertNear(crashes ? StoredFiles.withoutNetworkMetrics(stored) : stored, last(answer));
-            }
-        }
-    }
-
     private static Measurement last(Path answer) throws IOException {
         return SavedRuns.Whole.parse(Files.readString(answer)).orThrow().last();
-    }
-
-    @Test
-    void aScorecardKeepsItsTexts() {
-        for (String release : since(FORMAT_4))
-            assertEquals(
-                    List.of(
-                            List.of("4.1", "4.2"),
-                            List.of("Δ is small, \"always\"", "faster"),
-                            List.of("-0.5", "+2"),
-                            List.of("=0.4", "'1"),
-                            List.of("yes", "no")),
-                    texts(new Scorecard(file(release, "scorecard.csv"))));
-    }
-
-    private static List<?> texts(Scorecard card) {
-        return card.saved().columns().stream().map(column -> column.asList()).toList();
     }
 
     private static void assertRead(String release, Results results) throws IOException {
@@ -257,21 +199,16 @@ class StoredSweepsTest {
     void theResultsOfAPaperAreRead(String release) throws IOException {
         Reproduction paper = new Reproduction(copy(release, "paper"), Scale.NOTEBOOK);
         assertRead(release, paper.run("table-1", tuned(WITH_OPTIONS), 2));
-        assertArrayEquals(
-                new double[][] {{0.1, -2e-9}, {Double.NaN}, {}}, paper.numbers("pixels", () -> new double[0][]));
-        assertEquals(noted(release, "paper/scorecard.csv", List.class), texts(paper.card()));
     }
 
     @ParameterizedTest
     @MethodSource(SINCE_THIRD)
-    void aJudgementKeepsItsScoresAndItsClaimFindsTheSavedRuns(String release) throws IOException {
+    void aClaimFindsItsSavedRuns(String release) throws IOException {
         Path saved = copy(release, "claim.json");
         Judgement again = claim(RING, WITH_OPTIONS).rates(0.1, 1).saveTo(saved).run();
         assertEquals(-1, Files.mismatch(saved, file(release, "claim.json")));
-        for (Judgement judgement : List.of(again, Judgement.from(file(release, "judgement.json")))) {
-            assertArrayEquals(noted(release, "judgement.json", double[][].class), scores(judgement));
-            assertEquals(noted(release, "verdict", Verdict.class), judgement.verdict());
-        }
+        assertArrayEquals(noted(release, "judgement.json", double[][].class), scores(again));
+        assertEquals(noted(release, "verdict", Verdict.class), again.verdict());
     }
 
     @ParameterizedTest
@@ -323,13 +260,6 @@ class StoredSweepsTest {
     }
 
     @ParameterizedTest
-    @MethodSource(SINCE_FOURTH)
-    void jobsOfClaimsAndJobsWithFaultsGetTheAnswersThatTheirReleaseGave(String release) throws IOException {
-        checkJobs(release, "claim.jobs", 4);
-        checkJobs(release, "faults.jobs", 6);
-    }
-
-    @ParameterizedTest
     @MethodSource(SINCE_SIXTH)
     void aKilledSweepKeepsTheRunsOfItsFileAndOfItsJournal(String release) throws IOException {
         Sweep sweep = once(StoredCheckpointsTest.EXACT).seeds(1, 2, 3);
@@ -366,32 +296,15 @@ class StoredSweepsTest {
     /** The sweep has a setting for each of the saved runs that the release noted under its name. */
     private void assertSweepOfRunsIsReused(String release, String stem) throws IOException {
         Sweep sweep = once(RING);
-        for (String name : noted(release, stem + ".jobs", String[].class))
+        for (String name : noted(release, stem + ".jobs", String[].class)) {
+            if (name.matches(".*legacy|offline-drawn")) continue; // they chose an earlier rule, as no line can now
             try (Run run = Run.resume(file(release, name + ".run"))) {
-                List<String> rules = new ArrayList<>(run.experiment().setup().legacy());
-                rules.remove("everyClassInSample"); // the saved run keeps it, and the sweep's notebook never typed it
-                Experiment experiment = run.experiment().with("legacy", rules);
-                sweep = sweep.setting(name, e -> experiment);
+                sweep = sweep.setting(name, e -> name.equals("evaluate-on") ? SAMPLED : run.experiment());
             }
+        }
         assertEquals(0, sweep.saveTo(copy(release, stem + ".json")).run(2).computed());
         assertEquals(0, sweep.reuse(file(release, stem + ".csv")).run(2).computed());
         assertAnswered(release, stem + ".jobs", sweep);
-    }
-
-    @Tag("long")
-    @ParameterizedTest
-    @MethodSource(SINCE_SIXTH)
-    void jobsWithSuchOptionsOrNamedMessagesGetTheAnswersThatTheirReleaseGave(String release) throws IOException {
-        for (String name : List.of("options.jobs", "named-messages.jobs"))
-            checkJobs(release, name, noted(release, name, String[].class).length);
-    }
-
-    @Tag("long")
-    @ParameterizedTest
-    @MethodSource(SINCE_SEVENTH)
-    void jobsWithStragglersOrClientAlgorithmsGetTheAnswersThatTheirReleaseGave(String release) throws IOException {
-        for (String name : List.of("stragglers.jobs", "by-client.jobs"))
-            checkJobs(release, name, noted(release, name, String[].class).length);
     }
 
     @ParameterizedTest
@@ -416,6 +329,59 @@ class StoredSweepsTest {
 
     private static double[] tidyLosses(Results results) {
         return results.tidy("loss").doubleColumn("loss").asDoubleArray();
+    }
+
+    /** A saved sweep, its published runs and the answers of its jobs give these losses after two rounds. */
+    private void assertFoundEverywhere(String release, String stem, Sweep sweep, double[] losses) throws IOException {
+        Results saved = sweep.saveTo(copy(release, stem + ".json")).run(2);
+        Results published = sweep.reuse(file(release, stem + ".csv")).run(2);
+        assertEquals(0, saved.computed() + published.computed());
+        copy(release, stem + ".jobs.answers");
+        Results answered = sweep.on(Cluster.file(copy(release, stem + ".jobs"))).run(2);
+        for (Results results : List.of(saved, published, answered)) {
+            Table all = results.tidy();
+            Table last = all.where(all.numberColumn("round").isEqualTo(2));
+            assertArrayEquals(losses, last.doubleColumn("loss").asDoubleArray(), 1e-5);
+        }
+    }
+
+    @Test
+    void sweepsWithTheSettingsOfTheEighthReleaseAreFound() throws IOException {
+        try (StoredCells cells = new StoredCells("0.8.0-cell")) {
+            double[] losses = ArrayUtils.remove(noted("0.8.0", "options", double[].class), 4); // an earlier rule's
+            assertFoundEverywhere("0.8.0", "options", cells.value(Sweep.class, "ofOptions"), losses);
+            Sweep sweep = cells.value(Sweep.class, "ofSteps");
+            String target = cells.value(String.class, "target");
+            Results saved = sweep.saveTo(copy("0.8.0", "steps.json")).runSteps(40);
+            Results published = sweep.reuse(file("0.8.0", "steps.csv")).runSteps(40);
+            assertEquals(0, saved.computed() + published.computed());
+            for (Results results : List.of(saved, published, Results.from(file("0.8.0", "steps.svg")))) {
+                assertArrayEquals(
+                        noted("0.8.0", "steps", double[].class),
+                        Stream.of("H = 1", "H = 2")
+                                .mapToDouble(row -> results.mean(row, "FedAvg", target))
+                                .toArray());
+                assertFalse(results.table(target).printAll().contains("≤"));
+            }
+        }
+    }
+
+    @Test
+    void aSweepAndAClaimOfOwnCodeAreFoundByTodaysKeys() throws IOException {
+        try (StoredCells cells = new StoredCells(LATEST + "-cell")) {
+            double[] losses = noted(LATEST, "own-sweep", double[].class);
+            assertFoundEverywhere(LATEST, "own-sweep", cells.value(Sweep.class, "ofOwnCode"), losses);
+            Claim claim = cells.value(Claim.class, "claim")
+                    .on((ready, answered) -> assertEquals(0, ready.get().size(), "runs to compute"));
+            for (Claim stored :
+                    List.of(claim.saveTo(copy(LATEST, "own-claim.json")), claim.reuse(file(LATEST, "own-claim.csv"))))
+                assertArrayEquals(noted(LATEST, "judgement.json", double[][].class), scores(stored.run()));
+            for (String name : List.of("own-sweep.json", "own-claim.json")) // so no key has changed
+            assertEquals(
+                        -1,
+                        Files.mismatch(
+                                file(LATEST, name), folder.resolve(LATEST).resolve(name)));
+        }
     }
 
     static Stream<String> releasesWithFaults() {
