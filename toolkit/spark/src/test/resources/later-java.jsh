@@ -24,4 +24,4 @@ record Newer() implements Schedule {
 var ring = Experiment.ring(4).data(new Digits(120, 40, 0)).model("softmax");
 var own = Sweep.of(ring).algorithm("own", e -> e.algorithm(new Pulled(0.1, new Strength(Pull.STRONG, 1)))).seeds(0, 1, 2, 3);
 var newer = Sweep.of(ring).algorithm("newer", e -> e.schedule(new Newer())).seeds(0, 1);
-String numbers(Results results) { return results.history().removeColumns("seconds").printAll(); }
+String numbers(Results results) { return results.tidy().removeColumns("seconds").printAll(); }

@@ -42,7 +42,7 @@ final class NameChoices implements BiFunction<Object, Parameter, List<String>> {
             case SETTING -> settings(receiver);
             case "algorithm", "baseline" ->
                 receiver instanceof Results results ? results.pivot().columns() : List.of();
-            case "axis" -> call.getName().equals("along") ? List.of() : Quantity.AXES; // along takes a title
+            case "axis" -> Quantity.AXES;
             default -> byCall(receiver, call);
         };
     }

@@ -2,7 +2,6 @@ package grapevine;
 
 import grapevine.base.internal.UserNotes;
 import grapevine.base.internal.files.FileNames;
-import grapevine.charts.Band;
 import grapevine.charts.Chart;
 import grapevine.charts.Curves;
 import grapevine.charts.Drawable;
@@ -124,7 +123,8 @@ public final class Results implements Drawable {
 
     /**
      * All measurements as one table: a column for each factor, for what was tuned, the seed, the round and each metric.
-     * Factors of numbers are columns of numbers.
+     * Factors of numbers are columns of numbers. Runs that diverged, failed or are not done have no rows, and a warning
+     * counts them.
      *
      * @param metrics further columns that are derived, such as {@code spectralGap} or {@code accuracy_p10}
      */
@@ -569,17 +569,9 @@ public final class Results implements Drawable {
                         + "; hardware and software above are those of the computer that read them.";
     }
 
-    /**
-     * All measurements: a row per setting, algorithm, seed and evaluated round. Runs that diverged, failed or are not done
-     * have no rows, and a warning counts them. For a sweep with other factors, it is {@link #tidy}.
-     */
-    public Table history() {
-        return sweep.hasOnlyNames() ? new TidyTable(pivot, sweep.parts.kept().toArray(String[]::new)).named() : tidy();
-    }
-
-    /** Writes {@link #history()} to a CSV file, completely or not at all. */
+    /** Writes {@link #tidy} to a CSV file, completely or not at all. */
     public Results csv(Path path) {
-        Tables.save(history(), path);
+        Tables.save(tidy(), path);
         return this;
     }
 
@@ -656,66 +648,8 @@ public final class Results implements Drawable {
     /** Plots the main metric for each setting or, if there is only one, against the rounds. */
     @Override
     public Chart chart() {
-        return pivot.rows().size() == 1 ? chart(pivot.rows().get(0), headline(), "rounds") : chart(headline());
-    }
-
-    /**
-     * Plots a metric after the last round: one dot per setting and algorithm, with error bars of one standard
-     * deviation; for a {@link Sweep#grid}, a heat map.
-     */
-    public Chart chart(String metric) {
-        requireMeasured(metric);
-        boolean grid = !pivot.across().name().equals(pivot.across().key());
-        return grid ? charts().heatMap(metric) : charts().scores(metric, Band.DEVIATION);
-    }
-
-    /** The same dots with other error bars, such as {@code Band.ERROR}, the standard error. */
-    public Chart chart(String metric, Band band) {
-        requireMeasured(metric);
-        return charts().scores(metric, Arguments.required("chart", band));
-    }
-
-    /**
-     * Plots the curves of a metric, as for runs: {@link #chart(String, String, String)} with a panel for each setting.
-     *
-     * @param axis {@code rounds}, {@code messages}, {@code bytes} or {@code seconds}
-     */
-    public Chart chart(String metric, String axis) {
-        requireMeasured(metric);
-        return charts().curves(metric, axis, Optional.empty());
-    }
-
-    /** The same with another band, such as {@code Band.DEVIATION}, the standard deviation. */
-    public Chart chart(String metric, String axis, Band band) {
-        requireMeasured(metric);
-        return charts().curves(metric, axis, Optional.of(Arguments.required("chart", band)));
-    }
-
-    /**
-     * Plots a metric in one setting, with a curve for each algorithm: the mean over seeds, and a band from the lowest
-     * to the highest seed. With four or more curves, bands would overlap, and thin lines show the seeds instead.
-     *
-     * @param axis {@code rounds}, {@code messages}, {@code bytes} or {@code seconds}
-     */
-    public Chart chart(String setting, String metric, String axis) {
-        requireSetting(setting);
-        requireMeasured(metric);
-        return charts().row(setting).curves(metric, axis, Optional.empty());
-    }
-
-    /** The same with another band, such as {@code Band.DEVIATION}, the standard deviation. */
-    public Chart chart(String setting, String metric, String axis, Band band) {
-        requireSetting(setting);
-        requireMeasured(metric);
-        return charts().row(setting).curves(metric, axis, Optional.of(Arguments.required("chart", band)));
-    }
-
-    /**
-     * Draws the metric by which learning rates are chosen, by default the main one, with a row per algorithm and a column
-     * per setting. All cells share one scale.
-     */
-    public Chart heatMap() {
-        return charts().heatMap(tunedMetric());
+        requireMeasured(headline());
+        return charts().main(headline());
     }
 
     /** A heat map for settings whose scores cannot be compared: darker cells are nearer to the best of their setting. */
@@ -728,15 +662,6 @@ public final class Results implements Drawable {
         String metric = sweep.goal(histories().findFirst().orElseThrow()).metric();
         requireMeasured(metric);
         return metric;
-    }
-
-    /**
-     * Plots the metric by which rates are chosen against settings whose names are numbers, with a line for each algorithm.
-     *
-     * @param axis the name of these numbers, such as {@code alpha}
-     */
-    public Chart along(String axis) {
-        return charts().along(Arguments.required("along", axis), tunedMetric());
     }
 
     /** {@link #tuning(String)} for a sweep without settings, or with one. */
@@ -801,7 +726,7 @@ public final class Results implements Drawable {
         Records.require(
                 pivot.hasRows() || "".equals(setting),
                 "a sweep without settings needs no setting, got " + Quoted.of(setting)
-                        + "; leave it out, as in chart(metric, axis) and mean(algorithm, metric)");
+                        + "; leave it out, as in tuning() and mean(algorithm, metric)");
         requireKnown("a setting", pivot.rows(), setting);
     }
 

@@ -8,7 +8,6 @@ import grapevine.charts.internal.card.CardPart;
 import grapevine.charts.internal.card.Cards;
 import grapevine.charts.internal.tidy.Factor;
 import grapevine.charts.internal.tidy.Level;
-import grapevine.core.Algorithm;
 import grapevine.core.History;
 import grapevine.core.LocalWork;
 import grapevine.core.Quoted;
@@ -44,7 +43,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.function.DoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -421,68 +419,6 @@ public final class Sweep {
     /** Adds a value to the factor "algorithm", which applies after the setting: a change to the experiment, such as {@code e -> e.klAdam()}. */
     public Sweep algorithm(String name, UnaryOperator<Experiment> change) {
         return more(Factor.ALGORITHM, name, change);
-    }
-
-    /**
-     * Adds a row for each value of one hyperparameter and a column for each value of another, as in {@code grid(ps,
-     * gammas, NonlinearGossip::new)}.
-     *
-     * @param make creates an algorithm with these two values as components
-     */
-    public Sweep grid(double[] rows, double[] columns, BiFunction<Double, Double, Algorithm<?>> make) {
-        for (Object given : new Object[] {rows, columns, make}) Arguments.required("grid", given);
-        require(
-                rows.length > 1 && columns.length > 1,
-                "grid(rows, columns, make) needs at least two of each, got " + rows.length + " and " + columns.length);
-        String down = component(rows, row -> make.apply(row, columns[0]));
-        String across = component(columns, column -> make.apply(rows[0], column));
-        Sweep sweep = this;
-        for (double row : rows)
-            sweep = sweep.setting(down + " = " + row, e -> e.algorithm(make.apply(row, columns[0])));
-        for (double column : columns)
-            sweep = sweep.algorithm(across + " = " + column, e -> {
-                Algorithm<?> chosen = e.setup().algorithm();
-                Object row = Records.components((Record) chosen).get(down);
-                require(
-                        row instanceof Double && chosen.equals(make.apply((Double) row, columns[0])),
-                        "grid(rows, columns, make) needs to choose the algorithm of all rows, got " + Text.of(chosen)
-                                + "; leave out setting(...)");
-                return e.algorithm(make.apply((Double) row, column));
-            });
-        if (parts.design.factor(Factor.SETTING).isPresent() || !algorithms().isEmpty()) return sweep;
-        return sweep.with(
-                "design",
-                sweep.parts
-                        .design
-                        .with(ofGrid(Factor.SETTING, down, rows))
-                        .with(ofGrid(Factor.ALGORITHM, across, columns)));
-    }
-
-    private static Factor ofGrid(String key, String name, double[] values) {
-        return new Factor(
-                key,
-                name,
-                Arrays.stream(values)
-                        .mapToObj(value -> new Level(name + " = " + value, "" + value, value))
-                        .toList());
-    }
-
-    /** The name of the component that takes these values. */
-    private static String component(double[] values, DoubleFunction<Algorithm<?>> make) {
-        require(
-                Arrays.stream(values).distinct().count() > 1,
-                "grid(rows, columns, make) needs different numbers for rows and columns, got "
-                        + Arrays.toString(values));
-        List<Map<String, Object>> made = Arrays.stream(values)
-                .mapToObj(value -> Records.components((Record) make.apply(value)))
-                .toList();
-        return made.get(0).keySet().stream()
-                .filter(name -> IntStream.range(0, values.length).allMatch(k -> Double.valueOf(values[k])
-                        .equals(made.get(k).get(name))))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "grid(rows, columns, make) needs an algorithm with both numbers among its components, got "
-                                + Text.of(make.apply(values[0]))));
     }
 
     /** The grid of learning rates, shared by all algorithms; without it, each keeps its own. */

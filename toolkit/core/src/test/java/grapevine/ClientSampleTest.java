@@ -69,8 +69,10 @@ class ClientSampleTest {
             assertEquals("loss_max (" + SAMPLE + ")", results.table("loss_max").name());
             assertEquals("meanModelLoss", results.table("meanModelLoss").name());
             assertTrue(results.latex("loss_max").contains(SAMPLE));
-            assertSays(results.chart("loss_max"), results.plot("round", "loss").chart());
-            assertCounts(results.history(), results.tidy());
+            assertSays(
+                    results.plot("algorithm", "loss_max").chart(),
+                    results.plot("round", "loss").chart());
+            assertCounts(results.tidy());
         }
     }
 

@@ -51,7 +51,7 @@ public class ClusterTest {
 
     /** All measurements but the seconds. */
     private static String numbers(Results results) {
-        return results.history().removeColumns("seconds").printAll();
+        return results.tidy().removeColumns("seconds").printAll();
     }
 
     @Test

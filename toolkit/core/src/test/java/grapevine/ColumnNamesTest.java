@@ -38,7 +38,7 @@ class ColumnNamesTest {
                     run.table(),
                     run.clients(),
                     run.measure(metric),
-                    sweep(experiment.metric(metric)).run(2).history());
+                    sweep(experiment.metric(metric)).run(2).tidy());
         }
     }
 
@@ -54,7 +54,7 @@ class ColumnNamesTest {
                         .forEach(name -> typed.add(Metric.of(name, now -> MARK)))));
         List<String> later = StandardError.linesOf(() -> {
             Table history =
-                    sweep(RING.metric(typed.get(0)).metric(typed.get(1))).run(1).history();
+                    sweep(RING.metric(typed.get(0)).metric(typed.get(1))).run(1).tidy();
             assertEquals("7", history.getString(1, "seed"));
             assertEquals(8 * 8, history.longColumn("bytes").getLong(1));
             assertEquals(MARK, history.doubleColumn("seed (2)").getDouble(1));

@@ -251,7 +251,11 @@ class CrashedClientsTest {
         for (Results results : List.of(fresh, saved, sweep.reuse(csv).run(3)))
             assertArrayEquals(
                     new double[] {4, 4, 4, 4}, results.average("still").last().counted("value"));
-        for (Chart chart : List.of(saved.chart(), saved.chart("value"), saved.heatMap(), saved.ranks("paper", 1)))
+        for (Chart chart : List.of(
+                saved.chart(),
+                saved.plot("algorithm", "value").chart(),
+                saved.plot("setting", "algorithm").colour("value").chart(),
+                saved.ranks("paper", 1)))
             assertTrue(subtitle(chart).endsWith("crashed clients not counted"), subtitle(chart));
     }
 

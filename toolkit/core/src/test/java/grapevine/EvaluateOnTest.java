@@ -245,7 +245,7 @@ class EvaluateOnTest {
                     full.all().get(0).tuning.scores(), again.all().get(0).tuning.scores());
             assertEquals(full.latex(), again.latex());
             assertEquals(again.average("sgd").rows().size() > 1, says(again.chart(), NOTE));
-            assertFalse(says(again.chart("accuracy"), NOTE));
+            assertFalse(says(again.plot("algorithm", "accuracy").chart(), NOTE));
         }
         Results mixed = sweep.seeds(2, 0).reuse(scores).run(3);
         assertArrayEquals(

@@ -103,7 +103,7 @@ class ExactTargetsTest {
             assertEquals(TARGET, results.table(TARGET).name());
             assertEquals("7", results.table(TARGET).getString(0, 0));
             assertEquals(7, results.tidy(TARGET).doubleColumn(TARGET).get(0));
-            assertEquals("", subtitle(results.chart(TARGET)));
+            assertEquals("", subtitle(results.plot("algorithm", TARGET).chart()));
         }
     }
 
@@ -134,7 +134,7 @@ class ExactTargetsTest {
         Results results = tuned.run(20).publish(folder.resolve("runs.csv"));
         Results read = tuned.reuse(folder.resolve("runs.csv")).run(20);
         assertEquals(0, read.computed());
-        Results again = Results.from(results.chart(TARGET).save(folder.resolve("figure.svg")));
+        Results again = Results.from(results.plot("algorithm", TARGET).chart().save(folder.resolve("figure.svg")));
         for (Results one : List.of(results, read, again)) {
             assertEquals(0.55, one.rate(SGD));
             assertEquals("6", one.table(TARGET).getString(0, 0));
@@ -189,14 +189,16 @@ class ExactTargetsTest {
                     results.tidy(TARGET)
                             .intColumn(TARGET + ", rounds between measurements")
                             .get(0));
-            assertEquals(COARSE, subtitle(results.chart(TARGET)));
+            assertEquals(COARSE, subtitle(results.plot("algorithm", TARGET).chart()));
             assertEquals(
                     List.of(TARGET + " is approximate: " + COARSE + "."),
                     warningsOf(() -> assertArrayEquals(new double[] {10}, results.values(SGD, TARGET))));
         }
         Results tuned = chosen.rates(0.1, 0.5, 1.9).lowest(TARGET).run(20);
-        for (Chart chart : List.of(tuned.tuning(), tuned.heatMap(), tuned.relativeHeatMap()))
-            assertTrue(subtitle(chart).contains(COARSE), chart.toString());
+        for (Chart chart : List.of(
+                tuned.tuning(),
+                tuned.plot("setting", "algorithm").colour(TARGET).chart(),
+                tuned.relativeHeatMap())) assertTrue(subtitle(chart).contains(COARSE), chart.toString());
         assertEquals(
                 "error, tuned by " + TARGET + " (" + COARSE + ")",
                 tuned.table("error").name());

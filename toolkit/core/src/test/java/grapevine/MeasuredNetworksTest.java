@@ -409,12 +409,8 @@ class MeasuredNetworksTest {
             assertFalse(plain.table().containsColumn("time"));
             assertTrue(both.table().containsColumn("time"));
         }
-        assertTrue(Sweep.of(unit)
-                .seeds(0)
-                .algorithm("sgd", e -> e)
-                .run(1)
-                .history()
-                .containsColumn("time"));
+        assertTrue(
+                Sweep.of(unit).seeds(0).algorithm("sgd", e -> e).run(1).tidy().containsColumn("time"));
     }
 
     @Test

@@ -60,7 +60,7 @@ class MetricDirectionTest {
     void aSweepSaysOnceThatItGuessesUnlessItIsTold() {
         List<String> guess = List.of(
                 "The sweep guesses that the lowest skill is best; say which is with highest(\"skill\") or lowest(\"skill\").");
-        assertEquals(guess, warningsOf(() -> tuning("skill").run(1).run().heatMap()));
+        assertEquals(guess, warningsOf(() -> tuning("skill").run(1).run().relativeHeatMap()));
         assertEquals(guess, warningsOf(() -> two("skill").run(1).ranks("paper", 2, 1)));
         assertEquals(List.of(), warningsOf(() -> two("skill").run(1).table()));
         assertEquals(

@@ -95,7 +95,9 @@ class MissingSeedsTest {
     void aCurveSaysHowManySeedsItAveragesAndWhichCurveIsLeftOut() {
         Results results = three().run(3);
         assertSays("wild: " + NONE + "; shaky: " + TWO, results.chart());
-        assertSays("wild: " + NONE + "; shaky: " + TWO, results.chart("error", "error"));
+        assertSays(
+                "wild: " + NONE + "; shaky: " + TWO,
+                results.plot("bytes", "error").colour("algorithm").chart());
     }
 
     @Test
@@ -105,13 +107,13 @@ class MissingSeedsTest {
                 "mean and range over 6 seeds",
                 json(results.chart()).at("/layout/meta/subtitle").asText());
         assertEquals(List.of(), StandardError.linesOf(() -> results.average("calm")));
-        assertEquals(List.of(), StandardError.linesOf(results::history));
+        assertEquals(List.of(), StandardError.linesOf(results::tidy));
     }
 
     @Test
     void anExportSaysWhichRunsItLacks(@TempDir Path folder) {
         Results results = three().run(3);
-        assertEquals(1, StandardError.linesOf(results::history).size());
+        assertEquals(1, StandardError.linesOf(results::tidy).size());
         assertEquals(
                 List.of("Only the runs that ended have rows. wild: 0 of 6 seeds (6 diverged); shaky: " + TWO + "."),
                 StandardError.linesOf(() -> results.csv(folder.resolve("all.csv"))));
@@ -154,7 +156,10 @@ class MissingSeedsTest {
                 .run(3)
                 .chart();
         Results results = three().run(3);
-        for (Chart chart : List.of(results.chart(), results.chart("error"), results.ranks("paper", 1, 2, 3)))
+        for (Chart chart : List.of(
+                results.chart(),
+                results.plot("setting", "error").colour("algorithm").chart(),
+                results.ranks("paper", 1, 2, 3)))
             assertEquals(
                     curve(whole, "calm").path("marker").path("color"),
                     curve(chart, "calm").at("/marker/color"));
@@ -163,9 +168,13 @@ class MissingSeedsTest {
     @Test
     void dotsRanksAndHeatMapsSayWhatTheyLeaveOut() {
         Results results = three().run(3);
-        assertSays("wild: " + NONE + "; shaky: not shown, " + TWO, results.chart("error"));
+        assertSays(
+                "wild: " + NONE + "; shaky: not shown, " + TWO,
+                results.plot("setting", "error").colour("algorithm").chart());
         assertSays("wild: " + NONE + "; shaky: not shown, " + TWO, results.ranks("paper", 1, 2, 3));
-        assertSays("–: " + NONE + " or " + TWO, results.heatMap());
+        assertSays(
+                "–: " + NONE + " or " + TWO,
+                results.plot("setting", "algorithm").colour("error").chart());
     }
 
     @Test
@@ -176,9 +185,15 @@ class MissingSeedsTest {
                 .setting("3", e -> e)
                 .algorithm("SGD", e -> e.gossipSgd(0.5))
                 .run(3);
-        assertSays("SGD: not shown, " + TWO + " in 2", results.chart("error"));
-        assertSays("SGD: not shown, " + TWO + " at alpha 2", results.along("alpha"));
-        assertTrue(curve(results.along("alpha"), "SGD").at("/y/1").isNull());
+        assertSays("SGD: not shown, " + TWO + " in 2", results.chart());
+        Chart line = sweep().vary("alpha", (e, alpha) -> alpha == 2 ? shaky(e) : e, 1, 2, 3)
+                .algorithm("SGD", e -> e.gossipSgd(0.5))
+                .run(3)
+                .plot("alpha", "error")
+                .colour("algorithm")
+                .chart();
+        assertSays("SGD: not shown, " + TWO + " at alpha 2", line);
+        assertTrue(curve(line, "SGD").at("/y/1").isNull());
     }
 
     @Test
@@ -188,8 +203,12 @@ class MissingSeedsTest {
                 .setting("rough", MissingSeedsTest::shaky)
                 .algorithm("SGD", e -> e)
                 .run(3);
-        String text =
-                printed(results.chart("error", "rounds").y(y -> y.linear()).y(y -> y.log()));
+        String text = printed(results.plot("round", "error")
+                .colour("algorithm")
+                .panel("setting")
+                .chart()
+                .y(y -> y.linear())
+                .y(y -> y.log()));
         for (String part : List.of("(a) steep", "(a) SGD: " + NONE, "SGD: " + TWO))
             assertTrue(text.contains(part), text);
     }
@@ -201,7 +220,11 @@ class MissingSeedsTest {
                 .setting("flat", e -> e.gossipSgd(0.001))
                 .algorithm("SGD", e -> e)
                 .run(3);
-        Chart panels = results.chart("error", "rounds").y(y -> y.linear());
+        Chart panels = results.plot("round", "error")
+                .colour("algorithm")
+                .panel("setting")
+                .chart()
+                .y(y -> y.linear());
         assertTrue(json(panels).at("/layout/yaxis2/range/0").asDouble() > 0.5, "all errors start above 1");
     }
 
@@ -231,9 +254,13 @@ class MissingSeedsTest {
         String two = "2 of 6 seeds (4 not finite)";
         assertEquals(two, results.table("odd").get(0, 0));
         assertEquals("baseline " + two, results.against("still", "odd").get(0, 0));
-        assertSays("still: not shown, " + two, results.chart("odd"));
-        assertSays("still: no final mean, not finite with 4 of 6 seeds", results.chart("odd", "rounds"));
-        assertFalse(results.chart("error", "rounds").json().contains("of 6 seeds"));
+        assertSays(
+                "still: not shown, " + two,
+                results.plot("setting", "odd").colour("algorithm").chart());
+        assertSays(
+                "still: no final mean, not finite with 4 of 6 seeds",
+                results.plot("round", "odd").chart());
+        assertFalse(results.plot("round", "error").chart().json().contains("of 6 seeds"));
     }
 
     @Test

@@ -107,7 +107,6 @@ class NameChoicesTest {
         }
         assertLists(offered(null, Claim.class, "budget", 0, 1), () -> Contender.of("a", SMALL, 1)
                 .requireUnit("none"));
-        assertEquals(List.of(), offered(null, Results.class, "along", 0, 1));
     }
 
     @Test

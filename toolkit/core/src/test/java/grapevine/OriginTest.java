@@ -125,7 +125,10 @@ class OriginTest {
                 List.of(tuned, chosen, Sweep.of(SMALL).algorithm("it", e -> e).run(1))) {
             results.chart().save(picture());
             Results again = Results.from(picture());
-            assertEquals(numbers(results.history()), numbers(again.history()));
+            Table measured = results.tidy();
+            if (results.equals(chosen))
+                measured.removeColumns("learningRate"); // a picture has these rates in its algorithms
+            assertEquals(numbers(measured), numbers(again.tidy()));
             assertEquals(
                     results.toString().replaceAll(".* seeds", ""),
                     again.toString().replaceAll(".* seeds", ""));

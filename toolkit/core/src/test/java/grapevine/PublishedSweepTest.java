@@ -122,13 +122,28 @@ class PublishedSweepTest {
                 .run(2)
                 .publish(file());
         double accuracy = computed.mean("table", "gossip", "accuracy");
-        byte[] heatMap = computed.heatMap().title("scores").png(); // its own title describes the data
+        byte[] heatMap = computed.plot("setting", "algorithm")
+                .colour("accuracy")
+                .chart()
+                .title("scores")
+                .png(); // its own title describes the data
         Files.delete(table);
         Sweep reused = base.reuse(file()).setting("table", data, e -> e).algorithm("gossip", e -> e);
         Results read = reused.run(2);
         assertEquals(accuracy, read.mean("table", "gossip", "accuracy"));
-        assertArrayEquals(heatMap, read.heatMap().title("scores").png());
-        assertEquals(1, PrintedChart.of(read.heatMap()).count(String.format(Locale.ROOT, "%.3f", accuracy)));
+        assertArrayEquals(
+                heatMap,
+                read.plot("setting", "algorithm")
+                        .colour("accuracy")
+                        .chart()
+                        .title("scores")
+                        .png());
+        assertEquals(
+                1,
+                PrintedChart.of(read.plot("setting", "algorithm")
+                                .colour("accuracy")
+                                .chart())
+                        .count(String.format(Locale.ROOT, "%.3f", accuracy)));
 
         Sweep more = reused.algorithm("alone", e -> e.algorithm(new LocalOnly()));
         Files.writeString(table, rows(41));

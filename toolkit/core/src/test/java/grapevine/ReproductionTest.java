@@ -323,7 +323,7 @@ class ReproductionTest {
         assertEquals(2 * (3 + 3), line.get("runs").getAsInt()); // two algorithms, three rates and three seeds
         assertTrue(line.get("seconds").getAsDouble() > 0);
         assertEquals(0.1, results.rate("KL"));
-        assertEquals(0, results.history().rowCount());
+        assertEquals(0, results.tidy().rowCount());
     }
 
     @Test

@@ -11,13 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import grapevine.algorithms.NonlinearGossip;
 import grapevine.core.History;
 import grapevine.data.Digits;
 import grapevine.data.Iid;
 import grapevine.fixtures.ChartImage;
 import grapevine.graph.LazyWeights;
-import grapevine.tasks.Agreement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -135,7 +133,8 @@ class ResultsTest {
         assertEquals("", both.table("accuracy").get(0, 1));
         assertTrue(Double.isFinite(both.mean("digits", "SGD", "accuracy")));
         assertTrue(Double.isNaN(both.mean("bowl", "SGD", "accuracy")));
-        ChartImage image = new ChartImage(both.chart("accuracy"));
+        ChartImage image = new ChartImage(
+                both.plot("setting", "accuracy").colour("algorithm").chart());
         assertArrayEquals(new double[] {1}, image.markers("x")); // the second setting
         assertArrayEquals(new double[] {both.mean("digits", "SGD", "accuracy")}, image.markers("y"), 1e-6);
     }
@@ -148,7 +147,7 @@ class ResultsTest {
                 .seeds(0)
                 .run(1);
         assertEquals(2, both.done());
-        ChartImage image = new ChartImage(both.chart("", "accuracy", "rounds"));
+        ChartImage image = new ChartImage(both.plot("round", "accuracy").chart());
         assertArrayEquals(new double[] {0, 1}, image.markers("x")); // one curve
         assertEquals(both.mean("digits", "accuracy"), image.markers("y")[1], 1e-6);
     }
@@ -175,20 +174,6 @@ class ResultsTest {
         assertEquals(other.get(3, 2), results.table("error", percent).get(1, 1));
         assertEquals("", table.get(2, 2));
         assertEquals(results.table().get(1, 1), table.get(3, 2));
-    }
-
-    @Test
-    void aGridOfTwoParametersIsAHeatMapAndOtherSettingsAreDots() throws Exception {
-        Sweep grid = Sweep.of(Experiment.ring(3).task(Agreement.from(1, 2, 3)))
-                .grid(new double[] {0.5, 1}, new double[] {0.1, 0.3}, NonlinearGossip::new)
-                .seeds(0);
-        JsonNode map = new ObjectMapper().readTree(grid.run(1).chart("V").json());
-        assertEquals("heatmap", map.at("/data/0/type").asText());
-        assertEquals("[\"0.1\",\"0.3\"]", map.at("/data/0/x").toString());
-        assertEquals("gamma", map.at("/layout/xaxis/title").asText());
-        Sweep more = grid.algorithm("linear", e -> e.gossipSgd());
-        JsonNode dots = new ObjectMapper().readTree(more.run(1).chart("V").json());
-        assertEquals("markers", dots.at("/data/1/mode").asText());
     }
 
     @Test
@@ -222,15 +207,12 @@ class ResultsTest {
                 .run(3);
         assertEquals(
                 4,
-                results.history()
-                        .where(results.history().stringColumn("seed").isEqualTo("1"))
+                results.tidy()
+                        .where(results.tidy().longColumn("seed").isEqualTo(1))
                         .rowCount());
-        Table last =
-                results.history().where(results.history().intColumn("round").isEqualTo(3));
+        Table last = results.tidy().where(results.tidy().intColumn("round").isEqualTo(3));
         double[] seeds = last.doubleColumn("error").asDoubleArray();
-        JsonNode data = new ObjectMapper()
-                .readTree(results.chart("only", "error", "rounds").json())
-                .path("data");
+        JsonNode data = new ObjectMapper().readTree(results.chart().json()).path("data");
         assertEquals(
                 Arrays.stream(seeds).average().orElseThrow(), data.at("/1/y/3").asDouble(), 1e-15);
         assertEquals(Arrays.stream(seeds).max().orElseThrow(), data.at("/0/y/3").asDouble(), 1e-15);

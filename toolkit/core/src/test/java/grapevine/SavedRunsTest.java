@@ -37,7 +37,7 @@ class SavedRunsTest {
     }
 
     private static List<Double> seconds(Results results, String algorithm) {
-        var table = results.history();
+        var table = results.tidy();
         return table.where(table.stringColumn("algorithm").isEqualTo(algorithm))
                 .doubleColumn("seconds")
                 .asList();
@@ -47,11 +47,9 @@ class SavedRunsTest {
     void aRunThatWasSavedIsNotDoneAgain() {
         Results first = sweep().run(4), second = sweep().run(4);
         assertEquals(seconds(first, "SGD"), seconds(second, "SGD"));
-        assertEquals(first.history().toString(), second.history().toString());
+        assertEquals(first.tidy().toString(), second.tidy().toString());
         assertEquals(first.rates().toString(), second.rates().toString());
-        assertEquals(
-                first.chart("", "error", "rounds").json(),
-                second.chart("", "error", "rounds").json());
+        assertEquals(first.chart().json(), second.chart().json());
     }
 
     @Test

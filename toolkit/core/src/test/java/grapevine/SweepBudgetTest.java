@@ -49,7 +49,8 @@ class SweepBudgetTest {
         assertEquals(List.of(10, 200 / 48, 200 / 96), rounds(results, "budget"));
         assertEquals(4 * Math.pow(0.9, 2 * 4), results.mean("budget", "gossip", "error"), 1e-12);
         assertTrue(results.latex().contains("after at most 10 rounds"));
-        Results repeated = Results.from(results.heatMap().save(folder.resolve("map.svg")));
+        Results repeated = Results.from(
+                results.plot("setting", "algorithm").colour("error").chart().save(folder.resolve("map.svg")));
         assertEquals(rounds(results, "budget"), rounds(repeated, "budget"));
     }
 
@@ -66,7 +67,7 @@ class SweepBudgetTest {
                 .untilBytes("", 300)
                 .seeds(0, 1, 2, 3)
                 .run(100);
-        assertTrue(results.history().rowCount()
+        assertTrue(results.tidy().rowCount()
                 > 4 * results.average("", "gossip").rows().size());
         Measurement last = results.average("", "gossip").last();
         assertEquals(results.mean("", "gossip", "error"), last.mean("error"), 1e-12);

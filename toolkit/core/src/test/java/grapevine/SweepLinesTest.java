@@ -30,20 +30,16 @@ class SweepLinesTest {
     }
 
     @Test
-    void settingsThatAreNumbersAreWalkedAlong() throws Exception {
+    void aFactorOfNumbersIsWalkedAlong() throws Exception {
         Sweep sweep = Sweep.of(BOWL)
-                .setting("1", e -> e.localSteps(1))
-                .setting("0.5", e -> e.localSteps(2))
+                .vary("share of rounds", (e, share) -> e.localSteps((int) (1 / share)), 1.0, 0.5)
                 .algorithm("SGD", e -> e.gossipSgd(0.5))
                 .seeds(0, 1);
-        JsonNode chart = json(sweep.run(1).along("share of rounds"));
+        JsonNode chart =
+                json(sweep.run(1).plot("share of rounds").colour("algorithm").chart());
         assertEquals("[0.5,1.0]", chart.at("/data/1/x").toString());
         assertEquals("SGD", chart.at("/data/1/name").asText());
         assertEquals("share of rounds", chart.at("/layout/xaxis/title").asText());
-        assertThrows(IllegalArgumentException.class, () -> sweep.setting("often", e -> e.localSteps(1))
-                .algorithm("more", e -> e.gossipSgd())
-                .run(1)
-                .along("x"));
     }
 
     @Test
@@ -80,13 +76,20 @@ class SweepLinesTest {
                 .panel(1, p -> p.y(y -> y.log()))
                 .style(Style.SERIF.math(true))
                 .size(Size.TWO_COLUMNS);
-        Chart chart = styled.apply(results.chart("consensusDistance", "rounds"));
+        Chart chart = styled.apply(results.plot("round", "consensusDistance")
+                .colour("algorithm")
+                .panel("setting")
+                .chart());
         assertEquals("linear", json(chart).at("/layout/yaxis/type").asText());
         assertEquals("log", json(chart).at("/layout/yaxis2/type").asText());
         Results again = Results.from(chart.save(folder.resolve("a.pdf")));
         assertEquals(
                 chart.json(),
-                styled.apply(again.chart("consensusDistance", "rounds")).json());
+                styled.apply(again.plot("round", "consensusDistance")
+                                .colour("algorithm")
+                                .panel("setting")
+                                .chart())
+                        .json());
     }
 
     @Test
@@ -133,7 +136,7 @@ class SweepLinesTest {
                 .rates(0.1, 0.5)
                 .seeds(0)
                 .run(1);
-        Chart curves = results.chart("a: b", "error", "rounds"), tuning = results.tuning("c");
+        Chart curves = results.where("setting", "a: b").chart(), tuning = results.tuning("c");
         assertTrue(curves.title().startsWith("error over rounds, setting \"a: b\": "), curves.title());
         assertTrue(tuning.title().contains("against learning rate, setting \"c\""), tuning.title());
         assertEquals(

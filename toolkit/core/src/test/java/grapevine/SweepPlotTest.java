@@ -82,12 +82,11 @@ class SweepPlotTest {
     }
 
     @Test
-    void alongNamesOnlyWhatAllSettingsShare() {
+    void aLineNamesOnlyWhatAllItsPointsShare() {
         Sweep sweep = Sweep.of(Experiment.ring(4).consensusOnly())
-                .setting("1", e -> e)
-                .setting("2", e -> e.topology(Topology.star(4)))
+                .vary("gap", (e, k) -> k == 1 ? e : e.topology(Topology.star(4)), 1, 2)
                 .lowest("V");
-        assertFalse(sweep.run(1).along("gap").title().contains("ring"));
+        assertFalse(sweep.run(1).plot("gap").chart().title().contains("ring"));
     }
 
     @Test
@@ -104,11 +103,15 @@ class SweepPlotTest {
         assertEquals(1, Set.copyOf(maps.findValues("zmin")).size());
         assertEquals(
                 GRAPHS.mean("star", "batch = 8", "accuracy"),
-                json(GRAPHS.heatMap()).at("/data/0/z/1/1").asDouble(),
+                json(GRAPHS.plot("batch", "graph").colour("accuracy"))
+                        .at("/data/0/z/1/1")
+                        .asDouble(),
                 6e-4);
         assertEquals(
                 GRAPHS.table().getString(1, 2).substring(0, 5),
-                json(GRAPHS.heatMap()).at("/layout/annotations/3/text").asText());
+                json(GRAPHS.plot("batch", "graph").colour("accuracy"))
+                        .at("/layout/annotations/3/text")
+                        .asText());
     }
 
     @Test

@@ -9,10 +9,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import ai.djl.ndarray.types.Shape;
-import grapevine.algorithms.EuclideanAdam;
-import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.KlAdam;
-import grapevine.algorithms.NonlinearGossip;
 import grapevine.algorithms.PushSum;
 import grapevine.core.Batch;
 import grapevine.core.Layout;
@@ -76,8 +73,8 @@ class SweepTest {
         assertEquals("failed", results.table().get(0, 0));
         assertEquals("1.000 ± 0.000", results.run().table("moody").get(0, 0));
         assertEquals(
-                List.of("5", "5", "0", "0"),
-                results.history().stringColumn("seed").asList(),
+                List.of(5L, 5L, 0L, 0L),
+                results.tidy().longColumn("seed").asList(),
                 "differences from other algorithms are paired by seed");
     }
 
@@ -135,26 +132,6 @@ class SweepTest {
         assertEquals(whole.table("error").toString(), results.table("error").toString());
         results.run();
         assertEquals(whole.size(), results.done());
-    }
-
-    @Test
-    void aGridHasARowAndAColumnForEachValue() {
-        Sweep grid = Sweep.of(Experiment.ring(4).consensusOnly())
-                .grid(new double[] {0.5, 1}, new double[] {0.1, 0.3, 0.5}, NonlinearGossip::new)
-                .seeds(0);
-        assertEquals(List.of("p = 0.5", "p = 1.0"), grid.settings());
-        assertEquals(List.of("gamma = 0.1", "gamma = 0.3", "gamma = 0.5"), grid.algorithms());
-        for (double p : new double[] {0.5, 1})
-            for (double gamma : new double[] {0.1, 0.3, 0.5})
-                assertEquals(new NonlinearGossip(p, gamma), algorithm(grid, "p = " + p + ", gamma = " + gamma));
-        assertEquals(6, grid.run(1).done());
-        double[] two = {1, 2};
-        refused(
-                "grid(rows, columns, make) needs at least two of each, got 1 and 2",
-                () -> grid.grid(new double[1], two, NonlinearGossip::new));
-        refused(
-                "grid(rows, columns, make) needs an algorithm with both numbers among its components, got new GossipSgd(1.0)",
-                () -> grid.grid(two, two, (eta, nothing) -> new GossipSgd(eta)));
     }
 
     @Test
@@ -249,21 +226,6 @@ class SweepTest {
         public State step(State state, grapevine.core.Round round) {
             return state;
         }
-    }
-
-    @Test
-    void aGridMakesEveryAlgorithmFromBothNumbers() {
-        Sweep grid = Sweep.of(Experiment.ring(4).consensusOnly())
-                .grid(new double[] {0.1, 0.2}, new double[] {0.5, 0.6}, (eta, b) -> new EuclideanAdam(eta, b, b, 1e-8));
-        assertEquals(new EuclideanAdam(0.2, 0.6, 0.6, 1e-8), algorithm(grid, "learningRate = 0.2, b1 = 0.6"));
-        refused(
-                "grid(rows, columns, make) needs to choose the algorithm of all rows, got new GossipSgd(); leave out"
-                        + " setting(...)",
-                () -> Sweep.of(Experiment.ring(4).consensusOnly())
-                        .setting("other", Experiment::gossipSgd)
-                        .grid(new double[] {0.5, 1}, new double[] {0.1, 0.3}, NonlinearGossip::new)
-                        .seeds(0)
-                        .run(1));
     }
 
     private static Object algorithm(Sweep sweep, String cell) {

@@ -184,9 +184,9 @@ class SweepTuningTest {
         Results some = Sweep.of(odd).algorithm("SGD", e -> e.gossipSgd(0.35)).run(1);
         long finite =
                 some
-                        .history()
+                        .tidy()
                         .doubleColumn("odd")
-                        .where(some.history().intColumn("round").isEqualTo(1))
+                        .where(some.tidy().intColumn("round").isEqualTo(1))
                         .asList()
                         .stream()
                         .filter(x -> x != null && !x.isNaN())

@@ -3,10 +3,12 @@ package grapevine;
 import static grapevine.fixtures.Refusals.refused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.charts.Band;
+import grapevine.charts.Chart;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,12 +27,6 @@ class SweepWithoutSettingsTest {
         assertEquals(results.deviation("", "sgd", "error"), results.deviation("sgd", "error"));
         assertArrayEquals(results.values("", "sgd", "error"), results.values("sgd", "error"));
         assertEquals(2, results.average("sgd").last().round());
-        assertEquals(
-                results.chart("", "error", "bytes").json(),
-                results.chart("error", "bytes").json());
-        assertEquals(
-                results.chart("", "error", "rounds", Band.ERROR).json(),
-                results.chart("error", "rounds", Band.ERROR).json());
         assertEquals(results.tuning("").json(), results.tuning().json());
         assertEquals(
                 results.ranks("paper", "", 1).json(), results.ranks("paper", 1).json());
@@ -41,21 +37,25 @@ class SweepWithoutSettingsTest {
     void errorsListNoEmptyName() {
         Results results = SWEEP.run(1);
         refused(
-                "a sweep without settings needs no setting, got MNIST; leave it out, as in chart(metric, axis) and mean(algorithm, metric)",
-                () -> results.chart("MNIST", "error", "rounds"));
+                "a sweep without settings needs no setting, got MNIST; leave it out, as in tuning() and mean(algorithm, metric)",
+                () -> results.tuning("MNIST"));
         refused(
                 "untilBytes(setting, bytes) needs a sweep with settings, got MNIST before any; call setting(name, change) first, or untilBytes(bytes)",
                 () -> SWEEP.untilBytes("MNIST", 1));
-        refused("along(axis) needs settings whose names are numbers, got none", () -> results.along("alpha"));
     }
 
     @Test
-    void severalSettingsGetAPanelEach(@TempDir Path folder) {
+    void severalSettingsCanGetAPanelEach(@TempDir Path folder) {
         Results results = SWEEP.setting("one step", e -> e)
                 .setting("two steps", e -> e.localSteps(2))
                 .run(2);
-        assertEquals("one step; two steps", results.chart("error", "rounds").title());
-        Results again = Results.from(results.chart("error", "rounds").save(folder.resolve("panels.svg")));
+        Chart panels = results.plot("round", "error")
+                .colour("algorithm")
+                .panel("setting")
+                .chart();
+        for (String setting : List.of("(a) one step", "(b) two steps"))
+            assertTrue(panels.json().contains(setting), setting);
+        Results again = Results.from(panels.save(folder.resolve("panels.svg")));
         assertEquals(results.mean("two steps", "sgd", "error"), again.mean("two steps", "sgd", "error"));
         refused(
                 "mean(algorithm, metric) needs a sweep with at most one setting, got one step; two steps; call mean(setting, algorithm, metric)",

@@ -293,7 +293,7 @@ class DpSgdTest {
         assertTrue(chart.contains("privacy loss ε") && chart.contains("lines+markers"), chart);
         var results = Sweep.of(RING).algorithm("private", e -> e).seeds(0, 1).run(20);
         assertEquals(DP.epsilon(0.25, 20), results.mean("private", "maxEpsilon"), 1e-12);
-        assertTrue(results.chart("loss", "maxEpsilon").json().contains("largest privacy loss ε"));
+        assertTrue(results.plot("maxEpsilon", "loss").chart().json().contains("largest privacy loss ε"));
     }
 
     @Test

@@ -128,6 +128,6 @@ class SparkClusterTest {
     }
 
     private static String numbers(Results results) {
-        return results.history().removeColumns("seconds").printAll();
+        return results.tidy().removeColumns("seconds").printAll();
     }
 }

@@ -34,12 +34,9 @@ public record Design<E>(List<Factor> factors, Map<String, List<UnaryOperator<E>>
         return factor(key).map(Factor::names).orElse(List.of());
     }
 
-    /** With further values of a factor, which may be new. The numbers of a grid then become names like the others. */
+    /** With further values of a factor, which may be new. */
     public Design<E> plus(String key, List<Level> levels, List<UnaryOperator<E>> more) {
-        boolean ofGrid = List.of(Factor.SETTING, Factor.ALGORITHM).contains(key);
         List<Factor> all = new ArrayList<>(factors);
-        all.replaceAll(factor ->
-                ofGrid && !factor.name().equals(factor.key()) ? Factor.of(factor.key(), factor.names()) : factor);
         int place = place(key);
         List<Level> before = factor(key).isPresent() ? all.remove(place).levels() : List.of();
         all.add(

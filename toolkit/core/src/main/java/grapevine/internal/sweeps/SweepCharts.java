@@ -20,8 +20,6 @@ import grapevine.charts.internal.tidy.PlotFactory;
 import grapevine.charts.internal.tidy.PlotRoles;
 import grapevine.charts.internal.tidy.SeedAverages;
 import grapevine.core.History;
-import grapevine.core.Quoted;
-import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.NumberText;
 import grapevine.core.internal.TargetCost;
@@ -48,8 +46,6 @@ import java.util.stream.Stream;
  * @param goal the metric that the user has chosen for tuning
  */
 public record SweepCharts(Pivot pivot, Optional<Goal> goal, Supplier<String> origin) {
-    private static final String NUMBER = "-?\\d+(\\.\\d+)?([eE]-?\\d+)?";
-
     /** The cells with their factors under the names that the user sees. */
     public PlotData data() {
         return new PlotData(
@@ -91,28 +87,26 @@ public record SweepCharts(Pivot pivot, Optional<Goal> goal, Supplier<String> ori
                 SweepPlot.class, data, PlotRoles.of(x, Stream.of(ys).distinct().toList(), metrics && data.isAxis(x)));
     }
 
-    /** A dot for each row and column. */
-    public Chart scores(String metric, Band band) {
+    /** A dot for each row and column or, if there is only one row, a curve for each column. */
+    public Chart main(String metric) {
+        if (pivot.rows().size() == 1) {
+            SweepPlot curves =
+                    PlotFactory.create(SweepPlot.class, data(), PlotRoles.of("rounds", List.of(metric), true));
+            return named(
+                    curves.colour(pivot.across().name()).chart(), pivot.rows().get(0));
+        }
         Factor x = pivot.down().stream()
                 .filter(factor -> factor.levels().size() > 1)
                 .findFirst()
                 .orElse(pivot.down().get(0));
-        return plot(x.name(), metric).colour(pivot.across().name()).band(band).chart();
-    }
-
-    /** A curve for each column, in a panel for each row. */
-    public Chart curves(String metric, String axis, Optional<Band> band) {
-        require(axis != null, "chart(metric, axis) needs an axis, got null");
-        SweepPlot plot = PlotFactory.create(SweepPlot.class, data(), PlotRoles.of(axis, List.of(metric), true))
-                .colour(pivot.across().name());
-        plot = band.map(plot::band).orElse(plot);
-        if (pivot.rows().size() == 1) return named(plot.chart(), pivot.rows().get(0));
-        return plot.panel(pivot.down().stream().map(Factor::name).toArray(String[]::new))
-                .title("");
+        return plot(x.name(), metric)
+                .colour(pivot.across().name())
+                .band(Band.DEVIATION)
+                .chart();
     }
 
     /** The charts of one row. */
-    public SweepCharts row(String name) {
+    private SweepCharts row(String name) {
         return new SweepCharts(
                 new Pivot(
                         pivot.down(),
@@ -120,14 +114,6 @@ public record SweepCharts(Pivot pivot, Optional<Goal> goal, Supplier<String> ori
                         List.copyOf(pivot.table().get(name).values())),
                 goal,
                 origin);
-    }
-
-    /** The cells as they stand in the table, but with a row for each algorithm if there are only settings besides. */
-    public Chart heatMap(String metric) {
-        String down = pivot.down().get(0).name(), across = pivot.across().name();
-        return (down.equals(Factor.SETTING) ? plot(down, across) : plot(across, down))
-                .colour(metric)
-                .chart();
     }
 
     /** A row for each column of the table, shaded by the distance from the best. */
@@ -149,31 +135,6 @@ public record SweepCharts(Pivot pivot, Optional<Goal> goal, Supplier<String> ori
                         pivot.sample(metric).stream(), SeedAverages.limits(pivot.cells(), List.of(metric)).stream())
                 .toList();
         return ChartNotes.add(map, limits).from(origin);
-    }
-
-    /** A line for each column along a factor of this name, or else along rows whose names are numbers. */
-    public Chart along(String axis, String metric) {
-        if (pivot.factors().stream()
-                .anyMatch(factor ->
-                        factor.name().equals(axis) && factor.levels().get(0).number() != null))
-            return plot(axis, metric).chart();
-        for (String row : pivot.rows())
-            require(
-                    row.matches(NUMBER),
-                    "along(axis) needs settings whose names are numbers, got "
-                            + (pivot.hasRows() ? Quoted.of(row) : "none"));
-        Factor rows = pivot.down().get(0);
-        String name = ColumnNames.unique(axis, List.of(metric, pivot.across().name(), PlotData.SEED, PlotData.METRIC));
-        Factor numbers = new Factor(
-                rows.key(),
-                name,
-                rows.names().stream()
-                        .map(row -> new Level(row, row, Double.valueOf(row)))
-                        .toList());
-        return new SweepCharts(pivot.with(numbers, pivot.cells()), goal, origin)
-                .plot(name, metric)
-                .colour(pivot.across().name())
-                .chart();
     }
 
     /** The curves of a row so far, and that of the run that is being computed. */

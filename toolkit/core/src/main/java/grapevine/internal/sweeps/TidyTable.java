@@ -118,15 +118,6 @@ public final class TidyTable {
         return NumberFormats.plain(table);
     }
 
-    /** With the names of the setting, the algorithm and the seed as texts. */
-    public Table named() {
-        for (String key : List.of(Factor.SETTING, Factor.ALGORITHM))
-            insert(StringColumn.create(
-                    key, cells.stream().map(cell -> cell.levels.get(key).name())));
-        insert(StringColumn.create("seed", seeds.stream().map(String::valueOf)));
-        return table;
-    }
-
     private void add(String name, Function<SeedRuns, Optional<Level>> value) {
         Map<SeedRuns, Optional<Level>> levels = pivot.cells().stream().collect(Collectors.toMap(cell -> cell, value));
         insert(

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Something that a sweep varies.
  *
- * @param key under which further values are added; it is the name, except for the two factors of a grid
+ * @param key under which further values are added; it is the name, except in some stored pictures
  */
 @Persistent("pictures")
 public record Factor(String key, String name, List<Level> levels) {
