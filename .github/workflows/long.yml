@@ -16,7 +16,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # the API check compares with a release
+          fetch-depth: 0 # the tests read the last release from git's history
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
@@ -41,6 +41,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
+          fetch-depth: 0 # the tests read the last release from git's history
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:

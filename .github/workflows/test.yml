@@ -17,7 +17,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # the API check compares with a release
+          fetch-depth: 0 # the tests read the last release from git's history
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:

@@ -17,8 +17,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from check import LAST_RELEASE, SKIPPED
-from release import Release
+from check import SKIPPED
+from release import LAST_RELEASE, Release
 from tools import HERE, SHORT_JVM, Unavailable, jdk, libraries
 
 EXPERIMENTS = 1800

@@ -38,7 +38,7 @@ LATER_JDK = 25
 EDITING_TESTS = "EditedCellsTest,EditSequencesTest,StaleValuesTest"  # editing relies on private fields of JShell
 LEFT_OUT = """\
 Left out: the Java tests tagged slow or download; the other notebooks; the tests of the browser, the grader, the site,
-the commands and pip; the linters and the API check. ./lab test --rest runs these, and ./lab test --all runs both parts."""
+the commands and pip; the linters. ./lab test --rest runs these, and ./lab test --all runs both parts."""
 
 
 class WrongName(Exception):
@@ -65,7 +65,7 @@ class Plan:
         return [*self.fast(), *self.rest()]
 
     def checks(self) -> list[list[Job]]:
-        return [[*self._checks(lists_new_api=True), self._format("checks")]]
+        return [[*self._checks(), self._format("checks")]]
 
     def stages(self, names: Sequence[str]) -> list[list[Job]]:
         """These stages, or all without a name. A module's name stands for its tests of both tiers."""
@@ -108,12 +108,12 @@ class Plan:
         core, kernel, *others = java
         chosen = PYTHON_TESTS | (LONG_PYTHON_TESTS if self.long else {})
         python = [self._python(stage, name) for stage, names in chosen.items() for name in names]
-        checks = [*self._checks(lists_new_api=False), self._own_tests()]
+        checks = [*self._checks(), self._own_tests()]
         return [core, kernel, self._on_later_jdk(kernel.stage), *python, *checks, *others, *self._notebooks()]
 
-    def _checks(self, lists_new_api: bool) -> list[Job]:
+    def _checks(self) -> list[Job]:
         check = [sys.executable, str(HERE / "check.py")]
-        return [Job("checks", name, [*check, name], shows_output=lists_new_api and name == "japicmp") for name in CHECKS]
+        return [Job("checks", name, [*check, name]) for name in CHECKS]
 
     def _format(self, stage: str) -> Job:
         return Job(stage, "spotless", [*MAVEN, "spotless:check"], environment=maven_environment())

@@ -24,10 +24,5 @@
       <artifactId>nullaway</artifactId>
       <version>0.12.15</version>
     </dependency>
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
-    </dependency>
   </dependencies>
 </project>

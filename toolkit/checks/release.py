@@ -1,4 +1,4 @@
-"""The release that the API check and the generated experiments compare with, read from git's history."""
+"""The release that the generated experiments compare with, read from git's history."""
 
 from __future__ import annotations
 
@@ -7,7 +7,9 @@ import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
-from tools import NoHistory, Unavailable, maven
+from tools import HERE, Unavailable, maven
+
+LAST_RELEASE = (HERE / "last-release.txt").read_text(encoding="utf-8").strip()  # see RELEASING.md
 
 
 @dataclass(frozen=True)
@@ -37,7 +39,7 @@ class Release:
 
     def _require(self) -> None:
         if not (self.root / ".git").exists():
-            raise NoHistory(f"needs commit {self.commit[:7]}, and a source archive has no history; use a git clone")
+            raise Unavailable(f"needs commit {self.commit[:7]}, and a source archive has no history; use a git clone")
         if not self._git("rev-list", "--ignore-missing", "--max-count=1", self.commit):
             raise Unavailable(f"needs commit {self.commit[:7]}, which this clone lacks; run git fetch --unshallow")
 

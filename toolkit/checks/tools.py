@@ -22,10 +22,6 @@ class Unavailable(Exception):
     """A check cannot run here; the message says what it needs."""
 
 
-class NoHistory(Unavailable):
-    """A check needs git's history, which a source archive does not have."""
-
-
 def passes(root: Path, *command: str | Path) -> bool:
     """Runs a checker, and prints its output if it fails."""
     done = subprocess.run(command, cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
@@ -75,10 +71,10 @@ def libraries(module: Path) -> str:
 
 
 def java_tools() -> str:
-    """The class path of Error Prone and japicmp, which Maven downloads at the first call."""
+    """The class path of Error Prone and NullAway, which Maven downloads at the first call."""
     listed = HERE / "target" / "classpath"
     with (HERE / "pom.xml").open() as pom:
-        fcntl.flock(pom, fcntl.LOCK_EX)  # two checks run at a time
+        fcntl.flock(pom, fcntl.LOCK_EX)  # two checks may run at a time
         if not listed.exists() or listed.stat().st_mtime < (HERE / "pom.xml").stat().st_mtime:
             maven(HERE, "dependency:build-classpath", f"-Dmdep.outputFile={listed}", "-Dmdep.regenerateFile=true")
     return libraries(HERE)

@@ -7,15 +7,16 @@ from dataclasses import dataclass
 
 from .repository import Repository, Stop
 
-CHECK, COMPARISON, CHANGELOG = "toolkit/checks/check.py", "toolkit/checks/comparison.py", "CHANGELOG.md"
+LAST_RELEASE, BREAKS = "toolkit/checks/last-release.txt", "toolkit/checks/intended-breaks.txt"
+COMPARISON, CHANGELOG = "toolkit/checks/comparison.py", "CHANGELOG.md"
 CORRECTIONS = "toolkit/core/src/main/java/grapevine/internal/stored/Corrections.java"
 VERSION = "toolkit/core/src/main/java/grapevine/internal/Version.java"
 CORRECTED = "Results that change"
-GUARDS = [CHECK, COMPARISON, "RELEASING.md", "CONTRIBUTING.md"]
+GUARDS = [LAST_RELEASE, BREAKS, COMPARISON, "RELEASING.md"]
 
 NUMBER = r"\d+\.\d+\.\d+"
 ARTIFACT = r"<artifactId>grapevine(?:-parent)?</artifactId>\s*<version>"  # a library may have our version too
-COMMIT, REVISION = 'LAST_RELEASE = "', "int REVISION = "
+REVISION = "int REVISION = "
 # The files that name the current version, and what stands before it there.
 VERSIONS = {
     "pom.xml": ARTIFACT,
@@ -37,16 +38,16 @@ class LastRelease:
 
 
 def last_release(repository: Repository) -> LastRelease:
-    """The one that the committed API check guards."""
+    """The one that the committed tests compare with."""
 
     def find(commit: str, name: str, pattern: str) -> str:
         return _match(name, pattern, repository.git("show", f"{commit}:{name}"))[1]
 
-    commit = find("HEAD", CHECK, COMMIT + r"(\w+)")
+    commit = find("HEAD", LAST_RELEASE, r"(\w+)")
     if not repository.git("rev-list", "--ignore-missing", "--max-count=1", commit):
         raise Stop(f"needs commit {commit[:8]}, which this clone lacks; run git fetch --unshallow")
     if repository.git("rev-list", "--max-count=1", commit, "--not", "HEAD"):
-        raise Stop(f"the last release, commit {commit[:8]}, is not in this branch; after a rebase, put its new hash into {CHECK} and RELEASING.md, and commit")
+        raise Stop(f"the last release, commit {commit[:8]}, is not in this branch; after a rebase, put its new hash into {LAST_RELEASE} and RELEASING.md, and commit")
     return LastRelease(commit, find(commit, "pom.xml", f"{ARTIFACT}({NUMBER})"), int(find(commit, CORRECTIONS, REVISION + r"(\d+)")))
 
 
@@ -80,12 +81,12 @@ def name_release(repository: Repository, version: str) -> None:
 
 
 def guard(repository: Repository, version: str, last: LastRelease) -> None:
-    """Lets the API check and the generated experiments compare with the present commit."""
+    """Lets ReleasedManualTest and the generated experiments compare with the present commit, without exceptions."""
     commit = repository.head()
-    _replace(repository, CHECK, COMMIT, r"\w+", commit)
+    _replace(repository, LAST_RELEASE, "^", r"\w+", commit)
+    _replace(repository, BREAKS, r"^(?:#.*\n)+", r"[\s\S]*", "")
     for table in "CORRECTIONS", "REWORDED":
         _replace(repository, COMPARISON, f"\n{table}: [^\n=]+ = ", r"\{\}|\{\n(?:.+\n)*?\}", "{}")
-    _replace(repository, "CONTRIBUTING.md", "against the last release, ", NUMBER, version)
     row = rf"\n\| {re.escape(last.version)} \|.*\n"
     _replace(repository, "RELEASING.md", row, r"(?:\|.*\n)?", f"| {version} | {commit[:8]} | {version} |\n")
 

@@ -124,7 +124,7 @@ class Steps:
         guard = partial(edits.guard, self.repository, self.version, self.last)
         return [
             Step("release", heading, (), [edits.CHANGELOG], f"Release {self.version}", always_commits=True),
-            Step("guard", guard, (), edits.GUARDS, f"Let the API check guard release {self.version}"),
+            Step("guard", guard, (), edits.GUARDS, f"Let the tests compare with release {self.version}"),
         ]
 
     def _commands(self, *commands: Sequence[str]) -> Callable[[], None]:

@@ -33,9 +33,9 @@ done
 """
 CHECK = """
 import os, sys
-SKIPPED, CHECKS = 77, ["japicmp", "ruff"]
+SKIPPED, CHECKS = 77, ["mypy", "ruff"]
 if __name__ == "__main__":
-    print("new in the public API")
+    print("no issues found")
     sys.exit(sys.argv[1] == os.environ["FAILING"])
 """
 JDKS = """
@@ -140,7 +140,7 @@ class LabTest(ProjectTest):
         self.assertEqual(sorted(stages), sorted(re.findall(r"^ok +(\S+)", said, re.MULTILINE)))
         self.assertTrue(said.endswith("\n27 passed, 0 failed\n"), said)
         self.assertNotIn("round 1/20", said)
-        self.assertNotIn("new in the public API", said)
+        self.assertNotIn("no issues found", said)
         self.assertIn("round 1/20", (self.root / "build/test-logs/core.log").read_text("utf-8"))
         self.assertIn("60.0 s  core-slow  ClaimsTest#c", (self.root / "build/test-logs/times.txt").read_text("utf-8"))
         self.assertEqual((1, 7), (self.calls.count(" package "), self.calls.count("-DexcludedGroups=long -Dgroups=slow,download ")))
@@ -167,7 +167,7 @@ class LabTest(ProjectTest):
     def test_options_choose_the_tests(self):
         self.lab("test", "--quick")
         self.assertEqual(7, self.calls.count("-DexcludedGroups=slow,download,long "))
-        self.assertEqual(1, self.lab("test", "--checks").count("new in the public API"))
+        self.assertIn("\n3 passed", self.lab("test", "--checks"))
         self.assertNotIn("surefire", self.calls)
         self.assertIn("\n4 passed", self.lab("test", "notebooks", "browser"))
         self.assertIn("\n5 passed", self.lab("test", "core-slow", "format", "quickstart", "notebooks"))

@@ -4,8 +4,10 @@ import subprocess
 import unittest
 from unittest import mock
 
-from check import SKIPPED, check
+from check import LINTERS, SKIPPED, check
+from comparison import compare
 from sources import new_files
+from tools import Unavailable
 
 from . import ProjectTest, with_output
 
@@ -23,20 +25,23 @@ class ReleaseTest(ProjectTest):
         with mock.patch.dict(os.environ, CI=ci):
             return with_output(check, self.root, name)
 
-    def test_a_source_archive_is_linted_and_skips_only_the_api_check(self):
+    def test_a_source_archive_is_linted_and_skips_the_comparison(self):
         self.write("a.py", "import os\n")
         status, output = self.check("ruff", ci="")
         self.assertEqual(1, status)
         self.assertIn("imported but unused", output)
-        for ci in "", "true":
-            status, output = self.check("japicmp", ci)
-            self.assertEqual(SKIPPED, status)
-            self.assertIn("use a git clone", output)
+        status, output = with_output(compare, self.root, 1)
+        self.assertEqual(SKIPPED, status)
+        self.assertIn("use a git clone", output)
 
     @unittest.skipUnless(shutil.which("git"), "it needs git")
-    def test_a_clone_without_the_release_skips_the_api_check_except_in_ci(self):
+    def test_a_clone_without_the_release_skips_the_comparison(self):
         subprocess.run(["git", "init"], cwd=self.root, check=True, capture_output=True)
-        for ci, expected in ("", SKIPPED), ("true", 1):
-            status, output = self.check("japicmp", ci)
-            self.assertEqual(expected, status)
-            self.assertIn("git fetch --unshallow", output)
+        status, output = with_output(compare, self.root, 1)
+        self.assertEqual(SKIPPED, status)
+        self.assertIn("git fetch --unshallow", output)
+
+    def test_a_check_that_cannot_run_is_skipped_except_in_ci(self):
+        with mock.patch.dict(LINTERS, ruff=mock.Mock(side_effect=Unavailable("needs a tool"))):
+            self.assertEqual((SKIPPED, "it needs a tool\n"), self.check("ruff", ci=""))
+            self.assertEqual((1, "it needs a tool\n"), self.check("ruff", ci="true"))

@@ -108,7 +108,8 @@ class ReleasingTest(ProjectTest):
         self.git("config", "user.name", "A test")
         self.git("config", "user.email", "test@example.org")
         self.commit()
-        self.write(edits.CHECK, re.sub(r'(?<=LAST_RELEASE = ")\w+', self.git("rev-parse", "HEAD"), self.read(edits.CHECK)))
+        self.write(edits.LAST_RELEASE, self.git("rev-parse", "HEAD") + "\n")
+        self.write(edits.BREAKS, "# A comment\n#\n\nold: a\nnew: b\nwhy: c\n")
         self.commit()
 
     def git(self, *arguments):
@@ -154,15 +155,15 @@ class ReleasingTest(ProjectTest):
         self.assertEqual([MANUAL, "lab site", "lab wheel"], self.calls[:3])
         self.assertIn("-Prelease", self.calls[3])
         self.assertEqual(["lab test --all"], self.calls[4:])
-        beginnings = ["Set the version", "Set the revision", "Write the stored", "List the results", "Release", "Let the API check"]
+        beginnings = ["Set the version", "Set the revision", "Write the stored", "List the results", "Release", "Let the tests compare"]
         self.assertEqual(beginnings, [subject[: len(beginning)] for subject, beginning in zip(self.subjects(), beginnings)])
         self.assertEqual("", self.git("status", "--porcelain"))
 
         commit = self.git("rev-parse", "HEAD^")
         self.assertIn(f"Release {NEW} is commit {commit[:8]}", said)
-        self.assertIn(f'LAST_RELEASE = "{commit}"', self.read(edits.CHECK))
+        self.assertEqual(f"{commit}\n", self.read(edits.LAST_RELEASE))
+        self.assertEqual("# A comment\n#\n", self.read(edits.BREAKS))
         self.assertIn(f"{self.old} |\n| {NEW} | {commit[:8]} | {NEW} |\n\n## Two", self.read("RELEASING.md"))
-        self.assertIn(f"the last release, {NEW} |", self.read("CONTRIBUTING.md"))
         self.assertIn(f"\n## Release {NEW}\n\n### Results", self.git("show", f"{commit}:{edits.CHANGELOG}"))
         self.assertIn(f"REVISION = {revision + 1};", self.read(edits.CORRECTIONS))
         tables = [node for node in ast.parse(self.read(edits.COMPARISON)).body if isinstance(node, ast.AnnAssign)]
@@ -388,7 +389,7 @@ class ReleasingTest(ProjectTest):
         self.write(edits.CHANGELOG, self.read(edits.CHANGELOG).replace("Unreleased", f"Release {NEW}"))
         self.commit()
         self.release("--skip", "review")
-        commit = re.search(r'LAST_RELEASE = "(\w+)', self.read(edits.CHECK))[1]
+        commit = self.read(edits.LAST_RELEASE).strip()
         self.assertEqual(f"Release {NEW}", self.git("log", "-1", "--format=%s", commit))
         self.git("rebase", "--force-rebase", "--signoff", "HEAD~2")
         self.assertIn("is not in this branch", self.release(status=1))
@@ -421,9 +422,9 @@ class ReleasingTest(ProjectTest):
         self.assertIn(f"after the last release, {self.old}", self.release(version="0.1.0", status=1))
         for name in "guard", "notebook":
             self.assertIn(f"does not always run, got {name}", self.release("--skip", name, status=1))
-        self.write("CONTRIBUTING.md", "reworded")
-        self.assertIn("in CONTRIBUTING.md; if that text has changed", self.release(status=1))
-        self.git("checkout", "CONTRIBUTING.md")
+        self.write("RELEASING.md", "reworded")
+        self.assertIn("in RELEASING.md; if that text has changed", self.release(status=1))
+        self.git("checkout", "RELEASING.md")
         self.write("README.md", "my edit")
         self.write("a new file")
         self.assertIn("got changes in README.md, a new file", self.release(status=1))

@@ -42,7 +42,7 @@ class ReportTest(ProjectTest):
         passed, lines = self.report(
             self.java("core", 1, "", "<error>Wrong: 3</error>", ABORTED, ABORTED),
             self.finished(Job("checks", "ruff", []), 0),
-            self.finished(Job("checks", "japicmp", []), 77, "it needs git"),
+            self.finished(Job("checks", "error-prone", []), 77, "it needs a JDK"),
         )
         self.assertFalse(passed)
         expected = """\
@@ -53,7 +53,7 @@ failed: B#c(int)[1]
 Wrong: 3
 (all output: core.log)
 skipped: 2 tests of B: no data
-skipped: japicmp: it needs git
+skipped: error-prone: it needs a JDK
 (each skipped test: skipped.txt)
 2 passed, 1 failed, 3 skipped"""
         self.assertEqual(expected.splitlines(), lines)
@@ -70,10 +70,10 @@ skipped: japicmp: it needs git
     def test_only_a_job_that_asks_for_it_has_its_output_shown(self):
         passed, lines = self.report(
             self.finished(Job("checks", "ruff", []), 0, "noise"),
-            self.finished(Job("checks", "japicmp", [], shows_output=True), 0, "\x1b[0mnew: a.B"),
+            self.finished(Job("checks", "comparison", [], shows_output=True), 0, "\x1b[0m9 equal"),
         )
         self.assertTrue(passed)
-        self.assertEqual(["new: a.B", "2 passed, 0 failed"], lines[2:])
+        self.assertEqual(["9 equal", "2 passed, 0 failed"], lines[2:])
 
     def test_a_crash_fails_though_all_reported_tests_passed(self):
         self.assertTrue(self.report(self.java("core", 0, ""))[0])

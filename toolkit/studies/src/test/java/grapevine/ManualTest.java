@@ -4,24 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import jdk.jshell.ImportSnippet;
-import jdk.jshell.JShell;
-import jdk.jshell.Snippet;
-import jdk.jshell.SourceCodeAnalysis.CompletionInfo;
-import jdk.jshell.execution.DirectExecutionControl;
-import jdk.jshell.spi.ExecutionControl;
-import jdk.jshell.spi.ExecutionControlProvider;
-import jdk.jshell.spi.ExecutionEnv;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,25 +21,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The Java of every page compiles as notebook cells, and its links lead somewhere. */
 class ManualTest {
     private static final Path ROOT = Path.of("../..");
-    private static JShell shell; // one for all pages, since each import takes as long to compile as a line of a page
-    private static List<String> imported;
+    private static CellCompiler compiler;
 
     @BeforeAll
-    static void importWhatCellsImport() throws IOException {
-        shell = JShell.builder().executionEngine(new CompileOnly(), Map.of()).build();
-        List<String> errors = new ArrayList<>();
-        compile("import java.io.*; import java.util.*;", errors);
-        for (String module : List.of("core", "pretrained", "studies", "peers"))
-            compile(
-                    Files.readString(Path.of("..", module, "src/main/resources/META-INF/grapevine/imports.jsh")),
-                    errors);
-        assertEquals(List.of(), errors);
-        imported = shell.imports().map(ImportSnippet::fullname).toList();
+    static void startTheCompiler() throws IOException {
+        compiler = new CellCompiler();
     }
 
     @AfterAll
-    static void closeTheShell() {
-        shell.close();
+    static void closeTheCompiler() {
+        compiler.close();
     }
 
     static List<Path> pages() throws IOException {
@@ -85,36 +65,36 @@ class ManualTest {
         return found;
     }
 
-    /** Most pages also compile as one block, which is quicker than statement by statement. */
     @ParameterizedTest
     @MethodSource("pages")
     @Tag("slow")
     void theJavaOfAPageCompiles(Path page) throws IOException {
-        List<String> cells = cells(page);
-        if (!errors(List.of("{" + String.join("\n", cells) + "}")).isEmpty()) assertEquals(List.of(), errors(cells));
+        assertEquals(List.of(), compiler.errors(CellCompiler.cellsOf(Files.readString(page))));
     }
 
     @Tag("long")
     @ParameterizedTest
     @MethodSource("pages")
     void theJavaOfAPageCompilesCellByCell(Path page) throws IOException {
-        assertEquals(List.of(), errors(cells(page)));
+        assertEquals(List.of(), compiler.errorsCellByCell(CellCompiler.cellsOf(Files.readString(page))));
     }
 
     @Test
     void aPageSeesNothingOfAnEarlierPage() {
         String declarations = "import java.time.*; import java.util.*; int n = 1; record A() {} void f() {}";
-        assertEquals(List.of(), errors(List.of(declarations)));
+        assertEquals(List.of(), compiler.errorsCellByCell(List.of(declarations)));
         assertEquals(
-                4, errors(List.of("Year.of(1);", "n++;", "new A();", "f();")).size());
-        assertEquals(List.of(), errors(List.of("List.of();")));
+                4,
+                compiler.errorsCellByCell(List.of("Year.of(1);", "n++;", "new A();", "f();"))
+                        .size());
+        assertEquals(List.of(), compiler.errorsCellByCell(List.of("List.of();")));
     }
 
     @Test
     void unknownNamesAndUnfinishedCodeAreErrors() {
         assertEquals(
                 3,
-                errors(List.of(
+                compiler.errorsCellByCell(List.of(
                                 "Experiment.ring(8);",
                                 "Experiment.rung(8);",
                                 "record A(Missing m) {}",
@@ -150,16 +130,6 @@ class ManualTest {
         assertEquals(List.of(), missing);
     }
 
-    /** A setting with data of its own is no earlier form, since {@code vary} would load all the data at once. */
-    @Test
-    @Tag("slow")
-    void onlyThePageOnUpgradingHasTheEarlierFormsOfSweeps() throws IOException {
-        String earlier = "(\\.setting\\([^,\n]+, (?:e ->|\\w+\\))|\\.along\\(|\\.grid\\([^()\n]*::new"
-                + "|\\bresults\\.(?:chart|heatMap|history)\\()";
-        for (Path page : pagesAndNotebooks())
-            if (!page.endsWith("upgrading.md")) assertEquals(List.of(), matches(earlier, page), page.toString());
-    }
-
     @Test
     void theIndexListsEveryPage() throws IOException {
         Path docs = ROOT.resolve("docs");
@@ -169,12 +139,6 @@ class ManualTest {
                 String link = docs.relativize(page).toString().replace('\\', '/');
                 assertTrue(index.contains("(" + link + ")"), link);
             }
-    }
-
-    private static List<String> cells(Path page) throws IOException {
-        return matches("(?s)```java\n(.*?)```", page).stream()
-                .filter(block -> !block.contains("interact(")) // they need the kernel: controls.py runs them
-                .toList();
     }
 
     private static List<String> anchors(Path page) throws IOException {
@@ -191,52 +155,5 @@ class ManualTest {
                 .results()
                 .map(match -> match.group(1))
                 .toList();
-    }
-
-    /** Compiles the cells, and then drops what they declared and imported. */
-    private static List<String> errors(List<String> cells) {
-        List<String> errors = new ArrayList<>();
-        long before = shell.snippets().count();
-        for (String cell : cells) compile(cell.replaceAll("(?m)^%.*", ""), errors);
-        List<Snippet> added = new ArrayList<>(shell.snippets().skip(before).toList());
-        Collections.reverse(added);
-        for (Snippet snippet : added) // an import that is repeated has replaced the first one
-        if (!(snippet instanceof ImportSnippet again && imported.contains(again.fullname()))) shell.drop(snippet);
-        return errors;
-    }
-
-    private static void compile(String cell, List<String> errors) {
-        for (String rest = cell; !rest.isBlank(); ) {
-            CompletionInfo next = shell.sourceCodeAnalysis().analyzeCompletion(rest);
-            if (next.source() == null) {
-                errors.add("unfinished: " + rest);
-                return;
-            }
-            shell.eval(next.source()).stream()
-                    .filter(event -> event.causeSnippet() == null && event.status() != Snippet.Status.VALID)
-                    .forEach(event -> errors.add(next.source()
-                            + shell.diagnostics(event.snippet())
-                                    .map(problem -> problem.getMessage(Locale.ROOT))
-                                    .toList()));
-            rest = next.remaining();
-        }
-    }
-
-    /** Runs nothing, so a page may name files, downloads and clusters that are not there. */
-    private static final class CompileOnly implements ExecutionControlProvider {
-        @Override
-        public String name() {
-            return "compileOnly";
-        }
-
-        @Override
-        public ExecutionControl generate(ExecutionEnv environment, Map<String, String> parameters) {
-            return new DirectExecutionControl() {
-                @Override
-                protected String invoke(Method snippet) {
-                    return "";
-                }
-            };
-        }
     }
 }
