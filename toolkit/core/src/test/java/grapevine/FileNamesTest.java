@@ -69,7 +69,7 @@ class FileNamesTest {
                         .toList());
     }
 
-    /** A record's full constructor, today's or that of an earlier release; users type a short one. */
+    /** A constructor with many of a record's components; users type a short one. */
     private static boolean listsComponents(Executable call) {
         return call instanceof Constructor<?>
                 && (call.getParameterCount() > 3

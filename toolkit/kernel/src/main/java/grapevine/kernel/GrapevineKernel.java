@@ -335,11 +335,6 @@ public final class GrapevineKernel extends BaseKernel
         return List.of(new HelpLink("Java API", "https://docs.oracle.com/en/java/javase/17/docs/api/index.html"));
     }
 
-    @Override
-    public List<String> formatError(Throwable e) {
-        return super.formatError(e);
-    }
-
     /** Prints the exception that ended one of the user's threads, unless its cell was interrupted. */
     void uncaught(Thread thread, Throwable e) {
         if (e instanceof Cancellation.Cancelled) return;
