@@ -6,7 +6,6 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.NotFinite;
 import grapevine.core.Records;
-import grapevine.core.Subject;
 import grapevine.core.internal.ClientStatistic;
 import grapevine.core.internal.MetricTable;
 import grapevine.core.internal.TargetCost;
@@ -15,6 +14,7 @@ import grapevine.core.internal.evaluation.TestSample;
 import grapevine.data.DataFolder;
 import grapevine.data.internal.io.PublishedFiles;
 import grapevine.internal.RateSearch;
+import grapevine.internal.keys.StoredKey;
 import grapevine.internal.report.Checklist;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
@@ -27,7 +27,6 @@ import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.RunQueue;
 import grapevine.internal.saving.SavedRuns;
-import grapevine.internal.saving.StoredKey;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.ExperimentMetrics;
 import grapevine.internal.settings.FromData;
@@ -222,8 +221,7 @@ final class Cell implements RunQueue.Group<Job> {
         return finished.values().stream().map(run -> {
             History history = run.whole().history();
             List<Measurement> rows = history == null ? List.of() : withCosts(run, published(run, curves));
-            StoredKey key = sweep.parts.published().known(run.key().get()); // so that it replaces its earlier line
-            return new PublishedRuns.Entry(run.job().name(), key, data, copy(), run.whole(), rows);
+            return sweep.parts.published().entry(run.job().name(), run.key().get(), data, copy(), run.whole(), rows);
         });
     }
 
@@ -442,7 +440,7 @@ final class Cell implements RunQueue.Group<Job> {
     private Optional<SavedRuns.Whole> published(Job job) {
         PublishedRuns file = sweep.parts.published();
         if (file.isEmpty()) return Optional.empty();
-        StoredKey key = file.known(job.publishedKey());
+        StoredKey key = job.publishedKey();
         Stream<PublishedRuns.Entry> found = file.find(key, job.tunes())
                 .filter(entry -> data == null || DataIdentity.matches(entry.data(), data))
                 .filter(entry -> Stream.concat(
@@ -468,9 +466,7 @@ final class Cell implements RunQueue.Group<Job> {
 
     /** Published runs need no download, so without their data the runs of a user's code are taken by their key alone. */
     private Optional<ReuseCheck.Objection> objection(Job job, StoredKey key, PublishedRuns.Entry entry) {
-        boolean earlier = key.isEarlier(entry.key());
-        if (!ownCode || (earlier && key.earlierIsAmbiguous()))
-            return reuse.objection(job, key, entry.key(), entry.whole(Subject.NONE));
+        if (!ownCode) return sweep.parts.published().objection(reuse, job, key, entry);
         if (dataMissing) return Optional.empty();
         if (data == null)
             try {
@@ -486,7 +482,7 @@ final class Cell implements RunQueue.Group<Job> {
             otherData = entry.data();
             return Optional.of(new ReuseCheck.Objection("on other data", false));
         }
-        return reuse.objection(job, key, entry.key(), entry.whole(Subject.NONE));
+        return sweep.parts.published().objection(reuse, job, key, entry);
     }
 
     private static boolean implies(PublishedRuns.Entry entry, Job job, String metric) {

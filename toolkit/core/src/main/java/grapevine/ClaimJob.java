@@ -12,12 +12,12 @@ import grapevine.core.Records;
 import grapevine.core.internal.TargetCost;
 import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.CodePieces;
+import grapevine.internal.keys.StoredKey;
 import grapevine.internal.report.Tolerance;
 import grapevine.internal.saving.FirstRounds;
-import grapevine.internal.saving.JobParcel;
+import grapevine.internal.saving.JobContents;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.SavedRuns;
-import grapevine.internal.saving.StoredKey;
 import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
@@ -82,14 +82,14 @@ record ClaimJob(
     }
 
     /** The job as another machine can do it. A function that no cell has defined is identified by what is sent. */
-    byte[] bytes(StoredKey key) {
+    JobContents contents(StoredKey key) {
         Object function = trial != null ? trial : measure;
         if (function != null && !CodeHash.isFromCell(function)) key = StoredKey.unidentified(null, key.pieces());
         var files = RunIdentity.files(setup, function);
-        if (setup == null) return JobParcel.pack(key, files, this);
+        if (setup == null) return new JobContents(key, files, List.of(this));
         ClaimJob sent = Records.with(this, "setup", setup.with("engine", setup.runsOn()));
-        return JobParcel.pack(
-                key, files, Records.with(sent, "data", setup.learning().checksum()));
+        return new JobContents(
+                key, files, List.of(Records.with(sent, "data", setup.learning().checksum())));
     }
 
     /** A trial, or a user's function of the finished run, measures nothing before its end. */

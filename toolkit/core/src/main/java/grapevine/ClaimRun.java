@@ -5,13 +5,14 @@ import static grapevine.core.Records.require;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.core.Subject;
+import grapevine.internal.keys.StoredKey;
 import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.FirstRounds;
+import grapevine.internal.saving.JobContents;
 import grapevine.internal.saving.PublishedRuns;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.RunQueue;
 import grapevine.internal.saving.SavedRuns;
-import grapevine.internal.saving.StoredKey;
 import grapevine.internal.verify.ClaimRunCheck;
 import java.util.List;
 import java.util.Optional;
@@ -41,14 +42,14 @@ record ClaimRun(Contender contender, double value, long seed, boolean heldOut, S
     }
 
     @Override
-    public byte[] bytes() {
-        return job().bytes(key());
+    public JobContents contents() {
+        return job().contents(key());
     }
 
     /** Its result among published runs; rejects those on other data. */
     Optional<SavedRuns.Whole> publishedIn(PublishedRuns file, ReuseCheck check, Consumer<String> notes) {
         if (file.isEmpty()) return Optional.empty();
-        StoredKey key = file.known(published());
+        StoredKey key = published();
         List<PublishedRuns.Entry> found = file.find(key).toList();
         if (found.isEmpty()) return Optional.empty();
         String data = contender.checksum();
@@ -63,7 +64,7 @@ record ClaimRun(Contender contender, double value, long seed, boolean heldOut, S
                     "reuse(path) needs a value and a cost for each run, got none for " + Quoted.of(entry.name()));
         return file.take(
                         same.stream(),
-                        entry -> check.objection(this, key, entry.key(), entry.whole(Subject.NONE)),
+                        entry -> file.objection(check, this, key, entry),
                         notes,
                         entry -> new ClaimRunCheck(
                                 file.fileName(entry),

@@ -8,12 +8,12 @@ import grapevine.Judgement.Side;
 import grapevine.core.Quoted;
 import grapevine.core.internal.ColumnNames;
 import grapevine.core.internal.SeedCount;
+import grapevine.internal.keys.StoredKey;
 import grapevine.internal.report.FailedTraining;
 import grapevine.internal.saving.PublishedRuns;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.RunQueue;
 import grapevine.internal.saving.SavedRuns;
-import grapevine.internal.saving.StoredKey;
 import grapevine.internal.sweeps.Tuning;
 import grapevine.internal.warnings.OptionWarnings;
 import grapevine.internal.warnings.UnusedExamples;
@@ -143,13 +143,14 @@ final class ClaimRuns implements RunQueue.Group<ClaimRun> {
                 run,
                 new Known(
                         result,
-                        new PublishedRuns.Entry(
-                                run.name(),
-                                claim.published().known(key),
-                                run.contender().checksum(),
-                                "", // reuse(path) refuses any other data
-                                result,
-                                result.history().rows())));
+                        claim.published()
+                                .entry(
+                                        run.name(),
+                                        key,
+                                        run.contender().checksum(),
+                                        "", // reuse(path) refuses any other data
+                                        result,
+                                        result.history().rows())));
         if (result.usage() != null) warnOfOptions(run.contender(), result.usage());
     }
 

@@ -8,10 +8,11 @@ import grapevine.core.Records;
 import grapevine.core.internal.TargetCost;
 import grapevine.data.Source;
 import grapevine.internal.Arguments;
+import grapevine.internal.keys.KeyInputs;
+import grapevine.internal.keys.StoredKey;
 import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.PublishedRuns;
 import grapevine.internal.saving.RunIdentity;
-import grapevine.internal.saving.StoredKey;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
@@ -234,22 +235,23 @@ public final class Contender {
     private StoredKey key(double value, long seed, boolean heldOut, String measured, boolean withData) {
         Object function = parts.trial != null ? parts.trial : parts.measure;
         if (parts.trial != null)
-            return RunIdentity.keyOfFunction(parts.code + " " + List.of(value, seed, heldOut, measured), function);
+            return StoredKey.of(
+                    KeyInputs.ofFunction(parts.code + " " + List.of(value, seed, heldOut, measured), function));
         Setup setup = setup(value, seed, heldOut);
-        // Release 07a7cf10 saved costs in which the short last batch of an epoch counted as a full one.
+        // A key without "as drawn" stands for a cost in which the short last batch of an epoch counts as a full one.
         boolean recounted = measured.endsWith(" " + GRADIENTS)
                 && setup.training().trainWith().stream().anyMatch(LocalWork.class::isInstance);
-        // Releases up to 0.7.0 looked for a target only at the start and the end.
+        // A key without "by round" stands for a target that was looked for only at the start and the end.
         boolean target =
                 TargetCost.of(measured.substring(0, measured.lastIndexOf(' '))).isPresent();
-        String rest = length() + measured + (function != null) + (target ? " by round" : ""),
-                drawn = recounted ? " as drawn" : "";
-        return RunIdentity.key(
-                setup,
-                withData ? DataIdentity.of(setup.learning()) : "",
-                rest + (function == null ? "" : " " + parts.name) + drawn,
-                function,
-                code -> rest + code + drawn);
+        String name = function == null ? "" : " " + parts.name;
+        String rest = length()
+                + measured
+                + (function != null)
+                + (target ? " by round" : "")
+                + name
+                + (recounted ? " as drawn" : "");
+        return RunIdentity.key(setup, withData ? DataIdentity.of(setup.learning()) : "", rest, function, name);
     }
 
     /** Its name. */

@@ -6,23 +6,25 @@ import grapevine.core.History;
 import grapevine.core.Measurement;
 import grapevine.core.NotFinite;
 import grapevine.core.internal.evaluation.TestSample;
+import grapevine.internal.keys.StoredKey;
 import grapevine.internal.running.TargetSearch;
 import grapevine.internal.saving.DataIdentity;
 import grapevine.internal.saving.EarlierReaders;
 import grapevine.internal.saving.FirstRounds;
+import grapevine.internal.saving.JobContents;
 import grapevine.internal.saving.JobParcel;
 import grapevine.internal.saving.PublishedRuns;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.RunQueue;
 import grapevine.internal.saving.SavedRuns;
-import grapevine.internal.saving.StoredKey;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.tensorboard.EventWriter;
 import grapevine.internal.tensorboard.RunFolder;
 import grapevine.internal.warnings.WarningLog;
 import grapevine.simulation.internal.AlgorithmUsage;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -178,18 +180,15 @@ record Job(
     }
 
     @Override
-    public byte[] bytes() {
+    public JobContents contents() {
         Setup setup = experiment.setup();
         Setup sent = setup.with("engine", setup.runsOn());
         String checksum = setup.learning().checksum();
-        var files = RunIdentity.files(setup, null);
-        if (!targets.isEmpty())
-            return JobParcel.pack(
-                    key(), files, sent, checksum, rounds, budget, folder.get(), targets.toArray(String[]::new));
-        if (folder.get() != null) return JobParcel.pack(key(), files, sent, checksum, rounds, budget, folder.get());
-        return budget == UNLIMITED
-                ? JobParcel.pack(key(), files, sent, checksum, rounds)
-                : JobParcel.pack(key(), files, sent, checksum, rounds, budget);
+        List<Object> values =
+                Arrays.asList(sent, checksum, rounds, budget, folder.get(), targets.toArray(String[]::new));
+        // The last values are left out where they are the defaults.
+        int needed = !targets.isEmpty() ? 6 : values.get(4) != null ? 5 : budget != UNLIMITED ? 4 : 3;
+        return new JobContents(key(), RunIdentity.files(setup, null), values.subList(0, needed));
     }
 
     /** Does a job that was sent here. Its failure is an answer, too. */

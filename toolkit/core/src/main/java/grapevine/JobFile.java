@@ -2,14 +2,14 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
-import grapevine.base.internal.files.StoredPaths;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.checkpoint.internal.KeptCopies;
 import grapevine.core.WholeFile;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.jobs.Answers;
-import grapevine.internal.jobs.EarlierJobs;
 import grapevine.internal.jobs.JobCommands;
+import grapevine.internal.jobs.JobFileMerge;
+import grapevine.internal.saving.JobContents;
 import grapevine.internal.saving.JobParcel;
 import grapevine.internal.saving.Parcel;
 import grapevine.internal.saving.SavedRuns;
@@ -34,14 +34,11 @@ record JobFile(Path file) implements Cluster {
         try {
             Answers answers = new Answers(file);
             List<byte[]> jobs = ready.get();
-            while (take(jobs, answers, answered)
-                    || (!jobs.isEmpty() && answers.exist() && takeEarlier(jobs, ready, answers, answered)))
-                jobs = ready.get();
+            while (take(jobs, ready, answers, answered)) jobs = ready.get();
             if (jobs.isEmpty()) return;
             List<ByteBuffer> waiting = jobs.stream().map(ByteBuffer::wrap).toList();
             System.out.print(JobParcel.javaNeeds(jobs).note());
-            List<byte[]> listed = EarlierJobs.listed(file, jobs, ready);
-            FileLocks.update(file, () -> write(waiting, listed));
+            FileLocks.update(file, () -> write(waiting));
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "Cluster.file(path) needs a place that can be written, got " + file + ": " + e, e);
@@ -49,9 +46,9 @@ record JobFile(Path file) implements Cluster {
     }
 
     /** Puts the jobs into the file, and prints how to do them. */
-    private void write(List<ByteBuffer> waiting, List<byte[]> listed) throws IOException {
-        if (EarlierJobs.isForeign(file)) System.err.println(new KeptCopies(file).keepUnknown());
-        List<ByteBuffer> all = EarlierJobs.merged(file, waiting, listed);
+    private void write(List<ByteBuffer> waiting) throws IOException {
+        if (JobFileMerge.isForeign(file)) System.err.println(new KeptCopies(file).keepUnknown());
+        List<ByteBuffer> all = JobFileMerge.merged(file, waiting);
         byte[] packed = Parcel.pack(all.stream().map(ByteBuffer::array).toArray());
         WholeFile.write(file, beside -> Files.write(beside, packed));
         Set<ByteBuffer> unanswered = Set.copyOf(waiting);
@@ -63,27 +60,22 @@ record JobFile(Path file) implements Cluster {
     }
 
     /** Hands over the answers that are there, and returns whether there are any. */
-    private static boolean take(List<byte[]> jobs, Answers answers, BiConsumer<Integer, String> answered)
+    private static boolean take(
+            List<byte[]> jobs, Supplier<List<byte[]>> ready, Answers answers, BiConsumer<Integer, String> answered)
             throws IOException {
         boolean some = false;
         for (int k = 0; k < jobs.size(); k++) {
             JobParcel job = JobParcel.of(jobs.get(k));
-            Optional<String> answer = answers.find(job, first -> Job.unpack(job).difference(first));
+            int position = k;
+            Supplier<Optional<JobContents>> contents = () ->
+                    ready instanceof JobContents.Ready known ? Optional.of(known.contents(position)) : Optional.empty();
+            Optional<String> answer =
+                    answers.find(job, contents, first -> Job.unpack(job).difference(first));
             if (answer.isEmpty()) continue;
             answered.accept(k, answer.get());
             some = true;
         }
         return some;
-    }
-
-    /** Takes the answers that earlier releases named otherwise, as 0.4 did on Windows if a job names files. */
-    private boolean takeEarlier(
-            List<byte[]> jobs, Supplier<List<byte[]>> ready, Answers answers, BiConsumer<Integer, String> answered)
-            throws IOException {
-        Supplier<List<byte[]>> onWindows = () -> StoredPaths.asEarlierOnWindows(ready);
-        return take(EarlierJobs.listed(file, jobs, ready), answers, answered)
-                || take(onWindows.get(), answers, answered)
-                || take(EarlierJobs.listed(file, jobs, onWindows), answers, answered);
     }
 
     /** Does one job: {@code ./lab job FILE N}. Exits with 1 if its run fails; one that diverges is a result. */

@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 
 /**
@@ -99,8 +98,7 @@ record PublishedRunCheck(String group, Job job, PublishedRuns.Entry entry, Learn
 
     @Override
     public Recomputation recompute(double whole, int nudge) {
-        if (RunIdentity.hasOwnCode(setup())
-                && job.publishedKey().among(Set.of(entry.key())).names().noneMatch(entry.key()::equals))
+        if (RunIdentity.hasOwnCode(setup()) && !entry.isOf(job.publishedKey()))
             throw new Unverifiable("a later cell changed their code, or a variable that it reads");
         int rounds = isWhole(whole) ? job.rounds() : firstTrained().round();
         String extent = rounds == job.rounds() ? "whole" : "to round " + rounds + " of " + job.rounds();

@@ -2,8 +2,6 @@ package grapevine;
 
 import static grapevine.core.Records.require;
 
-import grapevine.base.internal.UserNotes;
-import grapevine.base.internal.files.HeldFiles;
 import grapevine.charts.Chart;
 import grapevine.charts.Pictures;
 import grapevine.charts.Scorecard;
@@ -24,7 +22,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -111,22 +108,10 @@ public final class Reproduction {
         return UserCache.folder("reproductions").resolve(name(folder));
     }
 
-    /** The results of this very folder in the cache. Release 07a7cf10 kept them by its name alone. */
+    /** The results of this very folder in the cache. */
     private static Path atPaperScale(Path folder) {
-        Path earlier = cache(folder).resolve("paper");
         String hash = DigestUtils.sha256Hex(folder.toAbsolutePath().normalize().toString());
-        Path own = earlier.resolveSibling("paper-" + hash.substring(0, HASH));
-        if (Files.exists(own) || !Files.isDirectory(earlier)) return own;
-        try {
-            HeldFiles.move(earlier, own, StandardCopyOption.ATOMIC_MOVE);
-            UserNotes.print("The results in " + earlier + " now belong to " + folder + ", and are in " + own
-                    + ". Delete that folder if another paper computed them.");
-        } catch (IOException e) {
-            if (Files.exists(earlier)) // else another process has taken it
-            throw new UncheckedIOException(
-                        "Reproduction needs a cache that can be written, got " + earlier + ": " + e, e);
-        }
-        return own;
+        return cache(folder).resolve("paper-" + hash.substring(0, HASH));
     }
 
     private static Path temporary() {

@@ -1,7 +1,6 @@
 package grapevine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.algorithms.CurriculumFedAvg;
 import grapevine.algorithms.FedAvg;
@@ -11,12 +10,12 @@ import grapevine.algorithms.GossipSgd;
 import grapevine.algorithms.LocalOnly;
 import grapevine.core.Algorithm;
 import grapevine.data.Showers;
-import grapevine.internal.saving.Saved;
+import grapevine.internal.keys.StoredKey;
+import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.settings.Setup;
 import grapevine.training.LocalEpochs;
 import grapevine.training.Momentum;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Claims count one gradient for each example that is drawn, however an algorithm takes its steps. */
@@ -67,19 +66,14 @@ class GradientCountTest {
         Contender contender =
                 Contender.of("avg", EPOCHS.algorithm(new FedAvg(0.1)).seed(1), 3);
         Setup setup = EPOCHS.algorithm(new FedAvg(0.1)).seed(1).evaluateEvery(3).setup();
-        String released = Saved.name(setup, setup.learning().checksum() + "run(3)" + "loss bytes" + false);
-        assertEquals(
-                released,
-                contender
-                        .key(Double.NaN, 1, false, "loss bytes")
-                        .among(Set.of(released))
-                        .name(),
-                "other units keep their keys");
-        String miscounted = Saved.name(setup, setup.learning().checksum() + "run(3)" + "loss gradients" + false);
-        assertTrue(contender
-                .key(Double.NaN, 1, false, "loss gradients")
-                .among(Set.of(miscounted))
-                .names()
-                .noneMatch(miscounted::equals));
+        for (String unit : List.of("bytes", "gradients")) {
+            StoredKey key = RunIdentity.key(setup, setup.learning().checksum(), "run(3)loss " + unit + false);
+            assertEquals(
+                    unit.equals("bytes"), // other units keep their keys
+                    key.name()
+                            .equals(contender
+                                    .key(Double.NaN, 1, false, "loss " + unit)
+                                    .name()));
+        }
     }
 }

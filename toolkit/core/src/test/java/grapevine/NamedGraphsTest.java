@@ -11,7 +11,7 @@ import grapevine.data.Csv;
 import grapevine.graph.Topology;
 import grapevine.internal.code.Text;
 import grapevine.internal.saving.Parcel;
-import grapevine.internal.saving.Saved;
+import grapevine.internal.saving.RunIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +92,9 @@ class NamedGraphsTest {
         Topology named = graph("a,b\nb,c"), unnamed = new Topology(named.name(), named.neighbors());
         Experiment now = Experiment.on(named).consensusOnly(),
                 before = Experiment.on(unnamed).consensusOnly();
-        assertEquals(Saved.name(before.setup(), ""), Saved.name(now.setup(), ""));
+        assertEquals(
+                RunIdentity.key(before.setup(), "", "").name(),
+                RunIdentity.key(now.setup(), "", "").name());
         assertArrayEquals(Parcel.pack(unnamed), Parcel.pack(named));
         Path saved = folder.resolve("saved.run");
         try (Run run = before.run(1).save(saved);

@@ -9,7 +9,7 @@ import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
 import grapevine.graph.MixingMatrix;
 import grapevine.graph.Topology;
-import grapevine.internal.saving.Saved;
+import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.settings.DataFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,7 +103,9 @@ class PrintedPathsTest {
     @Test
     void keysAndStoredCallsDoNotDependOnTheFolder() throws IOException {
         Experiment one = measured(files("a")), other = measured(files("b"));
-        assertEquals(Saved.name(one.setup(), ""), Saved.name(other.setup(), ""));
+        assertEquals(
+                RunIdentity.key(one.setup(), "", "").name(),
+                RunIdentity.key(other.setup(), "", "").name());
         assertEquals(ExperimentText.of(other.setup()), DataFiles.withoutFolders(one.toString(), one.setup()));
     }
 }

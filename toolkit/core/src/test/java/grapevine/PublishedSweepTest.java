@@ -17,8 +17,9 @@ import grapevine.data.HeldOut;
 import grapevine.data.Magic;
 import grapevine.data.Source;
 import grapevine.fixtures.PrintedChart;
+import grapevine.internal.keys.KeyInputs;
+import grapevine.internal.keys.StoredKey;
 import grapevine.internal.saving.PublishedRuns;
-import grapevine.internal.saving.StoredKey;
 import grapevine.tasks.Quadratic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -227,7 +227,7 @@ class PublishedSweepTest {
                 List.of(new PublishedRuns.Entry("-x", "key", "", 0, 0, List.of(row), null, null, "")), file());
         assertTrue(Files.readString(file()).matches("(?s).*,'@sum\n'-x,.*,-2.0\n"), Files.readString(file()));
         var read = new PublishedRuns(List.of(file()))
-                .find(new StoredKey("key", null, Set.of(), () -> null, () -> null, false))
+                .find(StoredKey.of(KeyInputs.ofFunction("key", null)))
                 .findFirst()
                 .orElseThrow();
         assertEquals(

@@ -1,6 +1,5 @@
 package grapevine;
 
-import static grapevine.fixtures.StoredFiles.notes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -88,19 +87,6 @@ class ReproductionTest {
         assertEquals(1, number(folder, Scale.PAPER, 1));
         assertEquals(2, number(other, Scale.PAPER, 2));
         assertEquals(1, number(other.resolve("../..").resolve(name), Scale.PAPER, 3));
-    }
-
-    @Test
-    void resultsThatWereCachedByNameAloneGoToTheFirstPaperAtThatScale() throws IOException {
-        Path earlier = Files.createDirectories(
-                UserCache.folder("reproductions").resolve(name).resolve("paper"));
-        Files.writeString(earlier.resolve("table.json"), "[[7]]");
-        Path other = root.resolve("other").resolve(name);
-        assertEquals(1, number(other, Scale.NOTEBOOK, 1));
-        String note = notes(() -> assertEquals(7, number(folder, Scale.PAPER, 2)));
-        assertTrue(note.contains("now belong to " + folder), note);
-        assertEquals(3, number(other, Scale.PAPER, 3));
-        assertEquals(7, number(folder, Scale.PAPER, 4));
     }
 
     @Test

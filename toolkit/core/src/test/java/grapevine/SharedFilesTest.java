@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.internal.keys.KeyInputs;
+import grapevine.internal.keys.StoredKey;
 import grapevine.internal.saving.FirstRounds;
 import grapevine.internal.saving.Parcel;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.SavedRuns;
-import grapevine.internal.saving.StoredKey;
 import grapevine.internal.saving.StoredRun;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +35,7 @@ class SharedFilesTest {
     private record Named(String call) implements StoredRun {
         @Override
         public StoredKey key() {
-            return new StoredKey(call, null, Set.of(), () -> null, () -> null, false);
+            return StoredKey.of(KeyInputs.ofFunction(call, null));
         }
 
         @Override

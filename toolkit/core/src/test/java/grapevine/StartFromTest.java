@@ -15,7 +15,7 @@ import grapevine.data.Source;
 import grapevine.data.Standardised;
 import grapevine.data.Target;
 import grapevine.internal.code.Text;
-import grapevine.internal.saving.Saved;
+import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.SavedRuns;
 import grapevine.tasks.Models;
 import java.io.IOException;
@@ -104,7 +104,8 @@ class StartFromTest {
         Experiment before = RING.startFrom(file);
         before.run(1).model().save(file);
         assertNotEquals(
-                Saved.name(before.setup(), ""), Saved.name(RING.startFrom(file).setup(), ""));
+                RunIdentity.key(before.setup(), "", "").name(),
+                RunIdentity.key(RING.startFrom(file).setup(), "", "").name());
         assertReason("it has changed since it was chosen; call startFrom(weights) again", before);
     }
 

@@ -4,22 +4,28 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import grapevine.core.Schedule;
 import grapevine.data.Source;
 import grapevine.fixtures.NotebookCells;
+import grapevine.fixtures.StoredCells;
 import grapevine.fixtures.StoredFiles;
 import grapevine.internal.code.CodeHash;
-import grapevine.tasks.Quadratic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The hash of code from cells follows what was typed, and not the JDK that compiled it. */
 class StoredCodeHashTest {
@@ -77,9 +83,9 @@ class StoredCodeHashTest {
         Map<String, String> hashes = new TreeMap<>();
         Map<?, ?> values = cells.value(Map.class, map);
         values.forEach((name, value) -> {
-            CodeHash.Fingerprint found = CodeHash.ofValues(List.of(value), true);
+            CodeHash.Fingerprint found = CodeHash.ofValues(List.of(value), true, CodeHash.Basis.SOURCE);
             assertNotNull(found.hash(), name + ": " + found.obstacle());
-            assertNotEquals(CodeHash.asCompiled(() -> CodeHash.ofValues(List.of(value), true)), found, "" + name);
+            assertNotEquals(CodeHash.ofValues(List.of(value), true, CodeHash.Basis.BYTECODE), found, "" + name);
             hashes.put((String) name, found.hash());
         });
         return hashes;
@@ -116,30 +122,46 @@ class StoredCodeHashTest {
         }
     }
 
-    @Test
-    @Tag("slow")
-    void runsThatWereStoredByTheirCompiledCodeAreReusedAndGetTodaysName(@TempDir Path folder) throws IOException {
-        try (NotebookCells cells = new NotebookCells()) {
-            cells.run("record Late() implements Schedule { public double factor(int t) { return t < 20 ? 1 : 0.5; } }");
-            Experiment experiment = Experiment.ring(3)
-                    .task(Quadratic.of(new double[][] {{1}, {1}, {1}}, new double[][] {{0}, {1}, {2}}))
-                    .schedule(cells.value(Schedule.class, "new Late()"));
-            Sweep sweep = Sweep.of(experiment).algorithm("late", e -> e).seeds(0);
-            Path saved = folder.resolve("runs.json"), published = folder.resolve("runs.csv");
-            Results earlier =
-                    CodeHash.asCompiled(() -> sweep.saveTo(saved).run(30).publishCurves(published));
-            assertEquals(1, earlier.computed());
-            String savedBefore = Files.readString(saved), publishedBefore = Files.readString(published);
-
-            assertEquals(0, sweep.saveTo(saved).run(30).computed());
-            assertTrue(Files.readString(saved).length() > savedBefore.length());
-            assertEquals(
-                    0, sweep.reuse(published).run(30).publishCurves(published).computed());
-            assertNotEquals(publishedBefore, Files.readString(published));
-            assertEquals(0, sweep.reuse(published).run(30).computed());
-            assertEquals(
-                    1, CodeHash.asCompiled(() -> sweep.reuse(published).run(30).computed()));
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            cell       | both                 | 7711a0ec/cell 0.5.0/cell 0.6.0/cell 0.7.0/cell
+            0.6.0-cell | sweepOf(withOwnCode) | 0.6.0/own-code 0.7.0/own-code
+            0.6.0-cell 0.7.0-cell | sweepOf(byClient) | 0.7.0/by-client
+            """)
+    void runsUnderAnOldHashAreReusedAndStoredUnderTodays(
+            String scripts, String typed, String folders, @TempDir Path folder) throws IOException {
+        assumeTrue(Runtime.version().feature() == 17, "needs Java 17: the files hold hashes of its compiler's code");
+        try (StoredCells cells = new StoredCells(scripts.split(" "))) {
+            Sweep sweep = cells.value(Sweep.class, typed);
+            Path today = folder.resolve("today.json"), published = folder.resolve("today.csv");
+            sweep.saveTo(today).run(2).publish(published);
+            for (String release : folders.split(" ")) {
+                Path saved = Files.createTempDirectory(folder, "").resolve("sweep.json"),
+                        again = folder.resolve("again.csv");
+                Files.copy(StoredFiles.file(release, "sweep.json"), saved);
+                assertEquals(0, sweep.saveTo(saved).run(2).computed(), release);
+                assertTrue(keys(saved).containsAll(keys(today)), release);
+                assertEquals(
+                        0,
+                        sweep.reuse(StoredFiles.file(release, "published.csv"))
+                                .run(2)
+                                .publish(again)
+                                .computed(),
+                        release);
+                assertEquals(keys(published), keys(again), release);
+            }
         }
+    }
+
+    private static Set<String> keys(Path file) throws IOException {
+        return Pattern.compile("(?<=\"run\":\"|,)[0-9a-f]{8}[-_][-0-9a-f]{4,}")
+                .matcher(Files.readString(file))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
     }
 
     @Test

@@ -3,16 +3,17 @@ package grapevine;
 import static grapevine.fixtures.StandardError.warningsOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import grapevine.fixtures.NotebookCells;
 import grapevine.fixtures.StoredFiles;
+import grapevine.internal.stored.Corrections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -62,40 +63,29 @@ class StoredIdentityTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SWEEP", "PUBLISHED", "CLAIM"})
-    void aRunOfAModelOfTheUserIsComputedAgainWithOneNote(RunStores store) throws IOException {
-        String said = said(store, "model", ".model(new Net(16))");
-        assertTrue(said.contains("could not tell from those with another model"), said);
-        assertFalse(said(store, "model", ".model(new Net(16))").contains("computed again"));
+    void aRunOfAModelOfTheUserIsComputedAgain(RunStores store) throws IOException {
+        said(store, "model", ".model(new Net(16))");
+        assertTrue(wasComputed("model", store));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"SWEEP", "PUBLISHED", "CLAIM"})
     void aRunThatReadsAnObjectBehindAConstantIsComputedAgain(RunStores store) throws IOException {
         cells.run("Options.ALL.factor = 0;");
-        String said = said(store, "constant", "");
-        assertTrue(said.contains("could not tell"), said);
+        said(store, "constant", "");
+        assertTrue(wasComputed("constant", store));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"SWEEP", "PUBLISHED", "CLAIM"})
     void soundRunsAreReusedUntilTheirFirstRoundDiffers(RunStores store) throws IOException {
         for (String name : List.of("shipped", "sound")) {
-            String said = said(store, name, "");
-            assertFalse(said.contains("computed again"), said);
-            if (store == RunStores.PUBLISHED) {
-                Experiment experiment = cells.value(Experiment.class, "experiments.get(\"" + name + "\")");
-                Path file = StoredFiles.file("0.6.0", "identity/" + name + "/published.csv");
-                assertEquals(
-                        0,
-                        RunStores.sweep(experiment)
-                                .reuse(file)
-                                .run(RunStores.ROUNDS)
-                                .computed());
-            } else assertEquals(-1, mismatch(name, store), "nothing was computed, so nothing was written");
+            said(store, name, "");
+            assertFalse(wasComputed(name, store), name);
         }
         System.setProperty(PROPERTY, "0.5");
         assertTrue(said(store, "sound", "").contains("whose code now gives other numbers"));
-        assertNotEquals(-1, mismatch("sound", store));
+        assertTrue(wasComputed("sound", store));
     }
 
     /** Results were corrected after that release, and a cell has to give today's numbers. */
@@ -115,14 +105,17 @@ class StoredIdentityTest {
         }
     }
 
-    private long mismatch(String name, RunStores store) throws IOException {
+    /** Whether the store now has a run of today's revision. */
+    private boolean wasComputed(String name, RunStores store) throws IOException {
         String file =
                 switch (store) {
                     case SWEEP -> "sweep.json";
                     case PUBLISHED -> "published.csv";
                     default -> "claim.json";
                 };
-        return Files.mismatch(
-                folder.resolve(name).resolve(file), StoredFiles.file("0.6.0", "identity/" + name + "/" + file));
+        String revision = "(\"revision\":|,[0-9a-f+]{8,},)" + Corrections.REVISION + ",";
+        return Pattern.compile(revision)
+                .matcher(Files.readString(folder.resolve(name).resolve(file)))
+                .find();
     }
 }

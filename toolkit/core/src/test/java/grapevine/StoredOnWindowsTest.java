@@ -7,7 +7,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,16 +18,15 @@ import grapevine.data.Csv;
 import grapevine.data.internal.tables.loading.SiteFiles;
 import grapevine.fixtures.NotebookCells;
 import grapevine.internal.code.CodeHash;
-import grapevine.internal.code.EarlierCodeHash;
+import grapevine.internal.migration.OldKeys;
 import grapevine.internal.saving.Parcel;
-import grapevine.internal.saving.Saved;
+import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.SettingsJson;
 import grapevine.internal.settings.DataFiles;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -69,7 +67,9 @@ class StoredOnWindowsTest {
         Experiment there = onWindows(STORED + "\\data\\t.csv"), here = TABLE;
         assertTrue(there.toString().contains("/windows/data/t.csv\")"), there.toString());
         assertEquals(SettingsJson.element(here.setup()), SettingsJson.element(there.setup()));
-        assertEquals(Saved.name(here.setup(), ""), Saved.name(there.setup(), ""));
+        assertEquals(
+                RunIdentity.key(here.setup(), "", "").name(),
+                RunIdentity.key(there.setup(), "", "").name());
     }
 
     @Test
@@ -93,8 +93,8 @@ class StoredOnWindowsTest {
     @Test
     void aSavedSweepWithBackslashesIsReused() throws IOException {
         Path copy = Files.copy(STORED.resolve("sweep.json"), folder.resolve("sweep.json"));
-        assertTrue(sweep().saveTo(copy).run(2).succeeded());
-        assertEquals(-1, Files.mismatch(STORED.resolve("sweep.json"), copy));
+        Results results = sweep().saveTo(copy).run(2);
+        assertEquals(List.of(1, 0), List.of(results.done(), results.computed()));
     }
 
     @Test
@@ -120,16 +120,22 @@ class StoredOnWindowsTest {
 
     @Test
     void answersToJobsWithBackslashesAreTaken() throws IOException {
-        JobFile jobs = new JobFile(folder.resolve("sweep.jobs"));
-        Path table = windows.getPath("C:\\data\\t.csv");
-        byte[] earlier = StoredPaths.asEarlierOnWindows(() -> Parcel.pack(table));
-        assertTrue(new String(earlier, ISO_8859_1).contains("C:\\data\\t.csv"));
-        assertTrue(new String(Parcel.pack(table), ISO_8859_1).contains("C:/data/t.csv"));
+        Job job = sweep().on((ready, answered) -> {})
+                .run(2)
+                .all()
+                .get(0)
+                .ready()
+                .get(0)
+                .job();
+        String path = StoredPaths.text(STORED.resolve("data/t.csv").toAbsolutePath());
+        String parcel = new String(Parcel.pack(job.contents().values().toArray(Object[]::new)), ISO_8859_1);
+        assertTrue(parcel.contains(path));
+        UUID name = UUID.nameUUIDFromBytes(
+                parcel.replace(path, path.replace('/', '\\')).getBytes(ISO_8859_1));
         Path answers = Files.createDirectory(folder.resolve("sweep.jobs.answers"));
-        Files.writeString(answers.resolve(UUID.nameUUIDFromBytes(earlier) + ".json"), "done");
-        List<String> taken = new ArrayList<>();
-        jobs.run(() -> taken.isEmpty() ? List.of(Parcel.pack(table)) : List.of(), (k, answer) -> taken.add(answer));
-        assertEquals(List.of("done"), taken);
+        Files.writeString(answers.resolve(name + ".json"), Cluster.answer(job.bytes()));
+        assertEquals(
+                1, sweep().on(Cluster.file(folder.resolve("sweep.jobs"))).run(2).done());
     }
 
     @Test
@@ -170,24 +176,21 @@ class StoredOnWindowsTest {
     void theHashOfOwnCodeIsTheSameWithWindowsPathsAndLineEnds() throws IOException {
         String code =
                 "record Reader() {\n  String text() {\n    return file + \"\"\"\n      a\n      b\"\"\";\n  }\n}\n";
-        String here = hashes("Path.of(\"data/t.csv\")", code).get(0);
+        String here = hash("Path.of(\"data/t.csv\")", code);
         String path =
                 "com.google.common.jimfs.Jimfs.newFileSystem(com.google.common.jimfs.Configuration.windows()).getPath(\"data\", \"t.csv\")";
-        List<String> there = hashes(path, code.replace("\n", "\r\n"));
-        assertEquals(here, there.get(0));
-        assertNotEquals(here, there.get(1));
+        assertEquals(here, hash(path, code.replace("\n", "\r\n")));
     }
 
-    /** Today's hash of a record that reads a path, and that of release 0.4 on Windows, which is recognised too. */
-    private static List<String> hashes(String path, String code) throws IOException {
+    /** Today's hash of a record that reads a path. That of release 0.4 on Windows is recognised too. */
+    private static String hash(String path, String code) throws IOException {
         try (NotebookCells cells = new NotebookCells()) {
             cells.run("import java.nio.file.Path;\nPath file = " + path + ";\n" + code);
             cells.run("System.getProperties().put(\"reader\", Reader.class);");
             Class<?> type = (Class<?>) System.getProperties().remove("reader");
-            String earlier = StoredPaths.asEarlierOnWindows(() -> EarlierCodeHash.of(type))
-                    .orElseThrow();
-            assertTrue(CodeHash.matches(type, earlier));
-            return List.of(CodeHash.of(type).orElseThrow(), earlier);
+            if (Runtime.version().feature() == 17 && !code.contains("\r"))
+                assertTrue(OldKeys.isHashOf(type, "d33826ba56febc2652fe0539"));
+            return CodeHash.of(type).orElseThrow();
         }
     }
 

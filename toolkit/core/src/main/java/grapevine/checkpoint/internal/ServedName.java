@@ -22,7 +22,7 @@ public record ServedName(int clients, List<Integer> senders) {
         return Optional.of(new ServedName(Integer.parseInt(parts.group(1)), senders));
     }
 
-    /** The clients from which one receives, as the JSON that releases up to 0.7.0 wrote. */
+    /** The clients from which one receives, as a list in JSON. */
     public String listOf(int client) {
         return senders.stream()
                 .filter(sender -> sender != client)

@@ -19,6 +19,11 @@ public final class StoredNeighbors {
 
     private StoredNeighbors() {}
 
+    /** The neighbours of a graph in the plain lists of Java, as a job holds those that need lists. */
+    public static List<List<Integer>> plainLists(List<List<Integer>> neighbors) {
+        return neighbors.stream().map(heard -> heard.stream().toList()).toList();
+    }
+
     /**
      * Brings the graphs in some settings into this form. Releases up to 0.7.0 wrote lists in format 4, and in format 5 the
      * number for every complete graph.

@@ -61,25 +61,15 @@ public final class StoredRows {
         entries.put(name, all);
     }
 
-    /**
-     * Adds the numbers of any array to a hash.
-     *
-     * @param everyRow whether the array's form makes no difference, up to the 2 GB of an ordinary entry
-     */
-    public static void digest(NDArray array, MessageDigest digest, boolean everyRow) {
+    /** Adds the numbers of any array to a hash. */
+    public static void digest(NDArray array, MessageDigest digest) {
         if (SparseRows.of(array).isEmpty()) {
             digest.update(array.toByteBuffer());
             return;
         }
-        List<NDArray> rows = ((SparseRows) array).distinctRows();
-        int[] clients = ((SparseRows) array).writtenRows();
-        if (!everyRow || array.size() > Integer.MAX_VALUE / Float.BYTES) {
-            DigestUtils.updateDigest(digest, Arrays.toString(clients));
-            rows.forEach(row -> digest.update(row.toByteBuffer(true)));
-        } else
-            for (int i = 0; i < array.size(0); i++)
-                digest.update(rows.get(Math.max(0, Arrays.binarySearch(clients, i) + 1))
-                        .toByteBuffer(true));
+        SparseRows sparse = (SparseRows) array;
+        DigestUtils.updateDigest(digest, Arrays.toString(sparse.writtenRows()));
+        sparse.distinctRows().forEach(row -> digest.update(row.toByteBuffer(true)));
     }
 
     private static void require(boolean fits, String name) {

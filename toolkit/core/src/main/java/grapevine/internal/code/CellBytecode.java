@@ -24,34 +24,52 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 
 /**
- * Identifies code by what the compiler has made of it, as releases up to 0.7.0 did, and must stay as it is. Another JDK may
- * give another hash, so today's rule is {@link CellSource}.
+ * Identifies code by what the compiler has made of it, where its {@link CellSource} is not at hand. Another JDK may give
+ * another hash. Stored files hold these hashes, so they must stay as they are.
  */
-final class CellBytecode {
-    private static final Pattern SNIPPET = Pattern.compile("\\$JShell\\$\\d+[A-Z]*");
+public final class CellBytecode {
+    /** The name of the class in which JShell wraps a snippet. */
+    public static final Pattern SNIPPET = Pattern.compile("\\$JShell\\$\\d+[A-Z]*");
 
     /** All names that JShell numbers anew in each session. */
     private static final Pattern NUMBERED = Pattern.compile(SNIPPET + "|\\$JShell\\$anonymous\\$\\$\\d+");
 
-    /** What is left out of the code. The first rule is that of 0.7.0, and the others are those of {@link EarlierCodeHash}. */
-    enum Rule {
-        LAST,
-        EARLIER_PARTS,
-        EARLIER_RECORDS;
-
-        CodeSummary.Cache newCache() {
-            return new CodeSummary.Cache(type -> read(type, this));
-        }
-    }
-
     private CellBytecode() {}
 
-    static boolean isFromCell(Class<?> type) {
+    /** Whether a class was typed into a cell. */
+    public static boolean isFromCell(Class<?> type) {
         return !type.isArray() && SNIPPET.matcher(type.getName()).find();
     }
 
-    private static Optional<CodeSummary> read(Class<?> type, Rule rule) {
-        CellCode cells = new CellCode(rule != Rule.EARLIER_RECORDS);
+    static Optional<CodeSummary> read(Class<?> type) {
+        Map<String, Integer> numbers = new HashMap<>();
+        return read(type, new CellCode(true), new Remapper(Opcodes.ASM9) {
+            @Override
+            public String mapFieldName(String owner, String name, String descriptor) {
+                if (name.matches("\\$\\d+")) return "$"; // the value of an expression
+                return map(name); // the table of a switch is named after its enum
+            }
+
+            @Override
+            public String map(String name) {
+                return numbered(NUMBERED, name, numbers);
+            }
+        });
+    }
+
+    /** A name whose matching parts are numbered in the order in which they first occur. */
+    public static String numbered(Pattern parts, String name, Map<String, Integer> numbers) {
+        return parts.matcher(name)
+                .replaceAll(found -> "Cell" + numbers.computeIfAbsent(found.group(), any -> numbers.size()));
+    }
+
+    /**
+     * The summary of a class from a cell; empty if the kernel hides its code, or if it uses classes from a folder.
+     *
+     * @param cells collects the code
+     * @param names replaces the names that differ from session to session
+     */
+    public static Optional<CodeSummary> read(Class<?> type, CellCode cells, Remapper names) {
         try {
             if (type.isHidden()) cells.addAround(type);
             else cells.add(type);
@@ -59,8 +77,7 @@ final class CellBytecode {
             return Optional.empty();
         }
         MessageDigest digest = DigestUtils.getSha256Digest();
-        Map<String, Integer> snippets = new HashMap<>();
-        cells.classes.values().forEach(code -> digest.update(normalised(code, snippets, rule)));
+        cells.classes.values().forEach(code -> digest.update(normalised(code, names)));
         for (Class<?> added : cells.fromAddedJars) {
             Optional<byte[]> jar = hashOfJar(added);
             if (jar.isEmpty()) return Optional.empty();
@@ -74,23 +91,9 @@ final class CellBytecode {
     }
 
     /** Without line numbers, the compiler's version and JShell's numbers. */
-    private static byte[] normalised(byte[] code, Map<String, Integer> snippets, Rule rule) {
-        Remapper numbered = new Remapper(Opcodes.ASM9) {
-            @Override
-            public String mapFieldName(String owner, String name, String type) {
-                if (rule != Rule.EARLIER_RECORDS && name.matches("\\$\\d+")) return "$"; // the value of an expression
-                return rule == Rule.LAST ? map(name) : name; // the table of a switch is named after its enum
-            }
-
-            @Override
-            public String map(String name) {
-                return (rule == Rule.LAST ? NUMBERED : SNIPPET)
-                        .matcher(name)
-                        .replaceAll(found -> "Cell" + snippets.computeIfAbsent(found.group(), any -> snippets.size()));
-            }
-        };
+    private static byte[] normalised(byte[] code, Remapper names) {
         ClassWriter writer = new ClassWriter(0);
-        ClassVisitor plain = new ClassVisitor(Opcodes.ASM9, new ClassRemapper(writer, numbered)) {
+        ClassVisitor plain = new ClassVisitor(Opcodes.ASM9, new ClassRemapper(writer, names)) {
             @Override
             public void visit(int version, int access, String name, String generic, String parent, String[] types) {
                 super.visit(Opcodes.V17, access, name, generic, parent, types);

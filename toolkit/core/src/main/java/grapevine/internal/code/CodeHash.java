@@ -34,7 +34,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,18 +64,25 @@ public final class CodeHash {
             + "|UUID|concurrent\\.atomic\\.Atomic(Boolean|Integer|Long))|ai\\.djl\\.ndarray\\.types\\.Shape");
 
     private static final CodeSummary.Cache SOURCE = new CodeSummary.Cache(CellSource::read),
-            BYTECODE = CellBytecode.Rule.LAST.newCache();
-    private static final ThreadLocal<Boolean> AS_COMPILED = ThreadLocal.withInitial(() -> false);
+            BYTECODE = new CodeSummary.Cache(CellBytecode::read);
+
+    /** What the hash of code is computed from. */
+    public enum Basis {
+        /** The source; for code without it, as in a job or in plain JShell, the bytecode. */
+        SOURCE,
+        /** The bytecode, which depends on the version of Java. */
+        BYTECODE
+    }
 
     /**
      * What identifies some values.
      *
      * @param hash null if a change of them could go unnoticed
      * @param obstacle why, in words that follow "since"; else null
-     * @param missedEarlier whether it covers state that {@link EarlierCodeHash} left out
+     * @param coversState whether it covers a file, or the fields of an object in a variable, a constant or an enum
      * @param files the hash of each file whose contents it covers, by its name
      */
-    public record Fingerprint(String hash, String obstacle, boolean missedEarlier, Map<String, String> files) {
+    public record Fingerprint(String hash, String obstacle, boolean coversState, Map<String, String> files) {
         /** That of no values at all. */
         public static final Fingerprint NONE = new Fingerprint("", null, false, Map.of());
 
@@ -89,7 +95,7 @@ public final class CodeHash {
             if (hash == null || other.hash == null) return hash == null ? this : other;
             Map<String, String> all = new TreeMap<>(files);
             all.putAll(other.files);
-            return new Fingerprint(hash + other.hash, null, missedEarlier || other.missedEarlier, all);
+            return new Fingerprint(hash + other.hash, null, coversState || other.coversState, all);
         }
     }
 
@@ -109,28 +115,18 @@ public final class CodeHash {
     private final boolean compiled;
     private final Object declared; // a function that its user has named, so that its statement need not tell it apart
     private Field reading; // null while the values themselves are hashed
-    private boolean missedEarlier;
+    private boolean coversState;
 
     private CodeHash(boolean compiled, Object declared) {
         this.compiled = compiled;
         this.declared = declared;
     }
 
-    /** Computes a key or a hash from the compiled code, to recognise what release 0.7.0 stored. */
-    public static <T> T asCompiled(Supplier<T> work) {
-        boolean before = AS_COMPILED.get();
-        AS_COMPILED.set(true);
-        try {
-            return work.get();
-        } finally {
-            AS_COMPILED.set(before);
-        }
-    }
-
-    /** Code without its source, as in a job or in plain JShell, keeps the hash of release 0.7.0. */
-    private static Fingerprint of(List<?> values, boolean withFiles, Object declared) {
-        Fingerprint found = new CodeHash(AS_COMPILED.get(), declared).fingerprint(values, withFiles);
-        return found.hash() != null ? found : new CodeHash(true, declared).fingerprint(values, withFiles);
+    private static Fingerprint of(List<?> values, boolean withFiles, Object declared, Basis basis) {
+        Fingerprint found = new CodeHash(basis == Basis.BYTECODE, declared).fingerprint(values, withFiles);
+        return found.hash() != null || basis == Basis.BYTECODE
+                ? found
+                : of(values, withFiles, declared, Basis.BYTECODE);
     }
 
     /**
@@ -138,32 +134,19 @@ public final class CodeHash {
      *
      * @param withFiles whether the files count that this code names
      */
-    public static Fingerprint ofValues(List<?> values, boolean withFiles) {
-        return values.isEmpty() ? Fingerprint.NONE : of(values, withFiles, null);
+    public static Fingerprint ofValues(List<?> values, boolean withFiles, Basis basis) {
+        return values.isEmpty() ? Fingerprint.NONE : of(values, withFiles, null, basis);
     }
 
     /** The fingerprint of a function that has a name of its own, which tells it from other lambdas of its statement. */
-    public static Fingerprint ofNamedFunction(Object function) {
-        return of(List.of(function), true, function);
+    static Fingerprint ofNamedFunction(Object function, Basis basis) {
+        return of(List.of(function), true, function, basis);
     }
 
-    /**
-     * The hash by which saved runs and pictures find a record of a cell, and notice an edit; empty for other classes.
-     * They are opened on request, so it need not cover everything.
-     */
+    /** The hash of a class from a cell, without files; empty for other classes, and if a change could go unnoticed. */
     public static Optional<String> of(Class<?> type) {
         if (!CellBytecode.isFromCell(type)) return Optional.empty();
-        return Optional.ofNullable(ofValues(List.of(type), false).hash()).or(() -> EarlierCodeHash.of(type));
-    }
-
-    /** Whether a stored hash is that of the class, whichever system and release stored it. */
-    public static boolean matches(Class<?> type, String hash) {
-        Optional<String> stored = Optional.of(hash);
-        return of(type).equals(stored)
-                || asCompiled(() -> of(type)).equals(stored)
-                || EarlierCodeHash.of(type).equals(stored)
-                || StoredPaths.asEarlierOnWindows(() -> EarlierCodeHash.of(type))
-                        .equals(stored);
+        return Optional.ofNullable(ofValues(List.of(type), false, Basis.SOURCE).hash());
     }
 
     /** Whether a class belongs to a module of this toolkit, whose changes the revision counts. */
@@ -195,7 +178,7 @@ public final class CodeHash {
                 for (String name : named.keySet()) contents.put(name, NamedFiles.hash(named.get(name)));
             String hash =
                     DigestUtils.sha256Hex(text + named.keySet() + contents).substring(0, DIGITS);
-            return new Fingerprint(hash, null, missedEarlier || !named.isEmpty(), contents);
+            return new Fingerprint(hash, null, coversState || !named.isEmpty(), contents);
         } catch (UnidentifiedException unknown) {
             return Fingerprint.unknown(unknown.getMessage());
         } catch (IOException | UncheckedIOException e) {
@@ -237,7 +220,7 @@ public final class CodeHash {
         List<Field> fields = compiled ? Fields.ofCells(type).toList() : CellSource.fieldsOf(type);
         boolean ordinary = !(value instanceof Record)
                 && !(value instanceof Enum<?> && fields.stream().allMatch(CodeHash::isFixed));
-        missedEarlier |= ordinary && (reading != null || value instanceof Enum<?>);
+        coversState |= ordinary && (reading != null || value instanceof Enum<?>);
         Class<?> base = type;
         while (CellBytecode.isFromCell(base)) base = base.getSuperclass();
         return name(type)
@@ -341,14 +324,14 @@ public final class CodeHash {
     }
 
     /** The order of {@code Set.of} and {@code Map.of} differs from session to session. */
-    static boolean isUnordered(Object value) {
+    public static boolean isUnordered(Object value) {
         boolean ordered = Stream.of(LinkedHashSet.class, SortedSet.class, LinkedHashMap.class, SortedMap.class)
                 .anyMatch(type -> type.isInstance(value));
         return (value instanceof Set<?> || value instanceof Map<?, ?>) && !ordered;
     }
 
     /** The hash of the exact numbers of a primitive array. */
-    static String ofArray(Object array) {
+    public static String ofArray(Object array) {
         MessageDigest digest = DigestUtils.getSha256Digest();
         try (ObjectOutputStream out =
                 new ObjectOutputStream(new DigestOutputStream(OutputStream.nullOutputStream(), digest))) {

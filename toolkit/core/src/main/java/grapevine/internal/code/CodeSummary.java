@@ -13,15 +13,15 @@ import java.util.function.Function;
  * @param fields the static fields of these classes, among which are the notebook's variables
  * @param texts their string literals
  */
-record CodeSummary(String hash, List<Field> fields, Set<String> texts, Set<FileUse> fileUses) {
+public record CodeSummary(String hash, List<Field> fields, Set<String> texts, Set<FileUse> fileUses) {
 
     /** Keeps the summary of each class until a cell edits something. */
-    static final class Cache extends ClassValue<Cache.Entry> {
+    public static final class Cache extends ClassValue<Cache.Entry> {
         private final Function<Class<?>, Optional<CodeSummary>> reader;
 
         record Entry(String revision, Optional<CodeSummary> code) {}
 
-        Cache(Function<Class<?>, Optional<CodeSummary>> reader) {
+        public Cache(Function<Class<?>, Optional<CodeSummary>> reader) {
             this.reader = reader;
         }
 
@@ -31,7 +31,7 @@ record CodeSummary(String hash, List<Field> fields, Set<String> texts, Set<FileU
         }
 
         /** Empty if the kernel hides the code, or if it uses classes from a folder. */
-        Optional<CodeSummary> of(Class<?> type) {
+        public Optional<CodeSummary> of(Class<?> type) {
             if (!get(type).revision().equals(CellTypes.revision(type))) remove(type);
             return get(type).code();
         }

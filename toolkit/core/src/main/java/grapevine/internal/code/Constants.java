@@ -109,7 +109,7 @@ public final class Constants {
 
     /** Equal for equal contents, also for lists of arrays; null if they cannot be read. */
     private static String hash(Object value) {
-        return CodeHash.ofValues(List.of(Collections.singletonList(value)), false)
+        return CodeHash.ofValues(List.of(Collections.singletonList(value)), false, CodeHash.Basis.SOURCE)
                 .hash();
     }
 

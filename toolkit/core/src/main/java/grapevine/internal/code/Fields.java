@@ -29,7 +29,7 @@ public final class Fields {
     }
 
     /** The instance fields that a class declares itself. */
-    static Stream<Field> declared(Class<?> type) {
+    public static Stream<Field> declared(Class<?> type) {
         return Arrays.stream(type.getDeclaredFields()).filter(field -> !Modifier.isStatic(field.getModifiers()));
     }
 

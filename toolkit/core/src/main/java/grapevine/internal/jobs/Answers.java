@@ -4,44 +4,36 @@ import com.google.gson.JsonParseException;
 import grapevine.base.internal.UserNotes;
 import grapevine.base.internal.files.HeldFiles;
 import grapevine.core.WholeFile;
+import grapevine.internal.migration.OldKeys;
+import grapevine.internal.saving.JobContents;
 import grapevine.internal.saving.JobParcel;
-import grapevine.internal.saving.ListedNeighbors;
 import grapevine.internal.saving.ReuseCheck;
 import grapevine.internal.saving.SavedRuns;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.FilenameUtils;
 
 /** The folder with the answers of a job file, as one call of a sweep or of a claim sees it. */
 public final class Answers {
     private final Path folder;
     private final ReuseCheck check = new ReuseCheck();
     private final Set<String> said = new HashSet<>();
+    private OldKeys oldKeys; // null until an answer is missing
 
     public Answers(Path jobFile) {
         folder = Path.of(jobFile + ".answers");
-    }
-
-    public boolean exist() {
-        return Files.isDirectory(folder);
-    }
-
-    /** The answers whose names are not {@linkplain ListedNeighbors#marked marked}. */
-    List<Path> unmarked() throws IOException {
-        if (!exist()) return List.of();
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(".json"))
-                    .filter(file -> !ListedNeighbors.isMarked(file.getFileName().toString()))
-                    .toList();
-        }
     }
 
     private Path file(String name) {
@@ -51,25 +43,50 @@ public final class Answers {
     /**
      * The answer to a job; empty if there is none, or if its code now gives other numbers.
      *
+     * @param contents gives what the job was packed from, by which an answer under an old name is found
      * @param run the job, which is begun here if it has a user's code
      */
-    public Optional<String> find(JobParcel job, ReuseCheck.Repeatable run) throws IOException {
+    public Optional<String> find(JobParcel job, Supplier<Optional<JobContents>> contents, ReuseCheck.Repeatable run)
+            throws IOException {
         if (job.label.obstacle() != null && said.add(job.label.obstacle()))
             UserNotes.print("Answers in " + folder
                     + " are found by what is sent, and only their first rounds are checked, since "
                     + job.label.obstacle() + ". Delete that folder after a change.");
-        Optional<Path> named = job.names().map(this::file).filter(Files::exists).findFirst();
-        Path file = named.orElseGet(() -> file(job.earlierName()));
+        Optional<OldKeys.Found> old = Files.exists(file(job.name())) ? Optional.empty() : oldName(contents);
+        Path file = file(old.map(OldKeys.Found::name).orElseGet(job::name));
         try {
             String answer = Files.readString(file);
-            boolean earlierKey = named.isEmpty() && job.label.renamed();
-            if (job.label.pieces().isEmpty() && !earlierKey) return Optional.of(answer);
+            boolean coversLess = old.filter(OldKeys.Found::coversLess).isPresent();
+            if (job.label.pieces().isEmpty() && !coversLess) return Optional.of(answer);
             SavedRuns.Whole stored = SavedRuns.GSON.fromJson(answer, SavedRuns.Whole.class);
             boolean holds = stored.failed() != null
-                    || isKept(job, file, check.objection(run, job.label.pieces(), earlierKey, stored));
+                    || isKept(job, file, check.objection(run, job.label.pieces(), coversLess, stored));
             return holds ? Optional.of(answer) : Optional.empty();
         } catch (NoSuchFileException none) {
             return Optional.empty();
+        }
+    }
+
+    private Optional<OldKeys.Found> oldName(Supplier<Optional<JobContents>> contents) throws IOException {
+        if (!Files.isDirectory(folder)) return Optional.empty();
+        if (oldKeys == null)
+            try (Stream<Path> files = Files.list(folder)) {
+                Set<String> names = files.map(file -> file.getFileName().toString())
+                        .filter(name -> name.endsWith(".json"))
+                        .map(FilenameUtils::removeExtension)
+                        .collect(Collectors.toSet());
+                oldKeys = new OldKeys(names, this::text);
+            }
+        return contents.get().flatMap(job -> JobParcel.oldName(job, oldKeys));
+    }
+
+    /** An answer in any state, for a search of ASCII; empty if it has been set aside. */
+    private String text(String name) {
+        try {
+            return Files.exists(file(name)) ? Files.readString(file(name), StandardCharsets.ISO_8859_1) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "Cluster.file(path) needs answers that can be read, got " + file(name) + ": " + e, e);
         }
     }
 

@@ -31,7 +31,7 @@ public final class PlayCode {
 
     PlayCode(Setup own) {
         this.own = own;
-        OwnCode.records(own).forEach(part -> hashes.put(part.getClass(), CodeHash.of(part.getClass())));
+        OwnCode.records(own).forEach(part -> hashes.put(part.getClass(), OwnCode.hashOf(part.getClass())));
     }
 
     /** The comments above the code, with their line ends. */

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /**
  * The file of {@code checkpointEvery} and its kept copies, as one run sees them. It replaces only that run's own past.
@@ -30,7 +29,6 @@ final class CheckpointStore {
     private final Path file;
     private final KeptCopies copies;
     private final Map<String, Optional<CheckpointSummary>> summaries = new HashMap<>(); // by stamp
-    private final UnaryOperator<RunIdentity> upgrade;
     private final Set<RunIdentity> told = new HashSet<>(); // the other runs that a note has named
     private List<CheckpointSummary> kept; // the newest first; it holds while nobody else writes the file. null: unread
     private String own = ""; // the stamp of the file that this run wrote or went on from
@@ -38,10 +36,8 @@ final class CheckpointStore {
     private Path superseded; // null: none
     private CheckpointSummary repeated, stopped; // why the run in the file is not used; null: not for this reason
 
-    /** @param upgrade puts the identities of earlier releases into today's terms */
-    CheckpointStore(Path file, UnaryOperator<RunIdentity> upgrade) {
+    CheckpointStore(Path file) {
         this.file = file;
-        this.upgrade = upgrade;
         copies = new KeptCopies(file);
     }
 
@@ -194,7 +190,7 @@ final class CheckpointStore {
 
     private Optional<CheckpointSummary> summary(Path saved) throws IOException {
         String stamp = stamp(saved);
-        if (!summaries.containsKey(stamp)) summaries.put(stamp, CheckpointSummary.read(saved, upgrade));
+        if (!summaries.containsKey(stamp)) summaries.put(stamp, CheckpointSummary.read(saved));
         return summaries.get(stamp);
     }
 

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -40,19 +39,13 @@ record CheckpointSummary(
     private static final long BYTES_OF_STATES = 1_000_000_000;
 
     /** Empty if the file is no saved run that this version reads. */
-    static Optional<CheckpointSummary> read(Path file, UnaryOperator<RunIdentity> upgrade) throws IOException {
+    static Optional<CheckpointSummary> read(Path file) throws IOException {
         try {
             Checkpoint saved = Checkpoint.read(file);
             JsonObject json = saved.experiment().getAsJsonObject();
             double time = saved.numbers().get("time.").getAsDouble();
-            return Optional.of(of(
-                    file,
-                    json,
-                    upgrade.apply(RunIdentity.of(json)),
-                    saved.round(),
-                    saved.bytes(),
-                    time,
-                    saved.seconds()));
+            return Optional.of(
+                    of(file, json, RunIdentity.of(json), saved.round(), saved.bytes(), time, saved.seconds()));
         } catch (RuntimeException damagedOrForeign) {
             return Optional.empty(); // the caller keeps it, and says so
         }
@@ -99,9 +92,8 @@ record CheckpointSummary(
         Map<RunIdentity, Integer> lastRounds = new HashMap<>();
         Stream.concat(copies.stream(), current.stream())
                 .filter(saved -> saved.identity.isKnown())
-                .forEach(saved -> lastRounds.merge(saved.identity.withoutRule(), saved.round, Math::max));
-        Predicate<CheckpointSummary> isFurthest =
-                copy -> copy.round >= lastRounds.getOrDefault(copy.identity.withoutRule(), 0);
+                .forEach(saved -> lastRounds.merge(saved.identity, saved.round, Math::max));
+        Predicate<CheckpointSummary> isFurthest = copy -> copy.round >= lastRounds.getOrDefault(copy.identity, 0);
         Predicate<CheckpointSummary> isCurrent = copy ->
                 current.filter(now -> now.identity.matches(copy.identity)).isPresent();
         List<CheckpointSummary> furthest = copies.stream().filter(isFurthest).toList();

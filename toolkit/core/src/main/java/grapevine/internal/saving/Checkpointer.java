@@ -6,6 +6,7 @@ import grapevine.base.internal.UserNotes;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.code.CodeHash.Fingerprint;
+import grapevine.internal.keys.StoredKey;
 import grapevine.internal.saving.ReuseCheck.Objection;
 import grapevine.internal.settings.Saving;
 import grapevine.internal.settings.Setup;
@@ -16,12 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -62,7 +61,7 @@ public final class Checkpointer {
         this.copy = copy;
         saving = setup.checkpointEvery();
         data = saving == null ? checksum : DataIdentity.of(setup.learning(), checksum);
-        store = saving == null ? null : new CheckpointStore(saving.path(), saved -> saved.upgraded(setup, data));
+        store = saving == null ? null : new CheckpointStore(saving.path());
         probes = new CheckpointProbes(setup, loop);
         ownCode = saving != null && RunIdentity.hasOwnCode(setup);
         if (saving != null) identifyCode();
@@ -76,27 +75,16 @@ public final class Checkpointer {
 
     /** The run has a state that does not follow from its experiment alone. */
     public void branch() {
-        start = saving == null ? RunIdentity.UNKNOWN : RunIdentity.stateHash(loop, false);
-        if (ListedNeighbors.isMarked(start)) earlierStart().ifPresent(earlier -> start = earlier);
-    }
-
-    /** The hash that an earlier release gave to the present state, if a checkpoint began with it. */
-    private Optional<String> earlierStart() {
-        Set<String> starts = new HashSet<>();
-        read(() -> store.others().forEach(saved -> starts.add(saved.identity().start())));
-        starts.removeIf(other -> other.isEmpty() || ListedNeighbors.isMarked(other));
-        return starts.isEmpty()
-                ? Optional.empty()
-                : Optional.of(RunIdentity.stateHash(loop, true)).filter(starts::contains);
+        start = saving == null ? RunIdentity.UNKNOWN : RunIdentity.stateHash(loop);
     }
 
     /** The run was resumed from this file. */
     public void resumed(JsonObject saved, Path file) throws IOException {
         RunIdentity then = RunIdentity.of(saved);
-        if (saving != null) then = then.upgraded(setup, data);
         start = then.start();
         probes.adopt(saved);
-        if (!code.equals(then.code()) || !DataIdentity.matches(data, then.data())) branch();
+        boolean sameData = DataIdentity.matches(data, then.data()) || DataIdentity.matches(then.data(), data);
+        if (!code.equals(then.code()) || !sameData) branch();
         if (saving != null && Files.exists(saving.path()) && Files.isSameFile(saving.path(), file)) {
             store.adopt();
             keepForRerun(CheckpointSummary.callRoundsIn(saved));
@@ -193,7 +181,7 @@ public final class Checkpointer {
     /** Whether a copy of the run measures next what the checkpoint did, if a hash may have missed a change. */
     private boolean isConfirmed(
             CheckpointSummary saved, Checkpoint checkpoint, Map<FirstRounds, Optional<Objection>> checked) {
-        if (!ownCode && !(saved.identity().earlierRule() && !data.equals(DataIdentity.checksum(data)))) return true;
+        if (!ownCode) return true;
         Optional<FirstRounds> next = probes.next(checkpoint);
         if (next.isEmpty()) {
             store.repeats(saved);

@@ -60,7 +60,7 @@ public final class DataIdentity {
         return identity.contains(PLUS) ? identity.substring(0, identity.indexOf(PLUS)) : identity;
     }
 
-    /** Whether stored data are these. Releases up to 0.6.0 stored only the checksum. */
+    /** Whether stored data are these. A file may hold only their checksum. */
     public static boolean matches(String stored, String identity) {
         return stored.equals(identity) || stored.equals(checksum(identity));
     }

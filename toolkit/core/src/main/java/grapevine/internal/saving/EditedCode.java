@@ -3,6 +3,7 @@ package grapevine.internal.saving;
 import com.google.gson.JsonObject;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.core.Measurement;
+import grapevine.internal.migration.OldKeys;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
@@ -33,7 +34,8 @@ public final class EditedCode {
         String hash = RunIdentity.text(json, json.has(HASH) ? HASH : RunIdentity.CODE);
         String data = RunIdentity.text(json, EarlierReaders.CHECKSUM);
         inDoubt = RunIdentity.hasOwnCode(setup)
-                && !RunIdentity.isCodeOf(setup, hash)
+                && !hash.equals(RunIdentity.code(setup).hash())
+                && !OldKeys.compiledHash(RunIdentity.userCode(setup)).equals(Optional.of(hash))
                 && OwnCode.edited(json.get("chosen"), setup).isEmpty() // these two have warnings of their own
                 && data.equals(setup.learning().checksum());
     }

@@ -4,6 +4,9 @@ import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.internal.code.JavaNeeds;
 import grapevine.internal.code.NamedFiles;
+import grapevine.internal.keys.CompactMark;
+import grapevine.internal.keys.StoredKey;
+import grapevine.internal.migration.OldKeys;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -14,14 +17,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 
 /**
  * A job as it is sent: a {@link Parcel}, the state of the constants in its code, and a label that can be read without
- * loading that code. Releases up to 0.6.0 sent the parcel alone.
+ * loading that code. A job file may also hold parcels alone.
  */
 public final class JobParcel {
     private static final byte[] MARK = "Grapevine job 2\n".getBytes(StandardCharsets.US_ASCII);
@@ -34,11 +38,11 @@ public final class JobParcel {
      *
      * @param name of its answer; null if nothing identifies it
      * @param obstacle why; null if it has a name, or needs none
-     * @param renamed whether its key covers more than that of releases up to 0.6.0
+     * @param renamed not read; false is among the bytes that name the answer of a job without a key
      * @param files see {@link RunIdentity#files}
-     * @param compiled the name that release 0.7.0 gave the answer of a user's code; else null
+     * @param compiled not read
      * @param java the uses of {@link JavaNeeds}; null if there are none
-     * @param marked true if its name is {@linkplain ListedNeighbors#marked marked}; else null
+     * @param marked true if its name has the {@link CompactMark}; else null
      */
     @Persistent("job files")
     public record Label(
@@ -58,22 +62,32 @@ public final class JobParcel {
         this.constants = constants;
     }
 
-    public static byte[] pack(StoredKey key, Map<String, String> files, Object... values) {
-        Parcel packer = new Parcel("on(cluster) needs");
-        byte[] parcel = packer.packed(values), constants = packer.constants();
+    /** The job as it is sent. */
+    public static byte[] pack(JobContents job) {
+        return pack(job, (value, parts) -> {}, true).bytes;
+    }
+
+    /** The name under which a folder has the answer of a job, if that is not the job's {@link #name}. */
+    public static Optional<OldKeys.Found> oldName(JobContents job, OldKeys answers) {
+        return answers.findAnswer(job.key().map(StoredKey::hash), change -> {
+            JobParcel packed = pack(job, change, false);
+            return new OldKeys.PackedJob(packed.bytes, packed.parcel);
+        });
+    }
+
+    private static JobParcel pack(JobContents job, BiConsumer<Object, Map<String, Object>> change, boolean mark) {
+        Parcel packer = new Parcel("on(cluster) needs", change);
+        byte[] parcel = packer.packed(job.values().toArray(Object[]::new)), constants = packer.constants();
         Map<String, Integer> java = packer.javaNeeds().uses();
-        boolean earlier = ListedNeighbors.areInJobs();
-        if (earlier && key.listed() != null) key = key.listed().get();
-        StoredKey hashed = key.map(StoredKey::hash);
         Label label = new Label(
-                hashed.name(),
-                key.obstacle(),
-                new TreeSet<>(key.pieces()),
-                key.isRenamed(),
-                files,
-                hashed.compiled().get(),
+                job.key().map(StoredKey::hash).name(),
+                job.key().obstacle(),
+                new TreeSet<>(job.key().pieces()),
+                false,
+                job.files(),
+                null,
                 java.isEmpty() ? null : java,
-                (!earlier && packer.hasCountedNeighbors()) ? true : null);
+                (mark && packer.hasCountedNeighbors()) ? true : null);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.write(MARK);
@@ -85,10 +99,10 @@ public final class JobParcel {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
+        return new JobParcel(label, bytes.toByteArray(), parcel, constants);
     }
 
-    /** Reads a job of any release, without loading its code. */
+    /** Reads a job, with or without a label, without loading its code. */
     public static JobParcel of(byte[] job) {
         if (!Arrays.equals(MARK, Arrays.copyOf(job, MARK.length)))
             return new JobParcel(
@@ -129,16 +143,6 @@ public final class JobParcel {
     public String name() {
         String name =
                 label.name != null ? label.name : UUID.nameUUIDFromBytes(bytes).toString();
-        return label.marked == null ? name : ListedNeighbors.marked(name);
-    }
-
-    /** The names of its answer in this release and in 0.7.0. */
-    public Stream<String> names() {
-        return Stream.concat(Stream.of(name()), Stream.ofNullable(label.compiled));
-    }
-
-    /** The name that releases up to 0.6.0 gave its answer. */
-    public String earlierName() {
-        return UUID.nameUUIDFromBytes(parcel).toString();
+        return label.marked == null ? name : CompactMark.on(name);
     }
 }

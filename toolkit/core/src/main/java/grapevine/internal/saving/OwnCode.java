@@ -8,8 +8,8 @@ import grapevine.data.internal.tables.MemoryTable;
 import grapevine.graph.Topology;
 import grapevine.internal.code.CellTypes;
 import grapevine.internal.code.CodeHash;
-import grapevine.internal.code.EarlierCodeHash;
 import grapevine.internal.code.Text;
+import grapevine.internal.migration.OldKeys;
 import grapevine.internal.settings.Given;
 import grapevine.internal.settings.Setup;
 import java.nio.file.Path;
@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -62,39 +61,48 @@ public record OwnCode(Function<String, List<Class<?>>> named, boolean olderVersi
                 .filter(type -> type.isRecord() && expected.isAssignableFrom(type))
                 .toList();
         return fitting.stream()
-                .filter(type -> olderVersions && CodeHash.matches(type, hash))
+                .filter(type -> olderVersions && hasHash(type, hash))
                 .findFirst()
                 .or(() -> fitting.stream().findFirst())
                 .map(type -> type.asSubclass(Record.class));
     }
 
+    /**
+     * The hash by which saved runs and pictures find a record of a cell, and notice an edit; empty for other classes.
+     * They are opened on request, so it need not cover everything.
+     */
+    public static Optional<String> hashOf(Class<?> type) {
+        return CodeHash.of(type).or(() -> OldKeys.hashOf(type));
+    }
+
+    private static boolean hasHash(Class<?> type, String stored) {
+        return hashOf(type).equals(Optional.of(stored)) || OldKeys.isHashOf(type, stored);
+    }
+
     /** The present hash of each own record that has one, by its name. */
     public static Map<String, String> hashes(Setup setup) {
         Map<String, String> hashes = new TreeMap<>();
-        records(setup).map(Record::getClass).distinct().forEach(type -> CodeHash.of(type)
+        records(setup).map(Record::getClass).distinct().forEach(type -> hashOf(type)
                 .ifPresent(hash -> hashes.put(Text.name(type), hash)));
         return hashes;
     }
 
-    /**
-     * The values of which stored settings hold too little, such as the user's records and lambdas.
-     *
-     * @param shipped tells the classes whose code the revision covers
-     */
-    static List<Object> parts(Setup setup, Predicate<Class<?>> shipped) {
-        return Stream.concat(unstored(setup, shipped), unstored(setup.rule(), shipped))
-                .toList();
+    /** The values of which stored settings hold too little, such as the user's records and lambdas. */
+    static List<Object> parts(Setup setup) {
+        return Stream.concat(unstored(setup), unstored(setup.rule())).toList();
     }
 
-    private static Stream<Object> unstored(Object value, Predicate<Class<?>> shipped) {
+    private static Stream<Object> unstored(Object value) {
         if (value == null || PLAIN.stream().anyMatch(type -> type.isInstance(value))) return Stream.empty();
-        if (value instanceof Optional<?> perhaps) return perhaps.stream().flatMap(part -> unstored(part, shipped));
-        if (value instanceof List<?> list) return list.stream().flatMap(part -> unstored(part, shipped));
+        if (value instanceof Optional<?> perhaps) return perhaps.stream().flatMap(OwnCode::unstored);
+        if (value instanceof List<?> list) return list.stream().flatMap(OwnCode::unstored);
         if (value.getClass().isArray()) return holdsNumbers(value.getClass()) ? Stream.empty() : Stream.of(value);
         if (value instanceof Enum<?> constant)
-            return shipped.test(value.getClass()) ? Stream.empty() : Stream.of(constant.getDeclaringClass(), constant);
-        if (!(value instanceof Record made) || !shipped.test(value.getClass())) return Stream.of(value);
-        return Records.components(made).values().stream().flatMap(part -> unstored(part, shipped));
+            return CodeHash.isToolkit(value.getClass())
+                    ? Stream.empty()
+                    : Stream.of(constant.getDeclaringClass(), constant);
+        if (!(value instanceof Record made) || !CodeHash.isToolkit(value.getClass())) return Stream.of(value);
+        return Records.components(made).values().stream().flatMap(OwnCode::unstored);
     }
 
     /** Whether a source has examples that no setting describes. */
@@ -139,22 +147,10 @@ public record OwnCode(Function<String, List<Class<?>>> named, boolean olderVersi
                         json.get(SettingsJson.NAME).getAsString(),
                         json.get(SettingsJson.HASH).getAsString()))
                 .filter(then -> now.stream()
-                        .noneMatch(type ->
-                                Text.name(type).equals(then.getKey()) && CodeHash.matches(type, then.getValue())))
+                        .noneMatch(type -> Text.name(type).equals(then.getKey()) && hasHash(type, then.getValue())))
                 .map(Map.Entry::getKey)
                 .distinct()
                 .toList();
-    }
-
-    /** Gives stored settings the hashes of releases up to 0.6.0, and returns them. */
-    static JsonObject withEarlierHashes(JsonObject settings, Setup setup) {
-        Map<String, String> hashes = new TreeMap<>();
-        Stream.concat(records(setup), records(setup.rule()))
-                .map(Record::getClass)
-                .distinct()
-                .forEach(type ->
-                        hashes.put(Text.name(type), EarlierCodeHash.of(type).orElse("")));
-        return withHashes(settings, hashes);
     }
 
     /** Removes the hashes from settings, and returns them. */

@@ -36,11 +36,13 @@ import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -51,13 +53,18 @@ public final class Parcel {
     /** Named after the version that introduced it. It is among the bytes that name an answer, so later ones keep it. */
     private static final String FORMAT = "0.1.0";
 
+    private static final int MOST_LISTED = 10_000; // clients of a server's graph whose neighbours are plain lists
+
     private final CellCode code = new CellCode();
     private final Set<Class<?>> types = new LinkedHashSet<>(); // of all that was written
     private final String needs;
+    private final BiConsumer<Object, Map<String, Object>> change;
     private boolean counted;
 
-    Parcel(String needs) {
+    /** @param change may change the parts that are written for a record or a path */
+    Parcel(String needs, BiConsumer<Object, Map<String, Object>> change) {
         this.needs = needs;
+        this.change = change;
     }
 
     /** A record, path or {@code Optional}, which Java does not serialize by itself. */
@@ -65,10 +72,13 @@ public final class Parcel {
     private record Made(Class<?> type, Map<String, Object> parts) implements Serializable {
         private static final long serialVersionUID = 1;
 
-        static Made of(Object value, String needs) {
-            if (value instanceof Record made) return new Made(made.getClass(), stored(made));
-            if (value instanceof Path path)
-                return new Made(Path.class, Map.of("", StoredPaths.text(path.toAbsolutePath())));
+        static Made of(Object value, String needs, BiConsumer<Object, Map<String, Object>> change) {
+            if (value instanceof Record made) return new Made(made.getClass(), stored(made, change));
+            if (value instanceof Path path) {
+                Map<String, Object> parts = new HashMap<>(Map.of("", StoredPaths.text(path.toAbsolutePath())));
+                change.accept(path, parts);
+                return new Made(Path.class, Map.of("", parts.get("")));
+            }
             if (value instanceof Optional<?> some)
                 return new Made(Optional.class, some.isEmpty() ? Map.of() : Map.of("", some.get()));
             String kind = Text.isLambda(value) ? "a lambda" : "a " + Text.name(value.getClass());
@@ -78,8 +88,8 @@ public final class Parcel {
                     + "; write it as record Name(...) implements " + type);
         }
 
-        /** Leaves out the names in a graph, and metadata on which no measurement depends, as in earlier jobs. */
-        private static Map<String, Object> stored(Record made) {
+        /** Leaves out the names in a graph, and metadata on which no measurement depends. */
+        private static Map<String, Object> stored(Record made, BiConsumer<Object, Map<String, Object>> change) {
             Map<String, Object> parts = Records.components(made instanceof Setup setup ? setup.matched() : made);
             if (made instanceof Metadata) parts.put("findings", List.of());
             if (made instanceof Dataset data
@@ -92,12 +102,12 @@ public final class Parcel {
                             .collect(Collectors.toSet())
                             .equals(Set.copyOf(ClientOrder.numbers(graph.clients()))))
                 parts.put("names", List.of()); // numbers in another order stay, since no names would mean 0, 1, 2, ...
-            if (made instanceof Topology graph && graph.participants() > 0 && ListedNeighbors.areInJobs(graph))
-                parts.put(
-                        StoredNeighbors.NAME,
-                        graph.neighbors().stream()
-                                .map(heard -> heard.stream().toList())
-                                .toList());
+            if (made instanceof Topology graph
+                    && graph.participants() > 0
+                    && graph.clients() <= MOST_LISTED
+                    && !StoredGraphs.isCounted(graph))
+                parts.put(StoredNeighbors.NAME, StoredNeighbors.plainLists(graph.neighbors()));
+            change.accept(made, parts);
             return StoredComponents.withoutDefaults(made.getClass(), parts);
         }
 
@@ -120,7 +130,7 @@ public final class Parcel {
 
     /** The same for another caller, whose errors begin with {@code needs}. */
     public static byte[] packFor(String needs, Object... values) {
-        return new Parcel(needs).packed(values);
+        return new Parcel(needs, (value, parts) -> {}).packed(values);
     }
 
     byte[] packed(Object[] values) {
@@ -237,7 +247,7 @@ public final class Parcel {
             if (value instanceof Long number) return Long.valueOf(number);
             if (value instanceof Boolean is) return Boolean.valueOf(is);
             if (value instanceof Topology graph) counted |= StoredGraphs.isCounted(graph);
-            return value instanceof Serializable ? value : Made.of(value, needs);
+            return value instanceof Serializable ? value : Made.of(value, needs, change);
         }
 
         /** Java's own descriptor of a record or enum, but with its stored name: the bytes of a job name its answer. */

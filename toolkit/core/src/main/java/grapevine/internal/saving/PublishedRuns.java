@@ -13,6 +13,8 @@ import grapevine.core.WholeFile;
 import grapevine.core.internal.ColumnNames;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.data.internal.io.PublishedFiles;
+import grapevine.internal.keys.StoredKey;
+import grapevine.internal.migration.OldKeys;
 import grapevine.internal.stored.Corrections;
 import grapevine.internal.stored.VerifiedResults;
 import grapevine.internal.verify.SavedResult;
@@ -32,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -65,6 +68,7 @@ public final class PublishedRuns {
     private final Map<Path, Boolean> verified = new ConcurrentHashMap<>();
     private final Map<Path, String> checksums = new LinkedHashMap<>();
     private final Map<String, List<Entry>> runs = new LinkedHashMap<>();
+    private final OldKeys oldKeys;
 
     /**
      * One run.
@@ -88,10 +92,10 @@ public final class PublishedRuns {
             String obstacle,
             String copy) {
 
-        /** A run with these of its measurements. */
-        public Entry(
-                String name, StoredKey key, String data, String copy, SavedRuns.Whole run, List<Measurement> rows) {
-            this(name, key.name(), data, run.revision(), run.seconds(), rows, run.first(), key.obstacle(), copy);
+        /** Whether it is the run of a key, under today's name or an old one. */
+        public boolean isOf(StoredKey run) {
+            return key.equals(run.name())
+                    || new OldKeys(Set.of(key), null).find(run).isPresent();
         }
 
         /** Rejects a run that nothing identifies. */
@@ -140,6 +144,7 @@ public final class PublishedRuns {
     public PublishedRuns(String call, List<Path> files) {
         this.call = call;
         files.forEach(this::read);
+        oldKeys = new OldKeys(runs.keySet(), null);
     }
 
     /** Whether these are the files that it has read, and none has changed. */
@@ -253,14 +258,33 @@ public final class PublishedRuns {
         return runs.isEmpty();
     }
 
-    /** A key as these files have it; see {@link StoredKey#among}. */
-    public StoredKey known(StoredKey key) {
-        return key.among(runs.keySet());
+    /**
+     * A run with these of its measurements. If these files have it under an old name that is as good as its key, it
+     * keeps that name, and so replaces its line and stays verified.
+     */
+    public Entry entry(
+            String name, StoredKey key, String data, String copy, SavedRuns.Whole run, List<Measurement> rows) {
+        String stored = oldName(key)
+                .filter(OldKeys.Found::exact)
+                .map(OldKeys.Found::name)
+                .orElse(key.name());
+        return new Entry(name, stored, data, run.revision(), run.seconds(), rows, run.first(), key.obstacle(), copy);
     }
 
-    /** The entries under the first of a key's names that has any. */
+    private Optional<OldKeys.Found> oldName(StoredKey key) {
+        return runs.containsKey(key.name()) ? Optional.empty() : oldKeys.find(key);
+    }
+
+    /** The entries under a key, or else under an old name of it. */
     public Stream<Entry> find(StoredKey key) {
-        return key.names().filter(runs::containsKey).limit(1).flatMap(name -> runs.get(name).stream());
+        return runs.getOrDefault(oldName(key).map(OldKeys.Found::name).orElse(key.name()), List.of()).stream();
+    }
+
+    /** Why an entry of a key cannot be reused; empty if it can. */
+    public Optional<ReuseCheck.Objection> objection(
+            ReuseCheck check, ReuseCheck.Repeatable run, StoredKey key, Entry entry) {
+        boolean coversLess = oldName(key).filter(OldKeys.Found::coversLess).isPresent();
+        return check.objection(run, key.pieces(), coversLess, entry.whole(Subject.NONE));
     }
 
     /** The entries of the run, those with most measurements first. */

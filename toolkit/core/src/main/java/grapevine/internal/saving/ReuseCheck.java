@@ -22,13 +22,13 @@ import java.util.concurrent.CancellationException;
  * Records of one class that differ only in fractional numbers, such as a rate, are one piece of code. Shipped parts get
  * no check.
  *
- * <p>On the same kind of processor, numbers may differ by rounding. On another one, on a GPU, and for runs of releases
- * up to 0.6.0, they may differ by 1 %. Published runs whose data are not on this machine are taken by their hash alone,
+ * <p>On the same kind of processor, numbers may differ by rounding. On another one, on a GPU, and for runs that
+ * were stored without their first rounds, they may differ by 1 %. Published runs whose data are not on this machine are taken by their hash alone,
  * with a note.
  */
 public final class ReuseCheck {
-    /** Stands for whatever an earlier release has left out of a key. */
-    private static final String EARLIER_KEY = "an earlier key";
+    /** Stands for whatever the name of a stored run leaves out. */
+    private static final String LEFT_OUT = "what a name leaves out";
 
     private final Map<String, Batch> batches = new HashMap<>();
     private String batch = newBatch();
@@ -72,29 +72,15 @@ public final class ReuseCheck {
     }
 
     /**
-     * Empty if the run can be reused.
-     *
-     * @param name the one of its key's names under which it is stored
-     * @throws CancellationException if the thread is interrupted
-     */
-    public Optional<Objection> objection(Repeatable run, StoredKey key, String name, SavedRuns.Whole stored) {
-        boolean earlier = key.isEarlier(name);
-        if (earlier && key.earlierIsAmbiguous())
-            return Optional.of(new Objection(
-                    "that an earlier Grapevine could not tell from those with another model, constant or file of yours",
-                    false));
-        return objection(run, key.pieces(), earlier && key.isRenamed(), stored);
-    }
-
-    /**
      * Empty if a run with these pieces of code can be reused.
      *
-     * @param earlierKey whether it was found by a key that covers less than today's
+     * @param coversLess whether it is stored under a name that covers less than its key
+     * @throws CancellationException if the thread is interrupted
      */
     public Optional<Objection> objection(
-            Repeatable run, Set<String> ofCode, boolean earlierKey, SavedRuns.Whole stored) {
+            Repeatable run, Set<String> ofCode, boolean coversLess, SavedRuns.Whole stored) {
         Set<String> pieces = new HashSet<>(ofCode);
-        if (earlierKey) pieces.add(EARLIER_KEY);
+        if (coversLess) pieces.add(LEFT_OUT);
         if (pieces.isEmpty()) return Optional.empty();
         FirstRounds first = stored.firstOrMeasured();
         if (batch.equals(first.batch())) return Optional.empty();

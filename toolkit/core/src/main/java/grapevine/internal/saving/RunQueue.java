@@ -25,8 +25,13 @@ public final class RunQueue<J extends RunQueue.Item, G extends RunQueue.Group<J>
         /** Tells it from the other runs of its group. */
         Object identity();
 
-        /** The run as another machine can do it. */
-        byte[] bytes();
+        /** What another machine needs to do the run. */
+        JobContents contents();
+
+        /** The run as it is sent to another machine. */
+        default byte[] bytes() {
+            return JobParcel.pack(contents());
+        }
     }
 
     /** Runs of which later ones may depend on earlier ones, as the reported runs do on the tuning. */
@@ -56,7 +61,7 @@ public final class RunQueue<J extends RunQueue.Item, G extends RunQueue.Group<J>
      * @param cluster the method {@code run} of a {@code Cluster}
      */
     public void on(BiConsumer<Supplier<List<byte[]>>, BiConsumer<Integer, String>> cluster, Consumer<J> progress) {
-        cluster.accept(this::ready, (k, answer) -> {
+        cluster.accept(new Ready(), (k, answer) -> {
             Sent<J> one = sent.get(k);
             arrived.put(
                     List.of(one.group, one.job.identity()), saved.get(one.job, () -> SavedRuns.Whole.parse(answer)));
@@ -65,13 +70,22 @@ public final class RunQueue<J extends RunQueue.Item, G extends RunQueue.Group<J>
         });
     }
 
-    private List<byte[]> ready() {
-        groups.forEach(this::fill);
-        sent = groups.stream()
-                .flatMap(group -> group.waiting().stream().map(job -> new Sent<J>(group, job)))
-                .filter(next -> !arrived.containsKey(List.of(next.group, next.job.identity())) && !saved.has(next.job))
-                .toList();
-        return sent.stream().map(next -> next.job.bytes()).toList();
+    private final class Ready implements JobContents.Ready {
+        @Override
+        public List<byte[]> get() {
+            groups.forEach(RunQueue.this::fill);
+            sent = groups.stream()
+                    .flatMap(group -> group.waiting().stream().map(job -> new Sent<J>(group, job)))
+                    .filter(next ->
+                            !arrived.containsKey(List.of(next.group, next.job.identity())) && !saved.has(next.job))
+                    .toList();
+            return sent.stream().map(next -> next.job.bytes()).toList();
+        }
+
+        @Override
+        public JobContents contents(int position) {
+            return sent.get(position).job.contents();
+        }
     }
 
     private void fill(Group<J> group) {

@@ -12,12 +12,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import grapevine.base.internal.files.NaturalOrder;
-import grapevine.base.internal.files.StoredPaths;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
 import grapevine.checkpoint.internal.Format3;
 import grapevine.checkpoint.internal.SettingsMatcher;
 import grapevine.data.ByClient;
+import grapevine.internal.migration.OldKeys;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Lineage;
@@ -74,8 +74,7 @@ public final class Saved {
     /** Rejects an experiment, made by this call, whose results would differ from those of the saved one. */
     public static void requireSame(JsonObject saved, Setup now, String call) {
         JsonObject other = comparable(now, saved);
-        if (matches(saved, other) || matches(saved, StoredPaths.asEarlierOnWindows(() -> comparable(now, saved))))
-            return;
+        if (matches(saved, other) || matches(saved, OldKeys.withBackslashes(other, now))) return;
         String before = engine(saved), after = engine(other);
         throw new IllegalArgumentException("resume(path) needs the experiment that was saved, "
                 + call(saved) + (after.equals(before) || call(saved).contains(before) ? "" : before) + ", got "
@@ -108,26 +107,6 @@ public final class Saved {
         return JsonParser.parseString(GSON.toJson(write(setup, ""))).getAsJsonObject();
     }
 
-    /**
-     * The name under which releases up to 0.6.0 stored the results of an experiment; null if they stored none. It leaves
-     * out a user's model. For shipped parts, it is the {@link RunIdentity#key} of 0.7.0.
-     *
-     * @param rest what else the results depend on
-     */
-    public static String name(Setup setup, String rest) {
-        JsonObject json = OwnCode.withEarlierHashes(asInFiles(setup), setup);
-        try {
-            read(
-                    json,
-                    null,
-                    stored -> stored.with("learning", setup.learning()),
-                    new SettingsJson("", "", OwnCode.of(setup))); // opens no stored path
-        } catch (IllegalArgumentException typed) {
-            return null;
-        }
-        return ListedNeighbors.hash(numbers(json, hasShippedSupplier(json), false) + rest);
-    }
-
     /** The chosen model; null: the default. */
     private static JsonObject model(JsonObject json) {
         return json.getAsJsonObject("chosen").getAsJsonObject("learning").get("model") instanceof JsonObject model
@@ -144,11 +123,6 @@ public final class Saved {
     /** Whether the model is a record of this toolkit, such as {@code Exported}, and so not among the defaults. */
     private static boolean hasShippedSupplier(JsonObject json) {
         return supplier(json).has(NAME) && !supplier(json).has(TYPED);
-    }
-
-    /** Whether the model is one that {@link #name} leaves out. */
-    static boolean hasOwnModel(JsonObject json) {
-        return !supplier(json).isEmpty() && !hasShippedSupplier(json);
     }
 
     private static String engine(JsonObject json) {

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The rows of {@code Reproduction.numbers} as JSON, one to a line, with their revision. Releases up to 0.5.0 wrote only the rows. */
+/** The rows of {@code Reproduction.numbers} as JSON, one to a line, with their revision. A file may hold only the rows. */
 public final class SavedNumbers {
     private static final int LARGEST = 1 << 27; // bytes
 

@@ -13,6 +13,8 @@ import grapevine.core.NotFinite;
 import grapevine.core.Records;
 import grapevine.core.WholeFile;
 import grapevine.data.internal.io.FileLocks;
+import grapevine.internal.keys.StoredKey;
+import grapevine.internal.migration.OldKeys;
 import grapevine.internal.stored.Corrections;
 import grapevine.simulation.internal.AlgorithmUsage;
 import java.io.IOException;
@@ -42,6 +44,7 @@ public final class SavedRuns {
     private final Map<String, Whole> unwritten = new LinkedHashMap<>(); // they replace runs of the file
     private final Set<String> notes = new HashSet<>(); // that were printed
     private final ReuseCheck check;
+    private OldKeys oldKeys; // null without a file
     private long written = System.nanoTime();
     private boolean changed;
     private boolean unwritable; // at the last attempt
@@ -55,7 +58,7 @@ public final class SavedRuns {
      * @param failed what went wrong on another machine; else null. Failures are not saved
      * @param revision see {@link Corrections}
      * @param warning of failed training, for a claim's run, which keeps no history; empty: none; null: its numbers tell
-     * @param first null if it has no code of a user, or if a release up to 0.6.0 computed it
+     * @param first null if it has no code of a user, or if its file lacks them
      * @param usage for the warnings about its options; null if it is not known
      * @param between the scores for its targets in the rounds that its history leaves out; null: none
      */
@@ -155,6 +158,7 @@ public final class SavedRuns {
             throw new UncheckedIOException("saveTo(path) needs a place that can be written, got " + file + ": " + e, e);
         }
         runs.putAll(read());
+        oldKeys = new OldKeys(runs.keySet(), name -> String.valueOf(runs.get(name).experiment));
     }
 
     private Map<String, Whole> read() {
@@ -217,10 +221,8 @@ public final class SavedRuns {
     /** Gives a run of the file further measurements, which the next {@link #write} saves. */
     public void amend(StoredRun job, Whole run) {
         if (file == null) return;
-        known(job, job.key()).names().filter(runs::containsKey).limit(1).forEach(name -> {
-            if (runs.get(name).seconds != run.seconds) return; // another run has this key by now
-            put(name, run);
-        });
+        String name = job.key().name();
+        if (runs.containsKey(name) && runs.get(name).seconds == run.seconds) put(name, run); // else it is another run
     }
 
     private void put(String name, Whole run) {
@@ -252,29 +254,20 @@ public final class SavedRuns {
         return file != null && !runs.isEmpty() && find(job, job.key()).isPresent();
     }
 
-    /** A key as this file has it. The calls of the runs say which of them have the same graph. */
-    private StoredKey known(StoredRun job, StoredKey key) {
-        if (key.listed() == null || runs.containsKey(key.name())) return key;
-        Optional<Integer> clients = ListedNeighbors.clientsIn(job.call()).findFirst();
-        return key.among(
-                runs.keySet(),
-                name -> clients.isEmpty()
-                        || ListedNeighbors.clientsIn(String.valueOf(runs.get(name).experiment))
-                                .anyMatch(clients.get()::equals));
+    /** The run, unless it is missing or the check objects to it. One under an old name is saved under its key too. */
+    private Optional<Whole> find(StoredRun job, StoredKey key) {
+        if (key == null || runs.isEmpty()) return Optional.empty();
+        if (runs.containsKey(key.name())) return checked(job, key, runs.get(key.name()), false);
+        Optional<Whole> old =
+                oldKeys.find(key).flatMap(found -> checked(job, key, runs.get(found.name()), found.coversLess()));
+        if (Files.isWritable(file)) old.ifPresent(run -> put(key.name(), run));
+        return old;
     }
 
-    /** The run, unless it is missing or the check objects to it. */
-    private Optional<Whole> find(StoredRun job, StoredKey today) {
-        if (today == null || runs.isEmpty()) return Optional.empty();
-        StoredKey key = known(job, today);
-        String name = key.names().filter(runs::containsKey).findFirst().orElse(null);
-        if (name == null) return Optional.empty();
-        Optional<ReuseCheck.Objection> objection = check.objection(job, key, name, runs.get(name));
+    private Optional<Whole> checked(StoredRun job, StoredKey key, Whole run, boolean coversLess) {
+        Optional<ReuseCheck.Objection> objection = check.objection(job, key.pieces(), coversLess, run);
         objection.map(found -> found.note(file)).filter(notes::add).ifPresent(UserNotes::print);
-        if (objection.isPresent()) return Optional.empty();
-        // Only the JDK that wrote it finds a run by its compiled code, so it gets today's name too.
-        if (!name.equals(key.name()) && !key.isEarlier(name) && Files.isWritable(file)) put(key.name(), runs.get(name));
-        return Optional.of(runs.get(name));
+        return objection.isEmpty() ? Optional.of(run) : Optional.empty();
     }
 
     /** How many runs were found in the file. */

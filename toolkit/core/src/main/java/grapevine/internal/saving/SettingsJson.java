@@ -14,7 +14,6 @@ import grapevine.checkpoint.internal.StoredNeighbors;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.graph.Topology;
-import grapevine.internal.code.CodeHash;
 import grapevine.internal.code.Text;
 import grapevine.internal.settings.Given;
 import grapevine.internal.stored.StoredGraphs;
@@ -91,7 +90,7 @@ public final class SettingsJson {
             json.addProperty(NAME, Text.name(made.getClass()));
             if (!isShipped(made.getClass())) {
                 json.addProperty(TYPED, true);
-                CodeHash.of(made.getClass()).ifPresent(hash -> json.addProperty(HASH, hash));
+                OwnCode.hashOf(made.getClass()).ifPresent(hash -> json.addProperty(HASH, hash));
             }
             StoredComponents.withoutDefaults(made.getClass(), StoredGraphs.components(made))
                     .forEach((name, part) -> json.add(name, element(part)));

@@ -1,5 +1,7 @@
 package grapevine.internal.saving;
 
+import grapevine.internal.keys.StoredKey;
+
 /** A run of a sweep or of a claim, whose result a file may hold. */
 public interface StoredRun extends ReuseCheck.Repeatable {
     StoredKey key();

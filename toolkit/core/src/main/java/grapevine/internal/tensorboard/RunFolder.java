@@ -5,9 +5,9 @@ import grapevine.charts.internal.tidy.Factor;
 import grapevine.charts.internal.tidy.Level;
 import grapevine.core.Records;
 import grapevine.internal.Arguments;
+import grapevine.internal.keys.StoredKey;
 import grapevine.internal.saving.RunIdentity;
 import grapevine.internal.saving.Saved;
-import grapevine.internal.saving.StoredKey;
 import grapevine.internal.settings.Choice;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.FromData;
@@ -31,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -117,18 +116,8 @@ public record RunFolder(Path path, Map<String, Object> factors) {
                 DigestUtils.sha256Hex(label + "\0" + factors + "\0" + name).substring(0, DIGITS);
         StoredKey key = RunIdentity.key(setup, rest, "").map(shortened);
         String stem = escaped(FolderNames.of(words)) + end + ",seed=" + setup.seed() + "-";
-        if (key.listed() != null) key = key.among(hashesIn(root, stem));
         String hash = Objects.requireNonNullElseGet(key.name(), () -> shortened.apply(Saved.write(setup, "") + rest));
         return new RunFolder(root.resolve(stem + hash), factors);
-    }
-
-    /** The hashes in the names of the folders that {@link #locate} may find for a name with this beginning. */
-    private static Set<String> hashesIn(Path root, String stem) {
-        String[] names = root.toFile().list(); // null if it is not there yet
-        return Stream.of(names == null ? new String[0] : names)
-                .filter(name -> stem.contains("%") ? name.contains(",seed=") : name.startsWith(stem))
-                .map(name -> name.substring(name.lastIndexOf('-') + 1))
-                .collect(Collectors.toSet());
     }
 
     private static String escaped(String name) {

@@ -1,63 +1,40 @@
-package grapevine.internal.saving;
+package grapevine.internal.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import grapevine.checkpoint.internal.ServedName;
 import grapevine.checkpoint.internal.StoredNeighbors;
-import grapevine.graph.Topology;
-import grapevine.internal.stored.StoredGraphs;
+import grapevine.internal.keys.KeyInputs;
+import grapevine.internal.keys.StoredKey;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * Finds what releases up to 0.7.0 stored for the graphs of a server. Their keys and jobs listed the neighbours for which
- * {@linkplain StoredNeighbors a number or a word} now stands. Such a key takes time up to the square of n, so today's
- * names are {@linkplain #marked marked}, and a store that has no others is never searched for it.
+ * The hash that releases up to 0.7.0 gave settings with the graph of a server. They listed the neighbours for which {@linkplain
+ * StoredNeighbors a number or a word} now stands.
  */
-public final class ListedNeighbors {
-    private static final int MOST_LISTED = 10_000; // clients; for more, these releases had the number too
-    private static final int PLACE = 8;
-    private static final char MARK = '_';
+final class NeighborListHash {
+    static final int MOST_LISTED = 10_000; // clients; for more, these releases had the number too
 
-    private static final Pattern COUNTED = Pattern.compile(
-            "(\\{\"record\":\"Topology\",\"name\":\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\",\"neighbors\":)(\\d+|\"served\")");
     private static final Pattern CALL = Pattern.compile("(?:federated|served)\\((\\d{1,9})[,)]");
 
     /** Hashes that have got as far as the end of a text's first graph, which the runs of a sweep have in common. */
     private static final Map<String, MessageDigest> BEGUN = new ConcurrentHashMap<>();
 
-    private static final ThreadLocal<Set<Integer>> IN_JOBS = new ThreadLocal<>(); // null: jobs have today's form
-
-    private ListedNeighbors() {}
-
-    /** A hash with a character that no earlier name has in its place. */
-    public static String marked(String hash) {
-        return hash.substring(0, PLACE) + MARK + hash.substring(PLACE + 1);
-    }
-
-    public static boolean isMarked(String name) {
-        return name.length() > PLACE && name.charAt(PLACE) == MARK;
-    }
-
-    /** Whether the JSON of some settings has a graph with the number or the word. */
-    static boolean areCountedIn(String settings) {
-        return COUNTED.matcher(settings).find();
-    }
+    private NeighborListHash() {}
 
     /** The {@link StoredKey#hash} that a text would have with the lists, which are never in memory. */
-    static String hash(String text) {
+    static String of(String text) {
         MessageDigest digest = DigestUtils.getMd5Digest();
         int done = 0;
-        for (Matcher graph = COUNTED.matcher(text); graph.find(); done = graph.end()) {
+        for (Matcher graph = KeyInputs.COUNTED_GRAPH.matcher(text); graph.find(); done = graph.end()) {
             String before = text.substring(done, graph.end(1));
             String name = graph.group(2), shorthand = graph.group(3);
             digest = done > 0
@@ -106,32 +83,7 @@ public final class ListedNeighbors {
     }
 
     /** The numbers of clients of the graphs with a server that a text names. */
-    public static Stream<Integer> clientsIn(String text) {
+    static Stream<Integer> clientsIn(String text) {
         return CALL.matcher(text).results().map(call -> Integer.valueOf(call.group(1)));
-    }
-
-    /**
-     * Packs jobs with the keys of those releases.
-     *
-     * @param clients the graphs of these sizes also get their lists, since the bytes of a job may name its answer
-     */
-    public static <T> T inJobs(Set<Integer> clients, Supplier<T> pack) {
-        IN_JOBS.set(clients);
-        try {
-            return pack.get();
-        } finally {
-            IN_JOBS.remove();
-        }
-    }
-
-    static boolean areInJobs() {
-        return IN_JOBS.get() != null;
-    }
-
-    /** Whether a job holds the plain lists of a graph with a server. */
-    static boolean areInJobs(Topology graph) {
-        return graph.clients() <= MOST_LISTED
-                && (!StoredGraphs.isCounted(graph)
-                        || (areInJobs() && IN_JOBS.get().contains(graph.clients())));
     }
 }

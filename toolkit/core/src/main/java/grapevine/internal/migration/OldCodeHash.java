@@ -1,17 +1,21 @@
-package grapevine.internal.code;
+package grapevine.internal.migration;
 
 import static grapevine.internal.code.Fields.read;
 
 import grapevine.base.internal.files.StoredPaths;
 import grapevine.core.Records;
-import grapevine.internal.stored.StoredNames;
+import grapevine.internal.code.CellBytecode;
+import grapevine.internal.code.CellCode;
+import grapevine.internal.code.CodeHash;
+import grapevine.internal.code.CodeSummary;
+import grapevine.internal.code.Fields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,60 +24,56 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.Remapper;
 
 /**
  * The hashes of code that releases up to 0.6.0 stored, by which their files are recognised. They must stay as they are;
  * {@link CodeHash} is today's rule.
  */
-public final class EarlierCodeHash {
+final class OldCodeHash {
     private static final int DIGITS = 24;
     private static final int DEEPEST = 32; // values within values; a deeper one contains itself
 
-    private static final CodeSummary.Cache CODE = CellBytecode.Rule.EARLIER_RECORDS.newCache(),
-            CODE_OF_PARTS = CellBytecode.Rule.EARLIER_PARTS.newCache();
+    private static final CodeSummary.Cache CODE =
+            new CodeSummary.Cache(type -> CellBytecode.read(type, new CellCode(), snippetsInOrder()));
 
     private final Set<Class<?>> visited = new LinkedHashSet<>();
-    private final Map<LambdaSites, Set<Class<?>>> lambdas = new LinkedHashMap<>();
-    private boolean allParts; // see ofParts
+    private final boolean windows; // whether paths are hashed as up to 0.4.0 on Windows
 
-    private EarlierCodeHash() {}
-
-    /**
-     * One hash for classes and for values, which may be lambdas or objects with final fields. Empty also if a lambda
-     * cannot be told from another one of its statement that is not among them.
-     */
-    public static Optional<String> ofParts(List<Object> parts) {
-        EarlierCodeHash hash = new EarlierCodeHash();
-        hash.allParts = true;
-        return joined(parts.stream()
-                        .map(part -> part instanceof Class<?> type ? hash.ofClass(type) : hash.ofValue(part, 0)))
-                .filter(text -> hash.lambdas.entrySet().stream()
-                        .allMatch(used -> used.getKey().targets().size()
-                                == used.getValue().size()))
-                .map(text -> DigestUtils.sha256Hex(text).substring(0, DIGITS));
-    }
-
-    private static boolean isToolkit(Class<?> type) {
-        return type.getName().startsWith("grapevine.");
+    private OldCodeHash(boolean windows) {
+        this.windows = windows;
     }
 
     /** Empty if the class is from no cell, or if it reads a variable that is no plain value, such as a {@code Random}. */
-    public static Optional<String> of(Class<?> type) {
-        return new EarlierCodeHash().ofClass(type).map(text -> DigestUtils.sha256Hex(text)
-                .substring(0, DIGITS));
+    static Optional<String> of(Class<?> type, boolean windows) {
+        return new OldCodeHash(windows).ofClass(type).map(OldCodeHash::shortHash);
     }
 
     /** The hash of a function from a cell, with the values that it has captured; for a lambda, with its statement. */
-    public static Optional<String> ofFunction(Object function) {
-        return new EarlierCodeHash().ofValue(function, 0).map(text -> DigestUtils.sha256Hex(text)
-                .substring(0, DIGITS));
+    static Optional<String> ofFunction(Object function, boolean windows) {
+        return new OldCodeHash(windows).ofValue(function, 0).map(OldCodeHash::shortHash);
+    }
+
+    private static String shortHash(String text) {
+        return DigestUtils.sha256Hex(text).substring(0, DIGITS);
+    }
+
+    /** Numbers JShell's snippets in the order in which they occur, and leaves all other names as they are. */
+    private static Remapper snippetsInOrder() {
+        Map<String, Integer> numbers = new HashMap<>();
+        return new Remapper(Opcodes.ASM9) {
+            @Override
+            public String map(String name) {
+                return CellBytecode.numbered(CellBytecode.SNIPPET, name, numbers);
+            }
+        };
     }
 
     private Optional<String> ofClass(Class<?> type) {
         if (!visited.add(type)) return Optional.of("seen");
         if (!CellBytecode.isFromCell(type)) return Optional.empty();
-        return (allParts ? CODE_OF_PARTS : CODE).of(type).flatMap(code -> joined(
-                        code.fields().stream().map(this::ofField))
+        return CODE.of(type).flatMap(code -> joined(code.fields().stream().map(this::ofField))
                 .map(values -> code.hash() + values));
     }
 
@@ -86,39 +86,14 @@ public final class EarlierCodeHash {
     private Optional<String> ofValue(Object value, int depth) {
         if (value == null) return Optional.of("null");
         if (depth > DEEPEST) return Optional.empty();
-        if (allParts && value.getClass().isHidden()) return ofLambda(value, depth);
-        if (allParts
-                && value instanceof Record
-                && !CellBytecode.isFromCell(value.getClass())
-                && !isToolkit(value.getClass())) return Optional.empty();
         Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
         Optional<String> kind =
                 CellBytecode.isFromCell(type) && !type.isArray() ? ofClass(type) : Optional.of(typeName(value, type));
         return kind.flatMap(name -> content(value, depth).map(text -> name + "(" + text + ")"));
     }
 
-    /** With the methods that it refers to. The toolkit's lambdas count too, since they wrap those of the user. */
-    private Optional<String> ofLambda(Object lambda, int depth) {
-        Class<?> type = lambda.getClass();
-        Optional<String> around = isToolkit(type) ? Optional.of(StoredNames.of(type.getNestHost())) : ofClass(type);
-        if (around.isEmpty()) return around;
-        LambdaSites sites = LambdaSites.of(type);
-        lambdas.computeIfAbsent(sites, any -> new LinkedHashSet<>()).add(type);
-        List<Optional<String>> parts = new ArrayList<>(List.of(around));
-        for (Class<?> target : sites.targets())
-            if (target != sites.writtenIn() && !isToolkit(target) && target.getClassLoader() == type.getClassLoader())
-                parts.add(ofClass(target));
-        Fields.declared(type).forEach(field -> parts.add(ofValue(read(field, lambda), depth + 1)));
-        return joined(parts.stream());
-    }
-
-    private static boolean hasOnlyFinalFields(Object value) {
-        return value.getClass().getSuperclass() == Object.class
-                && Fields.declared(value.getClass()).allMatch(field -> Modifier.isFinal(field.getModifiers()));
-    }
-
-    private static String typeName(Object value, Class<?> type) {
-        if (value instanceof Path) return StoredPaths.typeName();
+    private String typeName(Object value, Class<?> type) {
+        if (value instanceof Path) return windows ? "WindowsPath" : "UnixPath";
         return value instanceof Collection<?> || value instanceof Map<?, ?> ? "" : type.getSimpleName();
     }
 
@@ -130,7 +105,9 @@ public final class EarlierCodeHash {
                 value instanceof Number && value.getClass().getPackageName().equals("java.lang");
         if (whole || value instanceof Boolean || value instanceof Character) return Optional.of(value.toString());
         if (value instanceof String text) return Optional.of(DigestUtils.sha256Hex(text));
-        if (value instanceof Path path) return Optional.of(DigestUtils.sha256Hex(StoredPaths.text(path)));
+        if (value instanceof Path path)
+            return Optional.of(DigestUtils.sha256Hex(
+                    windows ? StoredPaths.text(path).replace('/', '\\') : StoredPaths.text(path)));
         if (value.getClass().isArray() && value.getClass().getComponentType().isPrimitive())
             return Optional.of(CodeHash.ofArray(value));
         return parts(value).flatMap(parts -> {
@@ -150,8 +127,7 @@ public final class EarlierCodeHash {
                     .toList());
         if (value instanceof Record made)
             return Optional.of(new ArrayList<>(Records.components(made).values()));
-        if (!CellBytecode.isFromCell(value.getClass())
-                || !(value.getClass().isHidden() || (allParts && hasOnlyFinalFields(value)))) return Optional.empty();
+        if (!CellBytecode.isFromCell(value.getClass()) || !value.getClass().isHidden()) return Optional.empty();
         return Optional.of(Fields.declared(value.getClass())
                 .map(field -> read(field, value))
                 .toList());
