@@ -71,14 +71,13 @@ final class Dialler {
         lookup = null;
         addresses = found.size();
         if (found.isEmpty()) fail(LinkProblem.UNRESOLVED);
-        else if (link.needsConnection()) dial(found.get(Math.floorMod(turn, addresses)), false);
+        else if (link.needsConnection()) dial(found.get(Math.floorMod(turn, addresses)));
     }
 
-    private void dial(InetAddress address, boolean probe) {
-        attempt = new Dialled(address, probe);
+    private void dial(InetAddress address) {
+        attempt = new Dialled(address);
         connections.add(attempt);
-        if (probe) attempt.sendCommand();
-        else attempt.greet();
+        attempt.greet();
     }
 
     private void follow() {
@@ -90,13 +89,10 @@ final class Dialler {
             patience = FIRST_PATIENCE;
             due = sockets.now() + pause;
         } else if (attempt.saw(zmq.ZMQ.ZMQ_EVENT_HANDSHAKE_FAILED_AUTH)) fail(LinkProblem.REFUSED);
-        else if (attempt.isClosed()) {
-            if (greeted && !attempt.probe) dial(attempt.address, true);
-            else fail(other);
-        } else if (attempt.probe && attempt.hasRoom()) fail(LinkProblem.OLD_RELEASE);
+        else if (attempt.isClosed()) fail(other);
         else if (!greeted && attempt.isForgotten()) {
             attempt.close();
-            dial(attempt.address, attempt.probe);
+            dial(attempt.address);
         } else if (attempt.silence() > (greeted ? silence + 2 * patience : patience)) {
             patience = Math.min(2 * patience, MOST_PATIENCE);
             fail(greeted ? LinkProblem.UNFINISHED : other);
@@ -113,24 +109,18 @@ final class Dialler {
         pause = Math.min(2 * pause, LONGEST_PAUSE);
     }
 
-    /**
-     * A connection with a socket of its own. A probe is a PUSH socket, with which only release 0.4.0 completes a
-     * handshake. Its queue holds one command, so it has room again once the other side has proved its key.
-     */
+    /** A connection with a socket of its own. */
     private final class Dialled extends Connection {
         final InetAddress address;
-        final boolean probe;
         private final ZMQ.Socket socket;
         private final AtomicInteger events = new AtomicInteger();
         private volatile SocketChannel channel;
         private long polled = sockets.now();
 
-        Dialled(InetAddress address, boolean probe) {
+        Dialled(InetAddress address) {
             super(sockets, true);
             this.address = address;
-            this.probe = probe;
-            socket = sockets.open(probe ? SocketType.PUSH : SocketType.DEALER);
-            if (probe) socket.setSndHWM(1);
+            socket = sockets.open(SocketType.DEALER);
             socket.setCurveServerKey(HexFormat.of().parseHex(contact.publicKey()));
             socket.setCurvePublicKey(HexFormat.of().parseHex(keys.publicKey()));
             socket.setCurveSecretKey(keys.secretBytes());
@@ -158,17 +148,6 @@ final class Dialler {
 
         boolean saw(int anyOf) {
             return (events.get() & anyOf) != 0;
-        }
-
-        /** ZeroMQ discards a command that it does not know, so the other side counts no malformed message. */
-        void sendCommand() {
-            Msg command = new Msg("\5PROBE".getBytes(StandardCharsets.US_ASCII));
-            command.setFlags(Msg.COMMAND);
-            if (!socket.base().send(command, ZMQ.DONTWAIT)) close();
-        }
-
-        boolean hasRoom() {
-            return (socket.getEvents() & ZMQ.Poller.POLLOUT) != 0 && !saw(ZMQ.EVENT_DISCONNECTED);
         }
 
         void receive() {

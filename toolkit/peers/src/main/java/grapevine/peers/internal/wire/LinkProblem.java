@@ -10,7 +10,6 @@ enum LinkProblem {
     NO_PEER("what answers at its address is no peer with its key, such as a tunnel to a site that is down"),
     UNFINISHED("what answers at its address does not finish the handshake, and may still be starting"),
     REFUSED("it does not accept this site's key, so it may run another plan"),
-    OLD_RELEASE("it runs release 0.4.0, and has to update Grapevine"),
     SILENT("its connection has fallen silent"),
     CLOSED("its connection was closed");
 

@@ -353,16 +353,16 @@ class CurveTransportTest {
 
     @Test
     @Tag("slow")
-    void aNeighbourOfRelease040IsNamedAndFoundOnceItHasUpdated() throws InterruptedException {
+    void aNeighbourIsFoundAfterAnotherKindOfSocketWithItsKeyHadItsPort() throws InterruptedException {
         north.transport.close();
         try (ZContext context = new ZContext()) {
-            ZMQ.Socket old = context.createSocket(SocketType.PULL);
-            old.setCurveServer(true);
-            old.setCurveSecretKey(KEYS.get(0).secretBytes());
-            old.bind("tcp://" + LOOPBACK + ":" + north.port());
+            ZMQ.Socket other = context.createSocket(SocketType.PULL);
+            other.setCurveServer(true);
+            other.setCurveSecretKey(KEYS.get(0).secretBytes());
+            other.bind("tcp://" + LOOPBACK + ":" + north.port());
             south.connect(0, north.port());
-            south.expectProblem(0, "it runs release 0.4.0, and has to update Grapevine");
-            assertNull(old.recv(ZMQ.DONTWAIT));
+            south.expectProblem(0, LinkProblem.NO_PEER.clause);
+            assertNull(other.recv(ZMQ.DONTWAIT));
         }
         northIsFoundAt(north.port());
     }
