@@ -36,7 +36,7 @@ import tech.tablesaw.columns.numbers.NumberColumnFormatter;
  */
 public final class DiffusionExperts {
     private static final int MOST_NUMBERS = 100_000_000, MOST_PICTURES = 100, MOST_COMPARED = 5000;
-    private static final int DRAWN = -2; // the expert in a file of byClusterSize(), which earlier releases refuse
+    private static final int DRAWN = -2; // the expert in a file of byClusterSize()
 
     private final Trained trained;
     private final int topK, only;

@@ -82,7 +82,7 @@ public final class KnownHistories {
                 .byRelay();
     }
 
-    /** The numbers of a message. One in a run that release 0.4.0 saved has a single part. */
+    /** The numbers of a message. One in a saved run may have a single part. */
     public static FloatBuffer joined(NDList parts) {
         return RowBuffers.floats(NDArrays.concat(
                 new NDList(parts.stream()

@@ -27,8 +27,8 @@ import java.util.zip.CRC32C;
  *
  * @param description null if another program wrote the file
  * @param checksum of the weights and the description
- * @param earlierFeatures whether it was trained on features of a pretrained model in release 07a7cf10
- * @param outputs see {@link OutputCheck}; none in files of releases up to 0.7.0
+ * @param earlierFeatures whether it was trained on features of a pretrained model for which photos may have been shrunk first
+ * @param outputs see {@link OutputCheck}; a file may have none
  */
 public record ModelFile(
         Map<String, Tensor> weights,
@@ -42,7 +42,7 @@ public record ModelFile(
     private static final String VERSION_KEY = "grapevine.version";
     private static final String MODEL_KEY = "grapevine.model";
     private static final String CHECKSUM_KEY = "grapevine.checksum";
-    /** Marks a model of pretrained features that was not written by release 07a7cf10, which shrank photos first. */
+    /** Marks a model of pretrained features for which no photos were shrunk first. */
     private static final String FEATURES_KEY = "grapevine.features";
 
     private static final String OUTPUTS_KEY = "grapevine.outputs";

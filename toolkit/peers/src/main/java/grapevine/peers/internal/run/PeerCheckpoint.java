@@ -50,12 +50,12 @@ public record PeerCheckpoint(Checkpoint run, PeerLoop.Owner header) {
         }
     }
 
-    /** Whether release 0.4.0 wrote it. */
+    /** Whether it lacks the participation and the privacy that was spent. */
     boolean earlier() {
         return header.participation() == null;
     }
 
-    /** Whether the site has to keep the test rows of release 0.4.0. */
+    /** Whether the site has to keep test rows that were chosen by their position. */
     public boolean splitByPosition() {
         return earlier() || header.splitByPosition();
     }

@@ -53,7 +53,7 @@ public record PeerFiles(Path checkpoint, Path ledger, String sameKey) {
         return ledger.resolveSibling(name.substring(0, name.lastIndexOf('-')) + ".lock");
     }
 
-    /** The ledger of release 0.4.0, which is only a number of gradients. */
+    /** A file that a site may have in place of a ledger, with only a number of gradients. */
     Path earlierCount() {
         return beside(COUNT);
     }

@@ -73,11 +73,11 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
     private long nextSaving = System.nanoTime();
 
     /**
-     * Whose a checkpoint is, and what the peer has counted. Release 0.4.0 wrote neither participation nor privacy.
+     * Whose a checkpoint is, and what the peer has counted. A file may lack both participation and privacy.
      *
      * @param data their checksum
      * @param counts of the tally
-     * @param splitByPosition whether the plan was begun with the test rows that release 0.4.0 chose
+     * @param splitByPosition whether the plan was begun with test rows that were chosen by their position
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
     @Persistent("checkpoints of peers")
@@ -134,7 +134,7 @@ public final class PeerLoop implements RealPeer, AutoCloseable {
         int examples = plan.task() instanceof ClippedGradients task
                 ? task.realSamples(client)
                 : plan.task().samples(client);
-        double rate = Math.min(1, (double) plan.training().batch() / examples); // that of release 0.4.0
+        double rate = Math.min(1, (double) plan.training().batch() / examples); // of gradients that were only counted
         if (saved.earlier()) ledger.restoreUnprotected();
         if (!saved.earlier()) ledger.restore(saved.header().privacy());
         else

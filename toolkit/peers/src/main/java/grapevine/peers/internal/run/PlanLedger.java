@@ -23,7 +23,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  * The privacy that a site has spent on one plan. Its file has a line of JSON, and one with the SHA-256 of that line.
  *
  * @param grapevineLedger the format
- * @param imported how many of the gradients come from a count of release 0.4.0
+ * @param imported how many of the gradients come from a count without a sampling rate
  * @param notCovered sentences on what has left the site without the guarantee
  */
 @Persistent("ledgers of peers")
@@ -101,7 +101,7 @@ record PlanLedger(int grapevineLedger, List<Entry> entries, long imported, List<
         return spent;
     }
 
-    /** The gradients in a ledger of release 0.4.0; 0 if there is none. */
+    /** The gradients in a file that holds only their number; 0 if there is none. */
     static long readCount(Path file) throws IOException {
         if (Files.notExists(file)) return 0;
         String count = text(file);

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 /**
  * The rounds in which one site went on without another's message or, if both are the same, that it skipped.
  *
- * @param site that was missed; {@link #UNNAMED} if a checkpoint of release 0.4.0 has only counted the messages
+ * @param site that was missed; {@link #UNNAMED} if a checkpoint has only counted the messages
  * @param rounds how many; for an unnamed site, the messages
  * @param first of these rounds, from 0
  * @param millis that they took

@@ -92,7 +92,7 @@ public record ModelFolder(String name, Path path) {
 
     /**
      * Identifies the model's results, and so its stored features. It is {@link #filesSha256()}, except for an encoder
-     * whose settings change its tokenizer: release 07a7cf10 ignored those, and stored other features under that checksum.
+     * whose settings change its tokenizer: under that checksum, the cache may hold features that ignore them.
      */
     public String sha256() {
         String files = filesSha256();

@@ -21,7 +21,7 @@ import java.util.UUID;
  *                       refs/BRANCH                its commit
  * </pre>
  *
- * <p>Python reads only whether a mark of absence exists. Release 07a7cf10 left an empty one after any 404, so here only
+ * <p>Python reads only whether a mark of absence exists. An empty one may stem from any 404, so here only
  * marks with a text are believed.
  */
 public final class HubCache {
