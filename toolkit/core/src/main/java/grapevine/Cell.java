@@ -133,7 +133,6 @@ final class Cell implements RunQueue.Group<Job> {
                 sweep.parts.rates(),
                 given,
                 candidates.stream().map(this::tunedLevels).toList());
-        tuning.earlierRule = sweep.parts.tunedByEarlierRule().contains(name);
         scores = new SeedRuns(levels, sweep.parts.seeds(), tuning, () -> rated().setup());
         for (Experiment one : candidates) {
             rounds(one);
@@ -408,8 +407,6 @@ final class Cell implements RunQueue.Group<Job> {
                 if (Thread.currentThread().isInterrupted()) return false;
             }
             if (whole.failed() == null) finished.put(run.job().name(), done);
-            if (whole.failed() == null && tuning.done() < tuning.planned())
-                tuning.earlierRule |= RateSearch.earlierRuleIn(whole.revision());
             if (whole.failed() == null) new EventWriter(run.job().folder().get()).finishIfMissing(whole.history());
             seconds += whole.seconds();
             if (optionWarnings != null && whole.usage() != null && examined.add(whole.usage()))

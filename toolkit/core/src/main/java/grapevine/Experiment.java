@@ -483,17 +483,6 @@ public final class Experiment {
     }
 
     /**
-     * Follows a rule of an earlier release that has been corrected since, such as {@code "halfBytesAtServer"}. Saved runs
-     * and pictures of that release get it by themselves, and name it when they are opened. Each call adds one rule.
-     *
-     * @throws IllegalArgumentException if no rule has this name; the message lists those that there are
-     */
-    public Experiment legacy(String rule) {
-        return with(
-                "legacy", setup.withLegacy(Arguments.required("legacy", rule)).legacy());
-    }
-
-    /**
      * Changes the learning rate, > 0, of the algorithm chosen so far. An algorithm chosen later, also by {@code compare}
      * or a sweep, uses its own rate, and a warning says so. A call that names a rate, such as {@code klAdam(0.01)},
      * replaces this one without a warning.

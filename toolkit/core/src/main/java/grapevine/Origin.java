@@ -20,10 +20,11 @@ import grapevine.core.Quoted;
 import grapevine.data.DataFolder;
 import grapevine.internal.Arguments;
 import grapevine.internal.Version;
+import grapevine.internal.migration.Migrations;
+import grapevine.internal.migration.OldData;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.report.Platform;
 import grapevine.internal.report.Tolerance;
-import grapevine.internal.saving.EarlierReaders;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.Saved;
 import grapevine.internal.saving.SettingsJson;
@@ -33,7 +34,6 @@ import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
 import grapevine.internal.stored.Corrections;
-import grapevine.internal.stored.EarlierChannels;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -66,7 +66,7 @@ import java.util.stream.Stream;
  * @param revision see {@link Corrections}
  * @param runs the runs, or the cells of a sweep row by row; null if they cannot be written
  * @param sweep the sweep of which the runs are cells; null: none
- * @param platform the system and processor; null: the picture is from release 0.4 or earlier
+ * @param platform the system and processor; null: the picture does not name them
  */
 @Persistent("pictures")
 record Origin(
@@ -122,7 +122,10 @@ record Origin(
     static Supplier<String> text(Class<?> type, List<Part> runs, SweepParts sweep) {
         return () -> {
             String repeat = repeat(type), call = call(runs, sweep), text = null, refused = null;
+            JsonObject today = new JsonObject();
+            today.addProperty("revision", Corrections.REVISION);
             Gson gson = gson(
+                    today,
                     repeat,
                     file -> file,
                     OwnCode.of(runs.stream().flatMap(Origin::setups).toArray(Setup[]::new)),
@@ -162,11 +165,13 @@ record Origin(
     }
 
     /**
+     * @param picture the upgraded metadata that are read
      * @param call begins the errors of reading
      * @param data maps each data file that the text names to the file to read
      * @param edited gets the name of each own record whose code is not the picture's
      */
-    private static Gson gson(String call, UnaryOperator<Path> data, OwnCode own, Consumer<String> edited) {
+    private static Gson gson(
+            JsonObject picture, String call, UnaryOperator<Path> data, OwnCode own, Consumer<String> edited) {
         SettingsJson reader = new SettingsJson(call, "run it", own);
         JsonSerializer<Experiment> write =
                 (experiment, type, context) -> Saved.write(experiment.setup(), experiment.toString());
@@ -181,8 +186,9 @@ record Origin(
             Setup setup = Saved.read(
                     part.getAsJsonObject("experiment"),
                     null,
-                    stored -> EarlierReaders.matching((Setup) DataFiles.moved(stored, data), checksum),
+                    stored -> OldData.find((Setup) DataFiles.moved(stored, data), checksum),
                     reader);
+            setup = Migrations.accepted(picture, setup);
             OwnCode.edited(part.getAsJsonObject("experiment").get("chosen"), setup)
                     .forEach(edited);
             Map<String, Double> last = context.deserialize(
@@ -190,7 +196,7 @@ record Origin(
                     TypeToken.getParameterized(Map.class, String.class, Double.class)
                             .getType());
             int rounds = part.get("rounds").getAsInt();
-            Lineage forks = Saved.readForks(part.get("forks"), setup, rounds, reader);
+            Lineage forks = Saved.readForks(part.get("forks"), picture, setup, rounds, reader);
             for (Lineage.Fork fork : forks.forks())
                 OwnCode.edited(fork.saved().get().get("chosen"), fork.before().get())
                         .forEach(edited);
@@ -251,12 +257,12 @@ record Origin(
             return DataFolder.readOnly(() -> {
                 Set<String> edited = new LinkedHashSet<>();
                 JsonObject stored = JsonParser.parseString(text).getAsJsonObject();
-                EarlierChannels.mark(stored);
-                Origin origin = gson(call, file -> beside(call, picture, file), OwnCode.NOTEBOOK, edited::add)
+                Migrations.upgrade(stored);
+                Origin origin = gson(stored, call, file -> beside(call, picture, file), OwnCode.NOTEBOOK, edited::add)
                         .fromJson(stored, Origin.class);
                 origin.requireSame(call, picture);
                 origin.requireSameCode(call, edited);
-                origin.printDifferences();
+                origin.printDifferences(stored);
                 return origin;
             });
         } catch (UncheckedIOException missing) {
@@ -326,7 +332,7 @@ record Origin(
         }
     }
 
-    /** Pictures of releases up to 0.7.0 hold a hash that depends on the version of Java, so with another this only warns. */
+    /** A picture may hold a hash of compiled code, which depends on the version of Java, so with another this only warns. */
     private void requireSameCode(String from, Set<String> edited) {
         if (edited.isEmpty()) return;
         String names = String.join(", ", edited);
@@ -338,13 +344,15 @@ record Origin(
                 "The code of " + names + " is not the picture's, or this version of Java compiles it otherwise.");
     }
 
-    private void printDifferences() {
+    private void printDifferences(JsonObject picture) {
         versions(runs).forEach((name, here) -> {
             if (!here.equals(versions.get(name)))
                 UserNotes.print("The picture was made with " + name + " " + Quoted.of(versions.get(name)) + "; this is "
                         + name + " " + here + ".");
         });
-        Corrections.note(revision, "The picture", "let this call finish, and save its chart")
+        Migrations.correctedRules(picture, runs.stream().flatMap(Origin::setups).toList())
+                .map(rules -> "The picture is repeated under today's rules. When it was made, " + rules + ".")
+                .or(() -> Corrections.note(revision, "The picture", "let this call finish, and save its chart"))
                 .ifPresent(UserNotes::print);
     }
 

@@ -3,6 +3,7 @@ package grapevine;
 import static grapevine.core.Records.require;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import grapevine.core.GradientPrivacy;
 import grapevine.core.Metric;
@@ -18,6 +19,7 @@ import grapevine.data.Source;
 import grapevine.data.TableSource;
 import grapevine.data.internal.tables.SiteScaling;
 import grapevine.data.internal.tables.TableEncoding;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.inference.TrainedModel;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.ModelFile;
@@ -30,6 +32,7 @@ import grapevine.inference.internal.SortedCategories;
 import grapevine.inference.internal.SpentPrivacy;
 import grapevine.inference.internal.WarmStart;
 import grapevine.internal.code.Text;
+import grapevine.internal.migration.Migrations;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.Parcel;
@@ -39,6 +42,7 @@ import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Given;
 import grapevine.internal.settings.OwnShare;
 import grapevine.internal.settings.Setup;
+import grapevine.internal.sources.NestedSources;
 import grapevine.internal.warnings.PrivacyWarning;
 import grapevine.simulation.Plan;
 import grapevine.tasks.internal.ModelTask;
@@ -89,10 +93,12 @@ public final class PeerSetups {
      * @param sites how many the plan has
      */
     public static PeerSetup read(String settings, byte[] code, Path weights, int sites) {
+        JsonObject json = JsonParser.parseString(settings).getAsJsonObject();
+        Migrations.upgrade(json);
         Setup setup = code != null
                 ? (Setup) Parcel.unpack(code)[0]
                 : Saved.read(
-                        JsonParser.parseString(settings).getAsJsonObject(),
+                        json,
                         null,
                         PeerSetups::withoutFiles,
                         new SettingsJson("a plan", "make a new plan", new OwnCode(name -> List.of(), false)));
@@ -288,7 +294,8 @@ public final class PeerSetups {
                             0,
                             from.pyTorchInitialisation(),
                             from.shift(),
-                            0));
+                            0,
+                            null));
         }
 
         @Override
@@ -329,7 +336,8 @@ public final class PeerSetups {
                                 0,
                                 from.pyTorchInitialisation(),
                                 from.shift(),
-                                0);
+                                0,
+                                null);
                 sent = sent.with("learning", learning);
             }
             withoutFiles(sent);
@@ -385,7 +393,7 @@ public final class PeerSetups {
                 Path test,
                 Source source,
                 boolean splitByPosition,
-                boolean totalsByName) {
+                ReaderRules rules) {
             require(known != null, "data(...) needs a plan that learns from data, got one with a task; leave it out");
             FromData from = (FromData) setup.learning();
             requireFitForSites(setup, from);
@@ -394,8 +402,8 @@ public final class PeerSetups {
             int planned = sizes.get(client);
             require(!promised || planned >= 1, PLAN + "a number of examples >= 1 for each site, got " + planned);
             SiteExamples site = table != null
-                    ? SiteExamples.ofTable(known.description(), table, test, setup.seed(), privacy, totalsByName)
-                    : SiteExamples.of(known.description(), source, privacy);
+                    ? SiteExamples.ofTable(known.description(), table, test, setup.seed(), privacy, rules)
+                    : SiteExamples.of(known.description(), NestedSources.withRules(source, any -> rules), privacy);
             Dataset read = site.data();
             if (!splitByPosition) warnOfSize(read.train().size(), planned, promised);
             if (!splitByPosition && test != null && site.testsOnTrainingExamples())

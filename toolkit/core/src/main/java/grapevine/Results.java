@@ -227,7 +227,7 @@ public final class Results implements Drawable {
     /** Repeats the sweep shown in a PNG, PDF or SVG, including the tuning of learning rates; see {@link Run#from}. */
     public static Results from(Path picture) {
         Origin origin = Origin.from(Results.class, picture);
-        Results again = Sweep.from(origin.sweep(), Origin.experiments(origin.runs()), origin.revision())
+        Results again = Sweep.from(origin.sweep(), Origin.experiments(origin.runs()))
                 .run(Objects.requireNonNullElse(
                         origin.sweep().steps(), origin.runs().get(0).rounds()));
         origin.compare(again.all().stream().flatMap(Cell::parts).toList());
@@ -240,11 +240,7 @@ public final class Results implements Drawable {
     }
 
     private Supplier<String> origin() {
-        List<String> earlier = all().stream()
-                .filter(cell -> cell.tuning.needsEarlierRule())
-                .map(Cell::toString)
-                .toList();
-        return Origin.text(Results.class, all().stream().flatMap(Cell::parts).toList(), sweep.shared(earlier));
+        return Origin.text(Results.class, all().stream().flatMap(Cell::parts).toList(), sweep.shared());
     }
 
     /** Continues the sweep after an interrupt or a failure. */

@@ -3,20 +3,15 @@ package grapevine;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import grapevine.base.internal.UserNotes;
-import grapevine.base.internal.stored.EarlierRule;
 import grapevine.checkpoint.Checkpoint;
-import grapevine.checkpoint.internal.Format3;
-import grapevine.core.Records;
 import grapevine.data.internal.io.FileLocks;
+import grapevine.internal.migration.Migrations;
+import grapevine.internal.migration.OldData;
 import grapevine.internal.running.Runner;
-import grapevine.internal.saving.EarlierClients;
-import grapevine.internal.saving.EarlierFedProx;
-import grapevine.internal.saving.EarlierReaders;
-import grapevine.internal.saving.EarlierRules;
 import grapevine.internal.saving.EditedCode;
-import grapevine.internal.saving.Format3Defaults;
 import grapevine.internal.saving.OwnCode;
 import grapevine.internal.saving.RunIdentity;
+import grapevine.internal.saving.RunInputs;
 import grapevine.internal.saving.Saved;
 import grapevine.internal.saving.SettingsJson;
 import grapevine.internal.settings.DataFiles;
@@ -24,14 +19,15 @@ import grapevine.internal.settings.ForkText;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.Corrections;
-import grapevine.internal.stored.EarlierChannels;
 import grapevine.internal.warnings.WarningLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Saves a run to its file, and resumes it from there. */
 final class RunFile {
@@ -57,10 +53,11 @@ final class RunFile {
     /** What the file of a run holds beside its state and its measurements. */
     static JsonObject experiment(Runner run) {
         JsonObject json = settings(run.setup, run.code());
-        json.addProperty(EarlierReaders.CHECKSUM, run.data);
+        json.addProperty(RunInputs.CHECKSUM, run.data);
         json.addProperty(RunIdentity.REVISION, run.revision);
-        if (run.revision < Corrections.REVISION) json.addProperty(EarlierChannels.WRITER, Corrections.REVISION);
-        if (run.begunInFormat3) json.addProperty(Format3Defaults.MARK, true);
+        if (run.revision < Corrections.REVISION) json.addProperty(Corrections.WRITER, Corrections.REVISION);
+        json.asMap().putAll(run.marks.asMap());
+        run.inputs.describe(json);
         if (!run.lineage.isEmpty()) {
             json.add(RunIdentity.FORKS, run.lineage.json());
             json.addProperty(ALGORITHM_START, run.loop.algorithmStart());
@@ -105,14 +102,14 @@ final class RunFile {
     private static Runner read(Setup typed, Path file) {
         Checkpoint checkpoint;
         try {
-            checkpoint = Checkpoint.read(file);
+            checkpoint = Migrations.read(file);
         } catch (IOException e) {
             throw unreadable(file, e);
         }
         JsonObject json = reading(file, () -> checkpoint.experiment().getAsJsonObject());
         Setup setup = reading(file, () -> resumed(json, file, typed));
-        Lineage lineage =
-                reading(file, () -> Saved.readForks(json.get(RunIdentity.FORKS), setup, checkpoint.round(), READER));
+        Lineage lineage = reading(
+                file, () -> Saved.readForks(json.get(RunIdentity.FORKS), json, setup, checkpoint.round(), READER));
         EditedCode code = reading(file, () -> new EditedCode(setup, checkpoint));
         Optional<String> early = code.inFirstRounds(lineage); // before the run takes its own memory
         Runner run = new Runner(setup, lineage, null, false);
@@ -120,7 +117,7 @@ final class RunFile {
             if (!lineage.isEmpty())
                 run.loop.forked(lineage::network, json.get(ALGORITHM_START).getAsInt());
             run.loop.restore(checkpoint);
-            run.begunInFormat3 = Format3Defaults.applyTo(json);
+            run.marks = Migrations.marks(json);
             run.revision = Math.min(run.revision, RunIdentity.revision(json));
             run.checkpointer.resumed(json, file);
             code.inSavedRound(run.loop)
@@ -157,45 +154,23 @@ final class RunFile {
 
     private static Setup resumed(JsonObject saved, Path file, Setup typed) {
         Saved.call(saved); // a file without one is damaged
-        boolean marked = EarlierChannels.mark(saved);
-        String rule = EarlierChannels.rule(saved).orElse(null);
-        if (marked && rule != null)
-            UserNotes.print(file + " goes on with the rules for messages under which it was saved, as channel(c -> c."
-                    + rule + "(true)).");
-        if (typed != null && rule != null && (typed.channel().staleness() == 0 || !rule.equals("legacy")))
-            typed = typed.with("channel", Records.with(typed.channel(), rule, true));
-        Setup setup;
-        if (typed == null)
-            setup = Saved.read(
-                    saved, file, stored -> EarlierReaders.ofRun(DataFiles.onThisSystem(stored), saved), READER);
-        else {
-            setup = EarlierReaders.ofRun(
-                    Format3Defaults.applyTo(saved) ? Format3Defaults.apply(typed, saved) : typed, saved);
-            setup = EarlierClients.withRuleOf(saved, EarlierFedProx.withRuleOf(saved, setup));
-            setup = EarlierRules.withRulesOf(saved, setup);
-            Saved.requireSame(saved, setup, ExperimentText.of(setup.unsaved()));
-        }
-        if (EarlierFedProx.isLegacy(setup))
-            UserNotes.print(
-                    file + " goes on as it was saved, with FedProx's legacy(true): the pull bypasses momentum.");
-        if (setup.availability().legacy())
-            UserNotes.print(
-                    file
-                            + " goes on as it was saved, with availability(a -> a.legacy(true)): a server draws offline clients too, and sites are joined by position.");
-        for (EarlierRule kept : EarlierRule.named(setup.legacy()))
-            UserNotes.print(file + " goes on as it was saved, with legacy(\"" + kept.storedName() + "\"): "
-                    + kept.effect() + ".");
-        if (Format3.isMigrated(saved))
-            UserNotes.print(file + " has format 3. With the same meaning, it goes on as " + ExperimentText.of(setup)
-                    + Format3Defaults.exceptions(setup));
+        UnaryOperator<Setup> withData = settings -> OldData.ofRun(RunInputs.restore(settings, saved), saved);
+        Setup chosen = typed == null
+                ? Saved.read(saved, file, stored -> withData.apply(DataFiles.onThisSystem(stored)), READER)
+                : withData.apply(Migrations.asTypedFor(saved, typed));
+        if (typed != null) Saved.requireSame(saved, chosen, ExperimentText.of(chosen.unsaved()));
+        Setup setup = Migrations.accepted(saved, chosen);
         for (String edited : OwnCode.edited(saved.get("chosen"), setup))
             System.err.println("The code of " + edited + ", or a variable that it reads, has changed since " + file
                     + " was saved. Further rounds use it as it is now.");
-        JsonElement data = saved.get(EarlierReaders.CHECKSUM);
+        JsonElement data = saved.get(RunInputs.CHECKSUM);
         if (data != null && !data.getAsString().equals(setup.learning().checksum()))
             System.err.println("The data have changed since " + file
                     + " was saved. Its models may have been trained on examples that are now tested.");
-        Corrections.note(RunIdentity.revision(saved), file, "run the experiment instead of resuming it")
+        Migrations.correctedRules(saved, List.of(setup))
+                .map(rules -> file + " goes on under today's rules. In its rounds so far, " + rules + ".")
+                .or(() -> Corrections.note(
+                        RunIdentity.revision(saved), file, "run the experiment instead of resuming it"))
                 .ifPresent(UserNotes::print);
         return setup;
     }

@@ -20,7 +20,6 @@ import grapevine.core.internal.TargetCost;
 import grapevine.data.Source;
 import grapevine.graph.Topology;
 import grapevine.internal.Arguments;
-import grapevine.internal.RateSearch;
 import grapevine.internal.cards.LoadedData;
 import grapevine.internal.cards.SweepCard;
 import grapevine.internal.code.Text;
@@ -96,7 +95,6 @@ public final class Sweep {
      * @param cluster the machines that do the runs; null: this one
      * @param budgets the bytes that the runs of some settings may send
      * @param published the runs that are taken from a file, and not computed
-     * @param tunedByEarlierRule the cells that a picture shows as tuned by the earlier rule of {@link RateSearch}
      * @param steps the local steps of each client in a run; null: runs are counted in rounds
      */
     record Parts(
@@ -117,7 +115,6 @@ public final class Sweep {
             Cluster cluster,
             Map<String, Long> budgets,
             PublishedRuns published,
-            List<String> tunedByEarlierRule,
             Integer steps) {}
 
     private Sweep(Parts parts) {
@@ -166,7 +163,6 @@ public final class Sweep {
                 null,
                 Map.of(),
                 new PublishedRuns(List.of()),
-                List.of(),
                 null));
     }
 
@@ -727,13 +723,11 @@ public final class Sweep {
      * Rebuilds the sweep.
      *
      * @param cells the experiments of each cell in turn
-     * @param revision that of the picture
      */
-    static Sweep from(SweepParts saved, List<Experiment> cells, int revision) {
+    static Sweep from(SweepParts saved, List<Experiment> cells) {
 
         Goal goal = saved.goal();
         Sweep sweep = Sweep.of(cells.get(0)).seeds(saved.seeds()).tunedOn(saved.tuningSeed());
-        sweep = sweep.with("tunedByEarlierRule", saved.tunedByEarlierRule(revision));
         if (saved.rates().length > 0) sweep = sweep.rates(saved.rates());
         if (goal != null) sweep = goal.highest() ? sweep.highest(goal.metric()) : sweep.lowest(goal.metric());
         sweep = sweep.with("design", Design.of(saved.reported()))
@@ -750,8 +744,8 @@ public final class Sweep {
         return sweep;
     }
 
-    /** The sweep for a picture, in which these cells were tuned by the earlier rule. */
-    SweepParts shared(List<String> earlier) {
+    /** The sweep for a picture. */
+    SweepParts shared() {
         Map<String, Long> budgets = parts.budgets.isEmpty() ? null : parts.budgets;
         return new SweepParts(
                 settings(),
@@ -761,7 +755,6 @@ public final class Sweep {
                 parts.tuningSeed,
                 parts.goal,
                 budgets,
-                earlier.isEmpty() ? null : earlier,
                 parts.design.factors().equals(SweepParts.factors(settings(), algorithms()))
                         ? null
                         : parts.design.factors(),
@@ -798,7 +791,7 @@ public final class Sweep {
     /** The experiment, its factors and seeds. */
     @Override
     public String toString() {
-        return shared(List.of()).describe(parts.base.toString());
+        return shared().describe(parts.base.toString());
     }
 
     private CardPart card() {
@@ -811,7 +804,7 @@ public final class Sweep {
                 parts.base.toString(),
                 parts.base.setup(),
                 parts.base.loaded,
-                shared(List.of()),
+                shared(),
                 parts.design.factors(),
                 (long) tuningRuns(),
                 notes);

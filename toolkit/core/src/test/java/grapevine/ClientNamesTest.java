@@ -13,7 +13,6 @@ import grapevine.core.Measurement;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
 import grapevine.data.Samples;
-import grapevine.fixtures.StoredFiles;
 import grapevine.fixtures.TestSize;
 import grapevine.graph.Topology;
 import grapevine.metrics.ClientTraffic;
@@ -27,15 +26,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data, graphs, matrices and traces are joined by the names of their clients. */
 class ClientNamesTest {
@@ -219,25 +215,6 @@ class ClientNamesTest {
             refused(
                     "fork(change) needs the same clients, a, b, c, got b, c, d; to change that, start a new run",
                     () -> run.fork(e -> e.timing(t -> t.link(speeds("b", "c", "d")))));
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"draw", "trace", "graph"})
-    void runsAndPicturesOfAnEarlierReleaseKeepTheirRule(String name) {
-        Function<String, Path> stored =
-                ending -> StoredFiles.file(StoredFiles.SIXTH_RELEASE, "clients/" + name + ending);
-        Path again = folder.resolve("again.run");
-        try (Run later = Run.resume(stored.apply("-later.run"));
-                Run resumed = Run.resume(stored.apply(".run")).save(again);
-                Run typed =
-                        resumed.experiment().availability(a -> a.legacy(false)).resume(stored.apply(".run"));
-                Run twice = Run.resume(again);
-                Run drawn = Run.from(stored.apply(".svg"))) {
-            assertTrue(resumed.experiment().toString().contains("legacy(true)"));
-            for (Run run : List.of(resumed, typed, twice, drawn))
-                StoredFiles.assertNear(
-                        later.models(), run.run(12 - run.rounds()).models(), name);
         }
     }
 }

@@ -68,7 +68,7 @@ class EvaluateOnTest {
                                 .map(k -> k < 750 ? 0 : k < 1000 ? 1 : 3)
                                 .toArray(),
                 counts = new int[4];
-        int[] sample = StratifiedSample.positions(labels, 41, false);
+        int[] sample = StratifiedSample.positions(labels, 41);
         Arrays.stream(sample).distinct().forEach(k -> counts[labels[k]]++);
         assertArrayEquals(new int[] {31, 10, 0, 0}, counts);
         assertTrue(sample[29] > 375, "it is not the start of each class");
@@ -81,7 +81,7 @@ class EvaluateOnTest {
         int[] labels = IntStream.range(0, 5000)
                 .map(k -> k < 4000 ? 0 : 1 + (k - 4000) / each)
                 .toArray();
-        long frequent = Arrays.stream(StratifiedSample.positions(labels, size, false))
+        long frequent = Arrays.stream(StratifiedSample.positions(labels, size))
                 .filter(k -> labels[k] == 0)
                 .count();
         assertEquals(0.8, (double) frequent / size, 2 * Math.sqrt(0.8 * 0.2 / size));
@@ -93,26 +93,10 @@ class EvaluateOnTest {
         int[] labels = IntStream.range(0, frequent + classes * each)
                 .map(k -> k < frequent ? 0 : 1 + (k - frequent) / each)
                 .toArray();
-        long drawn = Arrays.stream(StratifiedSample.positions(labels, size, false))
+        long drawn = Arrays.stream(StratifiedSample.positions(labels, size))
                 .filter(k -> labels[k] == 0)
                 .count();
         assertEquals((double) size * frequent / labels.length, (double) drawn, 2);
-    }
-
-    /** The classes of the test sets of MNIST, CIFAR-10 and CIFAR-100. */
-    @Test
-    void theSamplesOfEvenClassesAreThoseOfEarlierReleases() {
-        int[] digits = {980, 1135, 1032, 1010, 982, 892, 958, 1028, 974, 1009};
-        for (int[] labels : List.of(
-                IntStream.range(0, 10)
-                        .flatMap(c -> IntStream.range(0, digits[c]).map(k -> c))
-                        .toArray(),
-                IntStream.range(0, 10_000).map(k -> k % 10).toArray(),
-                IntStream.range(0, 10_000).map(k -> k % 100).toArray()))
-            for (int size : new int[] {100, 1000})
-                assertArrayEquals(
-                        StratifiedSample.positions(labels, size, true),
-                        StratifiedSample.positions(labels, size, false));
     }
 
     record Turned() implements Shift {
@@ -141,7 +125,7 @@ class EvaluateOnTest {
         Dataset data = experiment.setup().data("").data().load();
         Dataset few = data.with(
                 data.train(),
-                data.test().at(StratifiedSample.positions(data.test().labels(), 30, false)));
+                data.test().at(StratifiedSample.positions(data.test().labels(), 30)));
         try (Run run = experiment.evaluateOn(30).run(1);
                 Run full = experiment.run(3);
                 Run small = experiment.data(few).run(3)) {

@@ -13,7 +13,6 @@ import grapevine.channel.ConstantTime;
 import grapevine.channel.Quantized;
 import grapevine.channel.Stragglers;
 import grapevine.channel.Times;
-import grapevine.channel.TopK;
 import grapevine.core.Algorithm;
 import grapevine.core.Measurement;
 import grapevine.core.Round;
@@ -171,10 +170,6 @@ class FederatedTest {
         String late = needs + "messages that arrive in their round as they were sent, got ";
         String allowed = "; drop(q), compress(compression) and bandwidth(bytes) go with it";
         refused(late + ".delay(2)" + allowed, () -> two.channel(c -> c.delay(2).drop(0.1)));
-        refused(
-                needs + "today's rules for error feedback, got those of an earlier release; call"
-                        + " channel(c -> c.legacy(false).legacyUploads(false))",
-                () -> two.channel(c -> c.compress(new TopK(0.1)).legacyUploads(true)));
         refused(
                 needs + "synchronous rounds with one exchange, got asynchronous(); leave out one of the two",
                 two::asynchronous);

@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
@@ -149,13 +150,16 @@ class HouseTest {
     }
 
     @Test
-    void theRulesOfEarlierReleasesAreKnownOnlyWhereARunIsPutTogether() {
+    void earlierReleasesAreKnownOnlyToCodeThatOpensFiles() {
+        String migration = "grapevine.internal.migration";
         classes()
                 .that()
-                .resideInAPackage("grapevine.simulation.internal.legacy")
+                .resideInAPackage(migration)
                 .should()
-                .onlyHaveDependentClassesThat()
-                .resideInAnyPackage("grapevine.simulation", "grapevine.simulation.internal.legacy")
+                .onlyHaveDependentClassesThat(JavaClass.Predicates.resideInAnyPackage(
+                                migration, "grapevine.internal.saving", "grapevine.internal.jobs")
+                        .or(HasName.Predicates.nameMatching(
+                                "grapevine\\.(RunFile|Origin|Job|JobFile|PeerSetups)(\\$.*)?")))
                 .check(HOUSE);
     }
 

@@ -12,6 +12,7 @@ import grapevine.data.Csv;
 import grapevine.data.Few;
 import grapevine.data.Iid;
 import grapevine.data.TableSource;
+import grapevine.internal.migration.OldReaders;
 import grapevine.internal.settings.FromData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ class OwnTablesTest {
     @Test
     void noiseWithRowNumbersIsNotLearned() {
         assertEquals(0.5, accuracy(csv("index-noise")), 0.2);
-        assertTrue(accuracy(csv("index-noise").legacy(true)) > 0.9);
+        assertTrue(accuracy(OldReaders.plain(csv("index-noise"))) > 0.9);
     }
 
     @Test

@@ -19,6 +19,7 @@ import grapevine.data.Csv;
 import grapevine.data.Source;
 import grapevine.data.Standardised;
 import grapevine.data.Window;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.inference.TrainedModel;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.simulation.PeerSimulation;
@@ -164,7 +165,7 @@ class PlanContentsTest {
         Path rows = write(folder, patients(60, 1)), file = folder.resolve("model.safetensors");
         Experts block = new Experts(2, 4, 2);
         Experiment study = study(new Csv(rows, "outcome")).model(block);
-        PeerSetup site = planOf(study, folder).atSite(0, SIZES, rows, null, null, false);
+        PeerSetup site = planOf(study, folder).atSite(0, SIZES, rows, null, null, false, ReaderRules.USUAL);
         try (PeerSimulation peer = PeerSimulation.of(site.plan(), site.start(), null)) {
             for (double epsilon : new double[] {Double.POSITIVE_INFINITY, 1.2301}) {
                 site.model(

@@ -67,7 +67,6 @@ class RightDefaultsTest {
         assertEquals(2, time(slow));
         assertEquals(2 + 3, time(slow.timing(t -> t.link(new ConstantTime(3)))));
         assertEquals(2 + 4, time(slow.timing(t -> t.compute(new ConstantTime(4)).deadline(100))));
-        assertEquals(1, time(slow.legacy("halfBytesAtServer")));
         // The client with the slow link needs 4 + 1 + 4, and the one that computes slowly 1 + 5 + 1.
         Path file = Files.writeString(folder.resolve("devices.csv"), "device,speed\n0,2\n1,8\n2,8\n3,8\n4,8\n");
         assertEquals(
@@ -282,8 +281,6 @@ class RightDefaultsTest {
         for (Experiment away :
                 List.of(pairs.availability(a -> a.churn(0.3)), pairs.availability(a -> a.crash(10, 3)))) {
             assertArrayEquals(new double[5][1], away.run(40).models());
-            assertFalse(Arrays.deepEquals(
-                    new double[5][1], away.legacy("absencesByEvent").run(40).models()));
         }
     }
 

@@ -13,6 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.Csv;
 import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.internal.migration.OldReaders;
 import grapevine.internal.peers.PeerSetup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,11 +50,12 @@ class SiteReadingTest {
     private void assertCovered(PeerSetup plan, List<String> rows) {
         assertEquals(
                 List.of(),
-                plan.atSite(0, SIZES, write(folder, rows), null, null, false).notCovered());
+                plan.atSite(0, SIZES, write(folder, rows), null, null, false, ReaderRules.USUAL)
+                        .notCovered());
     }
 
     private void assertNotCovered(String what, PeerSetup plan, List<String> rows) {
-        String told = plan.atSite(0, SIZES, write(folder, rows), null, null, false)
+        String told = plan.atSite(0, SIZES, write(folder, rows), null, null, false, ReaderRules.USUAL)
                 .notCovered()
                 .toString();
         assertTrue(told.contains("Epsilon does not cover " + what), told);
@@ -61,10 +64,11 @@ class SiteReadingTest {
     /** A checkpoint of 0.4.0 still goes on with such a file. */
     private static void assertRefused(String what, PeerSetup plan, Path file) {
         String message = assertThrows(
-                        IllegalArgumentException.class, () -> plan.atSite(0, SIZES, file, null, null, false))
+                        IllegalArgumentException.class,
+                        () -> plan.atSite(0, SIZES, file, null, null, false, ReaderRules.USUAL))
                 .getMessage();
         assertTrue(message.contains("one row can decide " + what + "; "), message);
-        assertTrue(plan.atSite(0, SIZES, file, null, null, true)
+        assertTrue(plan.atSite(0, SIZES, file, null, null, true, OldReaders.OF_FIRST_SITES)
                 .notCovered()
                 .get(0)
                 .contains(what));
@@ -104,7 +108,10 @@ class SiteReadingTest {
         PeerSetup plan = plan(words);
         assertCovered(plan, rows(",", words));
         Path latin = Files.write(folder.resolve("latin.csv"), rows(",", words), ISO_8859_1);
-        assertEquals(List.of(), plan.atSite(0, SIZES, latin, null, null, false).notCovered());
+        assertEquals(
+                List.of(),
+                plan.atSite(0, SIZES, latin, null, null, false, ReaderRules.USUAL)
+                        .notCovered());
         assertRefused(
                 "the character encoding",
                 plan,

@@ -26,7 +26,9 @@ import grapevine.data.ImageFolder;
 import grapevine.data.Npz;
 import grapevine.data.Samples;
 import grapevine.data.Source;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.graph.DataScaledWeights;
+import grapevine.internal.migration.OldReaders;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.internal.settings.Given;
 import grapevine.privacy.DpSgd;
@@ -77,7 +79,7 @@ class SiteSensitivityTest {
     }
 
     private PeerSetup site(PeerSetup plan, List<String> rows, Path test) {
-        return plan.atSite(0, SIZES, write(folder, rows), test, null, false);
+        return plan.atSite(0, SIZES, write(folder, rows), test, null, false, ReaderRules.USUAL);
     }
 
     private static void assertWithin(double norms, RecordedSite one, PeerSetup other, String what) {
@@ -105,8 +107,9 @@ class SiteSensitivityTest {
     @Test
     void theSplitByPositionMovesManyRowsAndSaysSo() {
         PeerSetup plan = planOf(study(sample()), folder);
-        PeerSetup all = plan.atSite(0, SIZES, write(folder, ROWS), null, null, true);
-        PeerSetup fewer = plan.atSite(0, SIZES, write(folder, without(ROWS, 1)), null, null, true);
+        PeerSetup all = plan.atSite(0, SIZES, write(folder, ROWS), null, null, true, OldReaders.OF_FIRST_SITES);
+        PeerSetup fewer =
+                plan.atSite(0, SIZES, write(folder, without(ROWS, 1)), null, null, true, OldReaders.OF_FIRST_SITES);
         assertTrue(new RecordedSite(all).distance(new RecordedSite(fewer)) > 2);
         assertTrue(all.notCovered().get(0).startsWith("Epsilon does not cover the choice of the test rows"));
         assertEquals("north.csv: 48 rows to train on, and 12 to test", all.examples());
@@ -118,15 +121,22 @@ class SiteSensitivityTest {
         PeerSetup plan = earlierPlanOf(study(sample()), folder),
                 open = earlierPlanOf(Experiment.complete(2).data(sample()), folder);
         Path rows = write(folder, ROWS), test = write(folder, patients(20, 3));
-        assertEquals("6067daea", plan.atSite(0, SIZES, rows, null, null, true).checksum());
+        assertEquals(
+                "6067daea",
+                plan.atSite(0, SIZES, rows, null, null, true, OldReaders.OF_FIRST_SITES)
+                        .checksum());
         assertEquals("6067daea", site(open, ROWS, null).checksum());
         assertEquals("5f0bd0da", site(plan, ROWS, test).checksum());
         assertEquals(
                 List.of(
                         "Epsilon does not cover the choice of rows that are skipped as units or totals, which depends on"
                                 + " their places as in Grapevine 0.4.0; start a new study to have it covered."),
-                plan.atSite(0, SIZES, rows, test, null, true).notCovered());
-        assertEquals(List.of(), open.atSite(0, SIZES, rows, null, null, true).notCovered());
+                plan.atSite(0, SIZES, rows, test, null, true, OldReaders.OF_FIRST_SITES)
+                        .notCovered());
+        assertEquals(
+                List.of(),
+                open.atSite(0, SIZES, rows, null, null, true, OldReaders.OF_FIRST_SITES)
+                        .notCovered());
     }
 
     @Test
@@ -234,21 +244,25 @@ class SiteSensitivityTest {
     void oneImageOfAFolderMovesTheSumByOneNorm() throws IOException {
         ImageFolder all = images("all", 0), fewer = images("fewer", 1);
         PeerSetup plan = planOf(study(all), folder);
-        Function<Source, PeerSetup> site = source -> plan.atSite(0, SIZES, null, null, source, false);
+        Function<Source, PeerSetup> site =
+                source -> plan.atSite(0, SIZES, null, null, source, false, ReaderRules.USUAL);
         assertWithin(1, new RecordedSite(site.apply(all)), site.apply(fewer), "an image");
         assertEquals(
                 "all: 60 examples to train on, and 59 to test",
                 site.apply(all.test(fewer.folder())).examples());
         assertEquals(
-                1, plan.atSite(0, SIZES, null, null, all, true).notCovered().size());
+                1,
+                plan.atSite(0, SIZES, null, null, all, true, OldReaders.OF_FIRST_SITES)
+                        .notCovered()
+                        .size());
         assertEquals(1, site.apply(new HeldOut(all, 0.2, 0)).notCovered().size());
 
         Function<ImageFolder, Npz> arrays = images -> new Npz(Npz.write(
                 images.test(all.folder()).load(),
                 images.folder().resolveSibling(images.folder().getFileName() + ".npz")));
         PeerSetup numbered = planOf(study(arrays.apply(all).arrays("x_train", "y_train")), folder);
-        Function<ImageFolder, PeerSetup> split = images ->
-                numbered.atSite(0, SIZES, null, null, arrays.apply(images).arrays("x_train", "y_train"), false);
+        Function<ImageFolder, PeerSetup> split = images -> numbered.atSite(
+                0, SIZES, null, null, arrays.apply(images).arrays("x_train", "y_train"), false, ReaderRules.USUAL);
         assertWithin(1, new RecordedSite(split.apply(all)), split.apply(fewer), "a row of an array");
     }
 
@@ -257,8 +271,13 @@ class SiteSensitivityTest {
         ImageFolder all = images("all", 0), changed = images("changed", 0);
         paint(changed.folder().resolve("cat/0.png"), 99);
         PeerSetup plan = planOf(study(all).trainWith(new DpSgd(CLIP, 0), new RandomCrop(1), new RandomFlip()), folder);
-        RecordedSite before = new RecordedSite(plan.atSite(0, SIZES, null, null, all.test(changed.folder()), false));
-        assertWithin(2, before, plan.atSite(0, SIZES, null, null, changed.test(all.folder()), false), "an image");
+        RecordedSite before = new RecordedSite(
+                plan.atSite(0, SIZES, null, null, all.test(changed.folder()), false, ReaderRules.USUAL));
+        assertWithin(
+                2,
+                before,
+                plan.atSite(0, SIZES, null, null, changed.test(all.folder()), false, ReaderRules.USUAL),
+                "an image");
     }
 
     private ImageFolder images(String name, int first) throws IOException {

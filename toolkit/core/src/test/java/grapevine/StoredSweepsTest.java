@@ -108,24 +108,13 @@ class StoredSweepsTest {
     }
 
     @Test
-    void aSweepThatAReleaseTunedKeepsItsRateAndRunsDespiteATie() throws IOException {
-        assertEquals(1e-5, tied().run(1).rate("", "sgd"));
-        Path saved = copy(THIRD_RELEASE, "tied.json"), again = folder.resolve("again.csv");
-        assertEquals(1e-6, tied().saveTo(saved).run(1).publish(again).rate("", "sgd"));
-        assertEquals(-1, Files.mismatch(saved, file(THIRD_RELEASE, "tied.json")));
-        for (Path published : List.of(file(THIRD_RELEASE, "tied.csv"), again)) {
-            Results reused = tied().reuse(published).run(1);
-            assertEquals(1e-6, reused.rate("", "sgd"));
-            assertEquals(List.of(0, 5), List.of(reused.computed(), reused.size()));
+    void aSweepThatAReleaseTunedBreaksItsTieAsTodayAndComputesOnlyThatRate() throws IOException {
+        Path saved = copy(THIRD_RELEASE, "tied.json");
+        for (Sweep sweep : List.of(tied().saveTo(saved), tied().reuse(file(THIRD_RELEASE, "tied.csv")))) {
+            Results reused = sweep.run(1);
+            assertEquals(1e-5, reused.rate("", "sgd"));
+            assertEquals(List.of(1, 4), List.of(reused.computed(), reused.size()));
         }
-    }
-
-    @Test
-    void aPictureOfSuchASweepIsRepeatedWithItsRate() {
-        Results repeated = Results.from(file(THIRD_RELEASE, "tied.svg"));
-        assertEquals(1e-6, repeated.rate("", "sgd"));
-        repeated.chart().save(folder.resolve("again.svg"));
-        assertEquals(1e-6, Results.from(folder.resolve("again.svg")).rate("", "sgd"));
     }
 
     @Test
@@ -418,7 +407,10 @@ class StoredSweepsTest {
                     expected[call.contains("klAdam") ? 5 : 4] = (loss[0] + loss[2] + loss[3]) / 3;
             }
         }
-        assertArrayEquals(expected, losses(Results.from(file(release, "faults.svg"))), 1e-4);
+        double[] repeated = losses(Results.from(file(release, "faults.svg")));
+        for (int cell = 0; cell < expected.length; cell++)
+            if (cell != 3 || !isBeforeFifth(release)) // 0.4.0 ignored the step of CHOCO in KL-Adam
+            assertEquals(expected[cell], repeated[cell], 1e-4);
     }
 
     private static double[] losses(Results results) {

@@ -14,13 +14,9 @@ import grapevine.core.StoppingRule;
 import grapevine.core.Task;
 import grapevine.core.TrainingOption;
 import grapevine.data.Corruption;
-import grapevine.data.DirichletMixtures;
-import grapevine.data.EarlierSplit;
-import grapevine.data.EarlierTable;
 import grapevine.data.Imbalance;
 import grapevine.data.Partition;
 import grapevine.data.Source;
-import grapevine.data.UngroupedSplit;
 import grapevine.graph.GraphSchedule;
 import grapevine.graph.Weights;
 import grapevine.studies.Study;
@@ -38,7 +34,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,10 +58,6 @@ class WhatThereIsTest {
     private static final String STUDIES =
             "A study is a small simulation of a published system that does not train clients on a graph. "
                     + "It runs by itself, without an `Experiment`.\n\n";
-
-    /** Only upgrading.md names these. */
-    private static final Set<Class<?>> FOR_EARLIER_FILES =
-            Set.of(DirichletMixtures.class, EarlierSplit.class, EarlierTable.class, UngroupedSplit.class);
 
     private static Map<String, Class<?>> axes() {
         Map<String, Class<?>> axes = new LinkedHashMap<>();
@@ -106,7 +97,6 @@ class WhatThereIsTest {
                         type -> type.isRecord() && Modifier.isPublic(type.getModifiers()) && isShipped(type),
                         name -> !name.contains(".internal.") && !name.contains("$"))
                 .stream()
-                .filter(type -> !FOR_EARLIER_FILES.contains(type))
                 .sorted(Comparator.comparing(Class::getSimpleName))
                 .toList();
         for (Map.Entry<String, Class<?>> axis : axes().entrySet()) {

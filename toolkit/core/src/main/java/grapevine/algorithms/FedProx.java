@@ -3,7 +3,6 @@ package grapevine.algorithms;
 import static grapevine.core.MessageReference.LAST_EXCHANGE;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.base.internal.stored.Added;
 import grapevine.core.Algorithm;
 import grapevine.core.Local;
 import grapevine.core.Round;
@@ -28,11 +27,8 @@ import grapevine.core.internal.messages.FixedMessages;
  *
  * @param learningRate eta in (1), > 0
  * @param mu mu in (1), the strength of the pull, >= 0
- * @param legacy whether the pull bypasses local momentum, which leaves 1 - beta of its strength; for runs that were saved
- *     up to release 0.5.0
  */
-public record FedProx(double learningRate, double mu, @Added("false") boolean legacy)
-        implements Algorithm<FedProx.State>, FixedMessages {
+public record FedProx(double learningRate, double mu) implements Algorithm<FedProx.State>, FixedMessages {
 
     /** @param models X, shape (n, d) */
     public record State(NDArray models) implements Algorithm.State {}
@@ -43,19 +39,9 @@ public record FedProx(double learningRate, double mu, @Added("false") boolean le
             throw new IllegalArgumentException("FedProx(mu) needs a finite mu >= 0, got " + mu);
     }
 
-    /** FedProx as published. */
-    public FedProx(double learningRate, double mu) {
-        this(learningRate, mu, false);
-    }
-
     /** Uses learningRate 0.1 and mu 0.1. */
     public FedProx() {
         this(0.1, 0.1);
-    }
-
-    /** A copy whose pull bypasses local momentum, or passes through it. */
-    public FedProx legacy(boolean legacy) {
-        return new FedProx(learningRate, mu, legacy);
     }
 
     @Override
@@ -80,7 +66,7 @@ public record FedProx(double learningRate, double mu, @Added("false") boolean le
         NDArray X = state.models(), S = round.messages().staleModels(X);
         NDArray Y = local.iterate(S, local.steps(), (y, k) -> {
             NDArray pull = y.sub(S).mul(mu);
-            NDArray G = legacy ? local.gradients(y, k).add(pull) : local.gradients(y, k, pull);
+            NDArray G = local.gradients(y, k, pull);
             return y.sub(G.mul(eta)); // (1)
         });
         return new State(round.messages()

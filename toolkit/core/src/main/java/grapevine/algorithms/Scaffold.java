@@ -39,8 +39,7 @@ import grapevine.core.internal.UploadEffects;
  */
 @Guarantee(
         to = Guarantee.OPTIMUM,
-        unless = {Condition.LARGE_COMPRESSION_ERROR, Condition.LEGACY_COMPRESSION, Condition.CRASHES, Condition.DEFENCE
-        })
+        unless = {Condition.LARGE_COMPRESSION_ERROR, Condition.CRASHES, Condition.DEFENCE})
 public record Scaffold(double learningRate) implements Served<Scaffold.State> {
 
     /**

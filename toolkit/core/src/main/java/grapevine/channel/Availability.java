@@ -27,15 +27,9 @@ import java.util.stream.Stream;
  * @param crash clients that never come back
  * @param split network partitions
  * @param trace when each client is online; null: always
- * @param legacy whether participants are drawn, and files joined, as in release 0.6.0
  */
 public record Availability(
-        double churn,
-        int away,
-        List<Crash> crash,
-        List<Split> split,
-        @Added AvailabilityTrace trace,
-        @Added("false") boolean legacy) {
+        double churn, int away, List<Crash> crash, List<Split> split, @Added AvailabilityTrace trace) {
 
     /**
      * These clients are gone from this round on.
@@ -74,7 +68,7 @@ public record Availability(
 
     /** All clients are always available. */
     public Availability() {
-        this(0, 1, List.of(), List.of(), null, false);
+        this(0, 1, List.of(), List.of(), null);
     }
 
     public Availability {
@@ -119,14 +113,6 @@ public record Availability(
     /** Clients are online only when this trace says so; {@code null}: always. Churn and crashes apply as well. */
     public Availability trace(AvailabilityTrace online) {
         return Records.with(this, "trace", online);
-    }
-
-    /**
-     * Whether the rules of release 0.6.0 hold, as they do in the runs that it saved: a server also draws clients that are
-     * offline, and the data's sites are joined with graphs, matrices and traces by position.
-     */
-    public Availability legacy(boolean used) {
-        return Records.with(this, "legacy", used);
     }
 
     private static List<Integer> list(int... clients) {

@@ -26,9 +26,7 @@ import java.util.Locale;
  * @param compress how messages are compressed, such as {@code new TopK(0.1)}; null: not at all
  * @param bandwidth > 0, bytes that a link carries per unit of virtual time, in each direction
  * @param staleness k >= 0: clients merge their current model with those that were sent k rounds ago
- * @param legacy whether compression and shares follow the rules of release 0.4.0
  * @param bandwidths the bandwidth of each link, instead of one for all; null: none
- * @param legacyUploads whether uploads and parallel gradients are compressed as in release 0.5.0
  * @param download the bandwidth with which clients receive; 0: that with which they send
  * @param downloads the same for each client; null: none
  * @param compressAnswers how a server's messages are compressed; null: not at all
@@ -45,9 +43,7 @@ public record Channel(
         Compression compress,
         double bandwidth,
         @Added("0") int staleness,
-        @Added("false") boolean legacy,
         @Added LinkMatrix bandwidths,
-        @Added("false") boolean legacyUploads,
         @Added("0") double download,
         @Added LinkMatrix downloads,
         @Added Compression compressAnswers,
@@ -55,7 +51,7 @@ public record Channel(
 
     /** Every message arrives at once, as it was sent. */
     public Channel() {
-        this(0, 0, 0, 0, 0, false, 0, null, Double.POSITIVE_INFINITY, 0, false, null, false, 0, null, null, false);
+        this(0, 0, 0, 0, 0, false, 0, null, Double.POSITIVE_INFINITY, 0, null, 0, null, null, false);
     }
 
     public Channel {
@@ -70,14 +66,8 @@ public record Channel(
                 staleness == 0 || delay == 0,
                 "a channel needs one rule for late messages, got delay(" + delay + ") and staleness(" + staleness
                         + "); set one of them to 0 first");
-        require(
-                staleness == 0 || !legacy,
-                "staleness(rounds) needs today's rules for messages, got legacy(true); call legacy(false) first");
         require("compress(compression)", compress, "Compression");
         require("compressAnswers(compression)", compressAnswers, "Compression");
-        require(
-                compressAnswers == null || !(legacy || legacyUploads),
-                "compressAnswers(compression) needs today's rules for messages, got those of an earlier release; call legacy(false).legacyUploads(false) first");
         require(bandwidth > 0, "bandwidth(bytes) needs bytes > 0, got " + bandwidth);
         require(
                 bandwidths == null || Double.isInfinite(bandwidth),
@@ -137,19 +127,6 @@ public record Channel(
      */
     public Channel staleness(int rounds) {
         return Records.with(this, "staleness", rounds);
-    }
-
-    /** Whether compression and shares follow the rules of release 0.4.0, as they do in the runs that it saved. */
-    public Channel legacy(boolean used) {
-        return Records.with(this, "legacy", used);
-    }
-
-    /**
-     * Whether compression follows release 0.5.0, as it does in the runs that it saved: a server gets compressed models
-     * instead of compressed updates, and clients of {@code ParallelSgd} use their own gradient uncompressed.
-     */
-    public Channel legacyUploads(boolean used) {
-        return Records.with(this, "legacyUploads", used);
     }
 
     /**

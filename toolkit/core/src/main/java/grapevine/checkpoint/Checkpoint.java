@@ -10,9 +10,7 @@ import com.google.gson.JsonParseException;
 import grapevine.base.internal.files.LfsPointer;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.base.internal.stored.StoredComponents;
-import grapevine.checkpoint.internal.Format3;
 import grapevine.checkpoint.internal.SavedNetwork;
-import grapevine.checkpoint.internal.StoredNeighbors;
 import grapevine.checkpoint.internal.StoredRows;
 import grapevine.core.Algorithm;
 import grapevine.core.Measurement;
@@ -99,11 +97,7 @@ public record Checkpoint(
                         + " of format " + head.grapevineRun() + "; run the experiment again, or use the Grapevine"
                         + " that saved it");
             if (head.body() == null || !head.body().possible()) throw damaged(file, null);
-            Checkpoint saved = Records.with(head.body(), "file", file);
-            if (head.grapevineRun() < VERSION)
-                saved = Records.with(saved, "experiment", Format3.migrate(saved.experiment(), file));
-            StoredNeighbors.upgrade(saved.experiment());
-            return saved;
+            return Records.with(head.body(), "file", file);
         } catch (ZipException | EOFException | JsonParseException e) {
             throw damaged(file, e);
         }
@@ -170,7 +164,7 @@ public record Checkpoint(
         Records.components(start).forEach((name, value) -> {
             if (value instanceof NDArray first && StoredComponents.isAdded(start.getClass(), name))
                 arrays.computeIfAbsent(
-                        name, absent -> SparseRows.copy(first, manager)); // an earlier release did not have it
+                        name, absent -> SparseRows.copy(first, manager)); // the state has gained it since
             values.put(name, value(name, value, arrays));
         });
         List<NDArray> draws = new ArrayList<>();

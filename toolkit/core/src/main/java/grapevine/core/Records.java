@@ -1,11 +1,13 @@
 package grapevine.core;
 
+import grapevine.base.internal.stored.Transient;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Reads and rebuilds records, so that algorithms need no code to move, save or load their arrays. */
@@ -19,7 +21,7 @@ public final class Records {
         }
     };
 
-    private record Form(String[] names, Method[] accessors, Constructor<?> constructor) {
+    private record Form(String[] names, Method[] accessors, Constructor<?> constructor, List<String> transients) {
         static Form of(Class<?> type) {
             RecordComponent[] components = type.getRecordComponents();
             Class<?>[] types =
@@ -33,7 +35,11 @@ public final class Records {
                 for (Method accessor : accessors) accessor.setAccessible(true);
                 String[] names =
                         Arrays.stream(components).map(RecordComponent::getName).toArray(String[]::new);
-                return new Form(names, accessors, constructor);
+                List<String> transients = Arrays.stream(components)
+                        .filter(component -> component.isAnnotationPresent(Transient.class))
+                        .map(RecordComponent::getName)
+                        .toList();
+                return new Form(names, accessors, constructor, transients);
             } catch (NoSuchMethodException e) {
                 throw new IllegalStateException("Bug: " + type + " cannot be made", e);
             }
@@ -44,6 +50,12 @@ public final class Records {
 
     /** The components by name, in their order. */
     public static Map<String, Object> components(Record made) {
+        Map<String, Object> values = withTransients(made);
+        FORMS.get(made.getClass()).transients().forEach(values::remove);
+        return values;
+    }
+
+    private static Map<String, Object> withTransients(Record made) {
         Form form = FORMS.get(made.getClass());
         Map<String, Object> values = new LinkedHashMap<>();
         try {
@@ -56,7 +68,7 @@ public final class Records {
 
     /** A copy of the record with another value of one component. */
     public static <R extends Record> R with(R made, String component, Object value) {
-        Map<String, Object> values = components(made);
+        Map<String, Object> values = withTransients(made);
         if (!values.containsKey(component))
             throw new IllegalStateException("Bug: " + made.getClass() + " has no component " + component);
         values.put(component, value);

@@ -2,6 +2,7 @@ package grapevine.data;
 
 import grapevine.base.internal.files.FileNames;
 import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
@@ -15,13 +16,12 @@ import grapevine.data.internal.tables.CellFormat;
 import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.TableOptions;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.data.internal.tables.loading.SiteFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * A table of your own: a CSV, Excel, Parquet, JSON or ARFF file with one column of labels, and numbers, dates or words in the others.
@@ -53,7 +53,6 @@ import java.util.stream.Stream;
  * @param header whether the first row names the columns; null: unless columns are given
  * @param columns the names of all columns; empty: those in the file
  * @param skipLines the number of lines above the table; null: inferred
- * @param legacy whether the file is read as the first releases did
  * @param quotes whether quotes enclose cells; null: inferred
  * @param sheet the sheet of a workbook; null: inferred
  * @param files patterns that choose the files of a folder; empty: its tables
@@ -66,10 +65,10 @@ import java.util.stream.Stream;
  * @param holdOutLastRows whether the last rows of the table are for testing
  * @param holdOutGroups the column whose values are held out whole, or null
  * @param window how several rows make an example; null if each is one
- * @param totalsByName whether last rows with a name such as Total are skipped whatever their numbers
  * @param splitBy the column that marks training and test rows, or null
  * @param select the only columns that may be features; empty: all
  * @param scaleBySite whether each site's numbers are standardised by its own training rows
+ * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
 public record Csv(
         Path file,
@@ -90,7 +89,6 @@ public record Csv(
         @Added Boolean header,
         @Added("[]") List<String> columns,
         @Added Integer skipLines,
-        @Added("false") boolean legacy,
         @Added Boolean quotes,
         @Added String sheet,
         @Added("[]") List<String> files,
@@ -103,13 +101,14 @@ public record Csv(
         @Added("false") boolean holdOutLastRows,
         @Added String holdOutGroups,
         @Added Window window,
-        @Added("false") boolean totalsByName,
         @Added String splitBy,
         @Added("[]") List<String> select,
-        @Added("false") boolean scaleBySite)
+        @Added("false") boolean scaleBySite,
+        @Transient ReaderRules rules)
         implements Source {
 
     public Csv {
+        rules = ReaderRules.orUsual(rules);
         if (file == null || label == null)
             throw new IllegalArgumentException(
                     "Csv(file, label) needs a file and the name of a column, got " + file + " and " + label);
@@ -130,22 +129,6 @@ public record Csv(
         files = SiteFiles.checked(files);
         Dialect dialect = new Dialect(separator, charset, header, skipLines, columns, false, quotes, sheet);
         columns = dialect.columns();
-        boolean basic = dialect.equals(Dialect.AUTO)
-                && edits.equals(CellEdits.NONE)
-                && rows.equals(RowChoices.NONE)
-                && !dropUnlabelled
-                && files.isEmpty()
-                && pairs
-                && !totalsByName
-                && keep.isEmpty()
-                && select.isEmpty()
-                && !scaleBySite
-                && missing.isEmpty()
-                && target == Target.AUTO
-                && Stream.of(clients, test, decimal, dayFirst).allMatch(Objects::isNull);
-        Records.require(
-                !legacy || basic,
-                "legacy(true) needs no options but words, leaveOut and fillMissing, got others; call legacy(false)");
     }
 
     /** Split with a seed. */
@@ -169,7 +152,6 @@ public record Csv(
                 null,
                 List.of(),
                 null,
-                false,
                 null,
                 null,
                 List.of(),
@@ -182,10 +164,10 @@ public record Csv(
                 false,
                 null,
                 null,
-                false,
                 null,
                 List.of(),
-                false);
+                false,
+                null);
     }
 
     /** As {@link #Csv(Path, String, long)}, by the file's name: {@code new Csv("my.csv", "label", 1)}. */
@@ -462,14 +444,6 @@ public record Csv(
         return Records.with(this, "skipLines", lines);
     }
 
-    /**
-     * Skips last rows with a name such as Total or Average even if their numbers are no summary, as release 0.5.0 did. A
-     * run that it saved gets this setting if its rows would change otherwise.
-     */
-    public Csv totalsByName(boolean skip) {
-        return Records.with(this, "totalsByName", skip);
-    }
-
     /** Whether quotes enclose cells. If not, they are text like any other character. */
     public Csv quotes(boolean enclose) {
         return Records.with(this, "quotes", enclose);
@@ -478,15 +452,6 @@ public record Csv(
     /** The sheet of an Excel workbook, by its name. */
     public Csv sheet(String name) {
         return Records.with(this, "sheet", TableSources.given("sheet(name)", name));
-    }
-
-    /**
-     * Reads without guesses, as the first releases did. A run that they saved gets this setting if its encoding would change otherwise.
-     *
-     * @throws IllegalArgumentException with other options than words, leaveOut and fillMissing
-     */
-    public Csv legacy(boolean legacy) {
-        return Records.with(this, "legacy", legacy);
     }
 
     /**
@@ -523,29 +488,26 @@ public record Csv(
      */
     @Override
     public Dataset load() {
-        return Memory.recall(List.of(this, states(false)), () -> Notes.print(read()));
+        return Memory.recall(List.of(this, states()), () -> Notes.print(read()));
     }
 
     /** Changes whenever one of the files is written. */
-    List<?> states(boolean earlier) {
-        return siteFiles(earlier).all().stream().map(Csv::state).toList();
+    List<?> states() {
+        return siteFiles().all().stream().map(Csv::state).toList();
     }
 
-    SiteFiles siteFiles(boolean earlier) {
-        return new SiteFiles(file, test, files, pairs, earlier);
+    SiteFiles siteFiles() {
+        return new SiteFiles(file, test, files, pairs, rules.undeclared());
     }
 
     /** Reads the file anew, and prints no notes. */
     Dataset read() {
-        return legacy ? CsvFile.read(this) : readAs(false);
+        return rules.reader() != null
+                ? TableSources.dataset("Csv", rules.reader().read(file, options()))
+                : TableSources.read("Csv", options(), dialect(), rules, reader -> reader.read(siteFiles()));
     }
 
-    /** With {@code earlier}, here and below, it is read as an {@link EarlierTable}. */
-    Dataset readAs(boolean earlier) {
-        return TableSources.read(options(earlier), dialect(), reader -> reader.read(siteFiles(earlier)));
-    }
-
-    TableOptions options(boolean earlier) {
+    TableOptions options() {
         return new TableOptions(
                 label,
                 seed,
@@ -559,8 +521,8 @@ public record Csv(
                 new CellEdits(replace, missingIn, rescale),
                 dropUnlabelled,
                 TableSources.rows(holdOutLatest, holdOutLastRows, holdOutGroups, window, splitBy),
-                earlier,
-                earlier || totalsByName,
+                rules.undeclared(),
+                rules.totalsByName(),
                 select,
                 scaleBySite);
     }
@@ -571,11 +533,8 @@ public record Csv(
 
     @Override
     public Partition partition() {
-        return partition(false);
-    }
 
-    Partition partition(boolean earlier) {
-        return clients != null || (Files.isDirectory(file) && siteFiles(earlier).namesSites())
+        return clients != null || (Files.isDirectory(file) && siteFiles().namesSites())
                 ? new ByClient()
                 : Source.super.partition();
     }
@@ -594,13 +553,11 @@ public record Csv(
     }
 
     List<Coupling> couplings() {
-        return TableSources.couplings(testSplit(false), window);
+        return TableSources.couplings(testSplit(), window);
     }
 
     /** Empty if files or a column give the test rows. */
-    List<Coupling> testSplit(boolean earlier) {
-        return splitBy != null || siteFiles(earlier).hasTests()
-                ? List.of()
-                : List.of(Coupling.testSplit("call test(file)"));
+    List<Coupling> testSplit() {
+        return splitBy != null || siteFiles().hasTests() ? List.of() : List.of(Coupling.testSplit("call test(file)"));
     }
 }

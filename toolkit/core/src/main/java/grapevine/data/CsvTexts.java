@@ -2,11 +2,12 @@ package grapevine.data;
 
 import static grapevine.core.Records.require;
 
-import grapevine.base.internal.stored.Added;
 import grapevine.core.Quoted;
+import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.io.Memory;
+import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.loading.TextRows;
 import java.util.List;
 
@@ -23,9 +24,8 @@ import java.util.List;
  *
  * @param table the file with its label, clients, test file and format
  * @param column the name of the column of texts
- * @param legacy whether the file is read as an {@link EarlierTable}
  */
-public record CsvTexts(Csv table, String column, @Added("false") boolean legacy) implements TextSource {
+public record CsvTexts(Csv table, String column) implements TextSource {
 
     /**
      * Checks the values, and reads no file.
@@ -44,17 +44,6 @@ public record CsvTexts(Csv table, String column, @Added("false") boolean legacy)
         require(table.target() != Target.NUMBER, "texts(column) needs labels that are classes, got Target.NUMBER");
         require(table.window() == null, "texts(column) needs single rows, got a Window");
         require(!table.scaleBySite(), "texts(column) needs no scaling, got scaleBySite(true); leave it out");
-        require(!table.legacy(), "texts(column) needs today's reader, got legacy(true)");
-    }
-
-    /** Read by today's reader. */
-    public CsvTexts(Csv table, String column) {
-        this(table, column, false);
-    }
-
-    /** Reads the file as release 0.4.0 did. A run that it saved gets this setting if its data would change otherwise. */
-    public CsvTexts legacy(boolean legacy) {
-        return new CsvTexts(table, column, legacy);
     }
 
     /**
@@ -65,14 +54,27 @@ public record CsvTexts(Csv table, String column, @Added("false") boolean legacy)
      */
     @Override
     public Texts texts() {
-        return Memory.recall(List.of(this, table.states(legacy)), this::read);
+        return contents().texts();
     }
 
-    private Texts read() {
+    /** For the toolkit's own use: the test rows and the classes, as a saved run holds them. */
+    public SourceInputs inputs() {
+        return contents().inputs();
+    }
+
+    private record Contents(Texts texts, SourceInputs inputs) {}
+
+    private Contents contents() {
+        return Memory.recall(List.of(this, table.states()), this::read);
+    }
+
+    private Contents read() {
         TextRows rows = TableSources.withReader(
-                table.options(legacy), table.dialect(), reader -> reader.readTexts(table.siteFiles(legacy), column));
+                table.options(), table.dialect(), table.rules(), reader -> reader.readTexts(table.siteFiles(), column));
         Notes.print(rows.name(), rows.notes());
-        return new Texts(rows.name(), rows.classes(), rows.clients(), examples(rows.train()), examples(rows.test()));
+        return new Contents(
+                new Texts(rows.name(), rows.classes(), rows.clients(), examples(rows.train()), examples(rows.test())),
+                Records.with(rows.inputs(), "source", "Csv"));
     }
 
     private static List<Texts.Example> examples(List<TextRows.Row> rows) {
@@ -83,7 +85,7 @@ public record CsvTexts(Csv table, String column, @Added("false") boolean legacy)
 
     @Override
     public Partition partition() {
-        return table.partition(legacy);
+        return table.partition();
     }
 
     static {
@@ -91,6 +93,6 @@ public record CsvTexts(Csv table, String column, @Added("false") boolean legacy)
     }
 
     List<Coupling> couplings() {
-        return legacy ? TableSources.plus(table.testSplit(true), Coupling.EARLIER_TOTALS) : table.testSplit(false);
+        return table.testSplit();
     }
 }

@@ -5,6 +5,7 @@ import grapevine.core.Records;
 import grapevine.data.internal.sampling.Bins;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Scaling;
+import grapevine.data.internal.tables.SourceInputs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -117,6 +118,11 @@ public record Dataset(
     /** The same data set with other examples, encoded alike. */
     public Dataset with(Samples train, Samples test) {
         return new Dataset(name, shape, classes, train, test, metadata);
+    }
+
+    /** The same data set, which knows how a source has split it. */
+    Dataset splitBy(SourceInputs source) {
+        return new Dataset(name, shape, classes, train, test, metadata.splitBy(source));
     }
 
     /** The names of the clients that the data come from, such as hospitals; empty if unknown. */

@@ -9,7 +9,10 @@ import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.labels.LabelRows;
 import grapevine.data.internal.labels.LabelSpace;
 import grapevine.data.internal.labels.LabelSpace.Kind;
+import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.Labels;
+import grapevine.data.internal.tables.SourceInputs;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
@@ -31,15 +35,21 @@ final class DatasetBuilder {
     private static final float LARGE = 128; // above ASCII codes; the usual learning rates fail on such features
     private static final int LEAST_ROWS = 5;
 
-    private final String name;
+    private final String source, name;
     private final Target target;
     private final long seed;
+    private final ReaderRules rules;
+    private final Optional<ColumnEncoding> savedLabel;
     private final Set<String> notes = new LinkedHashSet<>();
     private List<String> classNames = List.of();
+    private List<int[]> drawn = List.of(new int[0], new int[0]);
     private boolean stratified;
     private boolean perToken;
 
-    DatasetBuilder(String name, Target target, long seed) {
+    DatasetBuilder(Source source, String name, Target target, long seed, ReaderRules rules) {
+        this.source = source.getClass().getSimpleName();
+        this.rules = rules;
+        savedLabel = rules.savedWith(seed).map(SourceInputs::label);
         this.name = name;
         this.target = target;
         this.seed = seed;
@@ -74,7 +84,11 @@ final class DatasetBuilder {
                 columns(train) == columns(test) && (train.masks().length == 0) == (test.masks().length == 0),
                 name + " needs test labels like the training labels, got another type or shape");
         if (!perToken) noteLargeFeatures(train.features());
-        return (train.masks().length > 0 ? segmentation(given) : labelled(given)).notes(List.copyOf(notes));
+        Dataset data = (train.masks().length > 0 ? segmentation(given) : labelled(given)).notes(List.copyOf(notes));
+        ColumnEncoding label = data.numeric()
+                ? ColumnEncoding.ofFloats("label")
+                : ColumnEncoding.ofWords("label", data.classes(), true);
+        return data.splitBy(SourceInputs.byPosition(source, seed, drawn, label));
     }
 
     private void noteLargeFeatures(float[] features) {
@@ -134,6 +148,7 @@ final class DatasetBuilder {
     }
 
     private boolean isNumeric(RawExamples train, boolean knownClasses) {
+        if (savedLabel.isPresent()) return savedLabel.get().words().isEmpty();
         if (target == Target.NUMBER) {
             require(columns(train) > 0, name + " needs numbers as labels for target(Target.NUMBER), got strings");
             return true;
@@ -161,7 +176,11 @@ final class DatasetBuilder {
     }
 
     private Dataset classification(List<RawExamples> parts) {
-        List<String> classes = classes(parts);
+        List<String> found = classes(parts);
+        List<String> classes = savedLabel
+                .map(ColumnEncoding::words)
+                .filter(saved -> saved.containsAll(found))
+                .orElse(found);
         require(
                 classes.size() <= Labels.MAX_CLASSES,
                 name + " needs at most " + Labels.MAX_CLASSES + " classes, got " + classes.size());
@@ -239,7 +258,7 @@ final class DatasetBuilder {
         IntUnaryOperator group = stratified ? i -> client.applyAsInt(i) * Labels.MAX_CLASSES + all.labels()[i] : client;
         String why = "; a fifth of them is for testing";
         require(all.size() >= LEAST_ROWS, name + " needs at least " + LEAST_ROWS + " rows, got " + all.size() + why);
-        List<int[]> drawn = all.holdOut().fifth(group, stratified, seed, this::note);
+        drawn = rules.positions(all.size(), seed, () -> all.holdOut(rules).fifth(group, stratified, seed, this::note));
         if (drawn.get(0).length > 0) return List.of(all.at(drawn.get(1)), all.at(drawn.get(0)));
         boolean one = IntStream.range(0, all.size()).map(group).distinct().count() == 1;
         throw new IllegalArgumentException(name + " needs different rows, got "

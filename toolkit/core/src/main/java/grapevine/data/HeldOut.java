@@ -1,9 +1,12 @@
 package grapevine.data;
 
 import grapevine.base.internal.Shares;
+import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
+import grapevine.data.internal.tables.SourceInputs;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -16,18 +19,26 @@ import java.util.stream.IntStream;
  * @param source the examples
  * @param share the share of the training examples that is held out, in (0, 1)
  * @param seed of the draw
+ * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
-public record HeldOut(Source source, double share, long seed) implements Derived {
+public record HeldOut(Source source, double share, long seed, @Transient ReaderRules rules) implements Derived {
 
     public HeldOut {
+        rules = ReaderRules.orUsual(rules);
         Records.require(source != null, "HeldOut(source, share, seed) needs a source, got null");
         Records.require(share > 0 && share < 1, "HeldOut(source, share, seed) needs 0 < share < 1, got " + share);
+    }
+
+    /** Holds out this share with this seed. */
+    public HeldOut(Source source, double share, long seed) {
+        this(source, share, seed, null);
     }
 
     @Override
     public Dataset change(Dataset all) {
         List<int[]> parts = positions(all);
-        return all.with(all.train().at(parts.get(1)), all.train().at(parts.get(0)));
+        return all.with(all.train().at(parts.get(1)), all.train().at(parts.get(0)))
+                .splitBy(SourceInputs.byPosition("HeldOut", seed, parts, null));
     }
 
     /** The positions that are held out, and those that remain. */
@@ -49,7 +60,8 @@ public record HeldOut(Source source, double share, long seed) implements Derived
             System.err.println(
                     data.name()
                             + ": warning: the validation examples are drawn at random, unlike the test rows, so their scores flatter");
-        List<int[]> parts = from.holdOut().positions(held, seed);
+        List<int[]> parts =
+                rules.positions(size, seed, () -> from.holdOut(rules).positions(held, seed));
         Records.require(
                 parts.get(0).length != 0,
                 "HeldOut(source, share, seed) needs different examples, got " + size + " copies of one");

@@ -4,6 +4,7 @@ import static grapevine.core.Records.require;
 
 import grapevine.base.internal.files.FileNames;
 import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Transient;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
@@ -15,6 +16,7 @@ import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.tables.UntestedSites;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +54,7 @@ import java.util.stream.Stream;
  * @param clients whether a folder per site lies above the classes; each site is a client
  * @param masks the folder with a mask for each image; null: the images have classes
  * @param testMasks the folder with the masks of {@code test}; null: they lie with the others
+ * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
 public record ImageFolder(
         Path folder,
@@ -62,7 +65,8 @@ public record ImageFolder(
         @Added("false") boolean thumbnails,
         @Added("false") boolean clients,
         @Added Path masks,
-        @Added Path testMasks)
+        @Added Path testMasks,
+        @Transient ReaderRules rules)
         implements Source {
     private static final int DEFAULT_SIZE = 32;
 
@@ -72,6 +76,7 @@ public record ImageFolder(
      * @throws IllegalArgumentException without a folder, or with a size outside 1 .. 4096
      */
     public ImageFolder {
+        rules = ReaderRules.orUsual(rules);
         require(folder != null, "ImageFolder(folder) needs a folder, got null");
         require(
                 size >= 1 && size <= ImageEncoding.LONGEST,
@@ -81,7 +86,7 @@ public record ImageFolder(
 
     /** In colour, at 32 x 32 pixels or the size of a pretrained model. */
     public ImageFolder(Path folder) {
-        this(folder, null, DEFAULT_SIZE, false, 0, false, false, null, null);
+        this(folder, null, DEFAULT_SIZE, false, 0, false, false, null, null, null);
     }
 
     /** As {@link #ImageFolder(Path)}, by the folder's name: {@code new ImageFolder("pets")}. */
@@ -91,7 +96,7 @@ public record ImageFolder(
 
     /** Tests on this folder, which is laid out like the training folder. */
     public ImageFolder test(Path test) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
     }
 
     /**
@@ -105,22 +110,22 @@ public record ImageFolder(
 
     /** Resizes all images to a square of this side. */
     public ImageFolder size(int pixels) {
-        return new ImageFolder(folder, test, pixels, gray, seed, true, clients, masks, testMasks);
+        return new ImageFolder(folder, test, pixels, gray, seed, true, clients, masks, testMasks, rules);
     }
 
     /** With true, pretrained models get 32 x 32 pixels too, as after {@code size(32)}; with false, no size is chosen. */
     public ImageFolder thumbnails(boolean thumbnails) {
-        return new ImageFolder(folder, test, DEFAULT_SIZE, gray, seed, thumbnails, clients, masks, testMasks);
+        return new ImageFolder(folder, test, DEFAULT_SIZE, gray, seed, thumbnails, clients, masks, testMasks, rules);
     }
 
     /** Gives images one channel instead of three. */
     public ImageFolder gray(boolean gray) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
     }
 
     /** Draws another fifth for testing. */
     public ImageFolder seed(long seed) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
     }
 
     /**
@@ -135,7 +140,7 @@ public record ImageFolder(
      * if some sites number their classes while others name them.
      */
     public ImageFolder clients(boolean clients) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
     }
 
     /**
@@ -153,7 +158,7 @@ public record ImageFolder(
      * large}.
      */
     public ImageFolder masks(Path masks) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
     }
 
     /**
@@ -167,7 +172,7 @@ public record ImageFolder(
 
     /** Takes the masks of {@link #test(Path)} from this folder. */
     public ImageFolder testMasks(Path testMasks) {
-        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks);
+        return new ImageFolder(folder, test, size, gray, seed, thumbnails, clients, masks, testMasks, rules);
     }
 
     /**
@@ -216,7 +221,7 @@ public record ImageFolder(
     }
 
     private Dataset read(BiFunction<ImageListing, Consumer<String>, RawExamples> reader) {
-        DatasetBuilder builder = new DatasetBuilder(FileTree.name(folder), Target.CLASSES, seed);
+        DatasetBuilder builder = new DatasetBuilder(this, FileTree.name(folder), Target.CLASSES, seed, rules);
         FolderLayout layout = layout();
         builder.stratify();
         Dataset data = builder.build(

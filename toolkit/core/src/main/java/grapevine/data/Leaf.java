@@ -3,6 +3,7 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Transient;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
 import grapevine.data.internal.formats.FileTree;
@@ -11,6 +12,7 @@ import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.images.ImageEncoding;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.tables.Labels;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,8 +42,17 @@ import java.util.Set;
  * @param target what the labels mean
  * @param seed of the split, if there are no test files
  * @param imageSize the side of the square to which these images are resized; 0: 84, or the size of a pretrained model
+ * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
-public record Leaf(Path path, Path test, int users, Path images, Target target, long seed, @Added("0") int imageSize)
+public record Leaf(
+        Path path,
+        Path test,
+        int users,
+        Path images,
+        Target target,
+        long seed,
+        @Added("0") int imageSize,
+        @Transient ReaderRules rules)
         implements Source {
 
     /**
@@ -50,6 +61,7 @@ public record Leaf(Path path, Path test, int users, Path images, Target target, 
      * @throws IllegalArgumentException without a path or target, or with a negative number of users
      */
     public Leaf {
+        rules = ReaderRules.orUsual(rules);
         require(path != null, "Leaf(path) needs a file or folder, got null");
         require(users >= 0, "users(count) needs count >= 1, or 0 for all, got " + users);
         require(target != null, "target(target) needs a target, got null");
@@ -61,37 +73,37 @@ public record Leaf(Path path, Path test, int users, Path images, Target target, 
 
     /** With all users. */
     public Leaf(Path path) {
-        this(path, null, 0, null, Target.AUTO, 0, 0);
+        this(path, null, 0, null, Target.AUTO, 0, 0, null);
     }
 
     /** Tests on this file, or folder of files. */
     public Leaf test(Path test) {
-        return new Leaf(path, test, users, images, target, seed, imageSize);
+        return new Leaf(path, test, users, images, target, seed, imageSize, rules);
     }
 
     /** Reads only the first users. */
     public Leaf users(int count) {
-        return new Leaf(path, test, count, images, target, seed, imageSize);
+        return new Leaf(path, test, count, images, target, seed, imageSize, rules);
     }
 
     /** Reads the images that the files name from this folder, at 84 x 84 pixels or the size of a pretrained model. */
     public Leaf images(Path folder) {
-        return new Leaf(path, test, users, folder, target, seed, imageSize);
+        return new Leaf(path, test, users, folder, target, seed, imageSize, rules);
     }
 
     /** Resizes these images to a square of this side, for all models. */
     public Leaf imageSize(int pixels) {
-        return new Leaf(path, test, users, images, target, seed, pixels);
+        return new Leaf(path, test, users, images, target, seed, pixels, rules);
     }
 
     /** Says whether the labels are classes or numbers to predict. */
     public Leaf target(Target target) {
-        return new Leaf(path, test, users, images, target, seed, imageSize);
+        return new Leaf(path, test, users, images, target, seed, imageSize, rules);
     }
 
     /** Draws another fifth for testing. */
     public Leaf seed(long seed) {
-        return new Leaf(path, test, users, images, target, seed, imageSize);
+        return new Leaf(path, test, users, images, target, seed, imageSize, rules);
     }
 
     @Override
@@ -132,7 +144,7 @@ public record Leaf(Path path, Path test, int users, Path images, Target target, 
         boolean whole =
                 Arrays.stream(parts.get(0).numbers()).allMatch(y -> y == Math.rint(y) && y < Labels.MAX_CLASSES);
         DatasetBuilder builder =
-                new DatasetBuilder(name, target == Target.AUTO && whole ? Target.CLASSES : target, seed);
+                new DatasetBuilder(this, name, target == Target.AUTO && whole ? Target.CLASSES : target, seed, rules);
         notes.forEach(builder::note);
         return builder.build(parts).clients(clients);
     }

@@ -2,6 +2,7 @@ package grapevine.data;
 
 import grapevine.base.internal.files.FileNames;
 import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
@@ -10,6 +11,7 @@ import grapevine.data.internal.formats.LibSvmFile;
 import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.MissingDownload;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,12 +35,16 @@ import java.util.stream.Stream;
  * @param test the file of the test rows, if there is one
  * @param seed of the split into training and test rows, if there is no test file
  * @param target what the labels mean
+ * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
-public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\"") Target target) implements Source {
+public record LibSvm(
+        Path train, Optional<Path> test, long seed, @Added("\"AUTO\"") Target target, @Transient ReaderRules rules)
+        implements Source {
 
     private static final String PAGE = "https://www.csie.ntu.edu.tw/~cjlin/libsvmtools/datasets/";
 
     public LibSvm {
+        rules = ReaderRules.orUsual(rules);
         if (train == null || test == null)
             throw new IllegalArgumentException("LibSvm(train, test) needs files, got " + train + " and " + test);
         Records.require(target != null, "target(target) needs a target, got null");
@@ -46,7 +52,7 @@ public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\
 
     /** With a test file, or with the seed of a split. */
     public LibSvm(Path train, Optional<Path> test, long seed) {
-        this(train, test, seed, Target.AUTO);
+        this(train, test, seed, Target.AUTO, null);
     }
 
     /** With a test file. */
@@ -81,7 +87,7 @@ public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\
 
     /** Says whether the labels are classes or numbers to predict. */
     public LibSvm target(Target target) {
-        return new LibSvm(train, test, seed, target);
+        return new LibSvm(train, test, seed, target, rules);
     }
 
     @Override
@@ -99,7 +105,7 @@ public record LibSvm(Path train, Optional<Path> test, long seed, @Added("\"AUTO\
         Records.require(width > 0, name + " needs at least 1 feature, got none");
         RawExamples.requireMemory(
                 name, parts.stream().mapToLong(LibSvmFile::size).sum(), width);
-        DatasetBuilder builder = new DatasetBuilder(name, target, seed);
+        DatasetBuilder builder = new DatasetBuilder(this, name, target, seed, rules);
         if (parts.stream().anyMatch(LibSvmFile::hasQueries)) builder.note("qid is not used");
         if (parts.stream().anyMatch(part -> part.firstIndex() != first))
             builder.note("only one of the two files has the index 0; both are read as counting from 0");

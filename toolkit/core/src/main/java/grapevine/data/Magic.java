@@ -1,9 +1,11 @@
 package grapevine.data;
 
+import grapevine.base.internal.stored.Transient;
 import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.PublishedFiles;
 import grapevine.data.internal.io.Remote;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +20,9 @@ import java.util.Map;
  * CC BY 4.0. File: {@code magic-gamma-telescope/magic04.data}, original or gzip'ed.
  *
  * @param seed of the split into training and test rows
+ * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
-public record Magic(long seed) implements Source, PublicData {
+public record Magic(long seed, @Transient ReaderRules rules) implements Source, PublicData {
 
     private static final List<String> CLASSES = List.of("g", "h");
     private static final Remote REMOTE = new Remote(
@@ -29,6 +32,16 @@ public record Magic(long seed) implements Source, PublicData {
             20,
             "https://archive.ics.uci.edu/static/public/159/magic+gamma+telescope.zip");
     private static final String SUM = "SHA-256:e9314b7ebd4b4b59a3b3d65f7316663963777b16a46786877651dbbaa640b36a";
+
+    /** Reads no file. */
+    public Magic {
+        rules = ReaderRules.orUsual(rules);
+    }
+
+    /** Split with a seed. */
+    public Magic(long seed) {
+        this(seed, null);
+    }
 
     /** Split with seed 0. */
     public Magic() {
@@ -42,12 +55,14 @@ public record Magic(long seed) implements Source, PublicData {
 
     @Override
     public Dataset load() {
-        return Memory.recall(List.of(this, DataFolder.path()), () -> read(true));
+        return Memory.recall(List.of(this, DataFolder.path()), this::read);
     }
 
-    Dataset read(boolean grouped) {
+    private Dataset read() {
         Path file = DataFolder.unpack(REMOTE, Map.of("magic04.data", SUM), "magic-gamma-telescope/magic04.data");
-        return Delimited.commas(10, CLASSES::indexOf, "g or h").read(file).split(REMOTE.name(), CLASSES, seed, grouped);
+        return Delimited.commas(10, CLASSES::indexOf, "g or h")
+                .read(file)
+                .split(this, REMOTE.name(), CLASSES, seed, rules);
     }
 
     static {

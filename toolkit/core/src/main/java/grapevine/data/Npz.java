@@ -3,6 +3,7 @@ package grapevine.data;
 import static grapevine.core.Records.require;
 
 import grapevine.base.internal.files.FileNames;
+import grapevine.base.internal.stored.Transient;
 import grapevine.core.Quoted;
 import grapevine.core.WholeFile;
 import grapevine.data.internal.coupling.Coupling;
@@ -14,6 +15,7 @@ import grapevine.data.internal.formats.RawExamples;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.labels.LabelRows;
 import grapevine.data.internal.labels.LabelSpace;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -52,8 +54,10 @@ import java.util.Set;
  * @param arrays the names of the features and labels, and perhaps of those for testing; empty: the usual names
  * @param target what the labels mean
  * @param seed of the split, if there are no test arrays
+ * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
-public record Npz(Path file, List<String> arrays, Target target, long seed) implements Source {
+public record Npz(Path file, List<String> arrays, Target target, long seed, @Transient ReaderRules rules)
+        implements Source {
 
     /**
      * Checks the values; the file is read by {@link #load}.
@@ -61,6 +65,7 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
      * @throws IllegalArgumentException if one is null, or the arrays are not one or two pairs
      */
     public Npz {
+        rules = ReaderRules.orUsual(rules);
         require(file != null, "Npz(file) needs a file, got null");
         require(target != null, "target(target) needs a target, got null");
         require(
@@ -73,7 +78,7 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
 
     /** With the usual names of arrays. */
     public Npz(Path file) {
-        this(file, List.of(), Target.AUTO, 0);
+        this(file, List.of(), Target.AUTO, 0, null);
     }
 
     /** As {@link #Npz(Path)}, by the file's name: {@code new Npz("own.npz")}. */
@@ -83,17 +88,17 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
 
     /** Reads only these arrays: features and labels, then perhaps test features and test labels. */
     public Npz arrays(String... names) {
-        return new Npz(file, names == null ? null : Arrays.asList(names), target, seed);
+        return new Npz(file, names == null ? null : Arrays.asList(names), target, seed, rules);
     }
 
     /** Says whether the labels are classes or numbers to predict. */
     public Npz target(Target target) {
-        return new Npz(file, arrays, target, seed);
+        return new Npz(file, arrays, target, seed, rules);
     }
 
     /** Draws another fifth for testing. */
     public Npz seed(long seed) {
-        return new Npz(file, arrays, target, seed);
+        return new Npz(file, arrays, target, seed, rules);
     }
 
     @Override
@@ -102,7 +107,7 @@ public record Npz(Path file, List<String> arrays, Target target, long seed) impl
     }
 
     private Dataset read() {
-        DatasetBuilder builder = new DatasetBuilder(FileTree.name(file), target, seed);
+        DatasetBuilder builder = new DatasetBuilder(this, FileTree.name(file), target, seed, rules);
         NpzFile npz = new NpzFile(file, builder::note);
         boolean tokens = npz.labelPerStep(arrays).filter(this::areTokens).isPresent();
         if (tokens) builder.perToken();

@@ -3,6 +3,7 @@ package grapevine.data;
 import grapevine.core.Records;
 import grapevine.core.internal.NumberText;
 import grapevine.data.internal.sampling.HoldOut;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -72,8 +73,8 @@ public record Samples(float[] features, int[] labels, byte[] masks, float[] targ
         return new Samples(features, new int[examples], new byte[0], targets);
     }
 
-    HoldOut holdOut() {
-        return new HoldOut(features, labels, targets, subjects);
+    HoldOut holdOut(ReaderRules rules) {
+        return new HoldOut(features, labels, targets, subjects, rules.split());
     }
 
     /** The same examples, with the number of the person that each is from, for {@link BySubject}. */

@@ -1,8 +1,10 @@
 package grapevine.data;
 
+import grapevine.base.internal.stored.Transient;
 import grapevine.data.internal.coupling.PublicData;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.io.Remote;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +20,23 @@ import java.util.Map;
  * {@code tabular/spambase.data}, original or gzip'ed.
  *
  * @param seed of the split into training and test rows
+ * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
-public record Spambase(long seed) implements Source, PublicData {
+public record Spambase(long seed, @Transient ReaderRules rules) implements Source, PublicData {
 
     private static final List<String> CLASSES = List.of("no spam", "spam");
     private static final Remote REMOTE =
             new Remote("Spambase", "CC BY 4.0", "", 20, "https://archive.ics.uci.edu/static/public/94/spambase.zip");
+
+    /** Reads no file. */
+    public Spambase {
+        rules = ReaderRules.orUsual(rules);
+    }
+
+    /** Split with a seed. */
+    public Spambase(long seed) {
+        this(seed, null);
+    }
 
     /** Split with seed 0. */
     public Spambase() {
@@ -37,12 +50,12 @@ public record Spambase(long seed) implements Source, PublicData {
 
     @Override
     public Dataset load() {
-        return Memory.recall(List.of(this, DataFolder.path()), () -> read(true));
+        return Memory.recall(List.of(this, DataFolder.path()), this::read);
     }
 
-    Dataset read(boolean grouped) {
+    private Dataset read() {
         Path file = DataFolder.unpack(REMOTE, Map.of(), "spambase/spambase.data", "tabular/spambase.data");
         Table rows = Delimited.commas(57, List.of("0", "1")::indexOf, "0 or 1").read(file);
-        return grouped ? rows.split(REMOTE.name(), CLASSES, seed) : rows.split(REMOTE.name(), CLASSES, seed, false);
+        return rows.split(this, REMOTE.name(), CLASSES, seed, rules);
     }
 }

@@ -1,6 +1,7 @@
 package grapevine.data;
 
 import grapevine.base.internal.stored.Added;
+import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.DeclaredCouplings;
@@ -14,6 +15,7 @@ import grapevine.data.internal.tables.Dialect;
 import grapevine.data.internal.tables.MemoryTable;
 import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.TableOptions;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.util.Arrays;
 import java.util.List;
 import tech.tablesaw.api.Table;
@@ -51,6 +53,7 @@ import tech.tablesaw.api.Table;
  * @param splitBy the column that marks training and test rows, or null
  * @param select the only columns that may be features; empty: all
  * @param scaleBySite whether each site's numbers are standardised by its own training rows
+ * @param rules set by Grapevine when it opens a stored run whose data it would now read otherwise
  */
 public record TableSource(
         MemoryTable table,
@@ -76,10 +79,12 @@ public record TableSource(
         @Added Window window,
         @Added String splitBy,
         @Added("[]") List<String> select,
-        @Added("false") boolean scaleBySite)
+        @Added("false") boolean scaleBySite,
+        @Transient ReaderRules rules)
         implements Source {
 
     public TableSource {
+        rules = ReaderRules.orUsual(rules);
         Records.require(
                 table != null && label != null,
                 "TableSource(table, label) needs a table and the name of a column, got " + table + " and " + label);
@@ -135,7 +140,8 @@ public record TableSource(
                 null,
                 null,
                 List.of(),
-                false);
+                false,
+                null);
     }
 
     /** Reads these columns as words exactly as written, even if they look like numbers or missing values: grades, or NA for Namibia. */
@@ -325,8 +331,9 @@ public record TableSource(
                 scaleBySite);
         return Memory.recall(
                 table,
-                Arrays.asList(options, test),
-                () -> Notes.print(TableSources.read(options, Dialect.AUTO, reader -> reader.read(table, test))));
+                Arrays.asList(options, test, rules),
+                () -> Notes.print(TableSources.read(
+                        "TableSource", options, Dialect.AUTO, rules, reader -> reader.read(table, test))));
     }
 
     @Override

@@ -3,10 +3,12 @@ package grapevine.data;
 import grapevine.core.Records;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.tables.Dialect;
+import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.RowChoices;
 import grapevine.data.internal.tables.Scaling;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.loading.EncodedTable;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.data.internal.tables.loading.TableReader;
 import java.util.Arrays;
 import java.util.List;
@@ -59,14 +61,19 @@ final class TableSources {
         return target == Target.AUTO ? null : Boolean.valueOf(target == Target.NUMBER);
     }
 
-    static Dataset read(TableOptions options, Dialect dialect, Function<TableReader, EncodedTable> read) {
-        return withReader(options, dialect, read.andThen(TableSources::dataset));
+    static Dataset read(
+            String source,
+            TableOptions options,
+            Dialect dialect,
+            ReaderRules rules,
+            Function<TableReader, EncodedTable> read) {
+        return withReader(options, dialect, rules, read.andThen(table -> dataset(source, table)));
     }
 
-    static <T> T withReader(TableOptions options, Dialect dialect, Function<TableReader, T> read) {
+    static <T> T withReader(TableOptions options, Dialect dialect, ReaderRules rules, Function<TableReader, T> read) {
         try {
-            return read.apply(
-                    new TableReader(options, dialect, Runtime.getRuntime().maxMemory()));
+            return read.apply(new TableReader(
+                    options, dialect, rules, Runtime.getRuntime().maxMemory()));
         } catch (OutOfMemoryError e) { // the reader's estimate does not know what else fills the heap
             throw new IllegalArgumentException(
                     "a table needs free memory, got too little; call leaveOut(columns), restart the kernel, or give Java more memory with -Xmx",
@@ -74,7 +81,8 @@ final class TableSources {
         }
     }
 
-    private static Dataset dataset(EncodedTable table) {
+    static Dataset dataset(String source, EncodedTable table) {
+        Metadata metadata = table.metadata().splitBy(Records.with(table.inputs(), "source", source));
         List<Integer> shape = table.metadata().encoding().shape();
         if (!table.classes().isEmpty())
             return new Dataset(
@@ -83,17 +91,17 @@ final class TableSources {
                     table.classes(),
                     classified(table.train()),
                     classified(table.test()),
-                    table.metadata());
+                    metadata);
         Dataset ranges = Dataset.numeric(
                 table.name(), shape, measured(table.train(), Scaling.NONE), measured(table.test(), Scaling.NONE));
-        Scaling scale = Scaling.fit(table.train().labels); // in double precision, for large and close targets
+        Scaling scale = table.inputs().label().scaling();
         return new Dataset(
                 table.name(),
                 shape,
                 ranges.classes(),
                 measured(table.train(), scale).labelled(ranges.train().labels()),
                 measured(table.test(), scale).labelled(ranges.test().labels()),
-                table.metadata().with("targetScale", scale));
+                metadata.with("targetScale", scale));
     }
 
     private static Samples classified(EncodedTable.Rows rows) {

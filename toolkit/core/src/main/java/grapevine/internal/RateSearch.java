@@ -20,18 +20,10 @@ import java.util.Map;
  * @param grid the rates to begin with, > 0 and ascending
  * @param scores of the rates tried so far, in the order in which they were tried; higher is better. The caller adds
  *     to this map
- * @param earlierRule whether to search as the sweeps of releases up to 07a7cf10 did, whose stored runs fit no other
- *     search: the first of equally good rates wins, and the search ends if the whole grid diverges
  */
-public record RateSearch(List<Double> grid, Map<Double, Double> scores, boolean earlierRule) {
+public record RateSearch(List<Double> grid, Map<Double, Double> scores) {
     private static final int BEYOND = 4; // how many rates a grid may grow by
-    private static final int FIRST_REVISION = 2; // of stored results that were tuned by the rule above
     private static final MathContext DIGITS = new MathContext(3);
-
-    /** Whether sweeps that were stored with this revision were tuned by the earlier rule. */
-    public static boolean earlierRuleIn(int revision) {
-        return revision < FIRST_REVISION;
-    }
 
     /** The rates to score now, which do not depend on each other; none if the search has ended. */
     public List<Double> next() {
@@ -41,7 +33,7 @@ public record RateSearch(List<Double> grid, Map<Double, Double> scores, boolean 
         List<Double> tried = scores.keySet().stream().sorted().toList();
         int last = tried.size() - 1;
         double best = best();
-        if (best == tried.get(0) || (Double.isNaN(best) && !earlierRule)) return beyond(tried.get(0), tried.get(1));
+        if (best == tried.get(0) || Double.isNaN(best)) return beyond(tried.get(0), tried.get(1));
         return best == tried.get(last) ? beyond(best, tried.get(last - 1)) : List.of();
     }
 
@@ -64,6 +56,6 @@ public record RateSearch(List<Double> grid, Map<Double, Double> scores, boolean 
         List<Double> tied =
                 scores.keySet().stream().filter(rate -> scores.get(rate) == top).toList();
         if (tied.isEmpty()) return Double.NaN;
-        return earlierRule ? tied.get(0) : tied.stream().sorted().toList().get(tied.size() / 2);
+        return tied.stream().sorted().toList().get(tied.size() / 2);
     }
 }

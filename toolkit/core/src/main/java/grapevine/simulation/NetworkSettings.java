@@ -1,7 +1,6 @@
 package grapevine.simulation;
 
 import grapevine.channel.Channel;
-import grapevine.simulation.internal.legacy.EarlierChannelRules;
 import grapevine.simulation.internal.plan.RoundNetwork;
 import grapevine.simulation.internal.plan.Timeline;
 
@@ -13,6 +12,6 @@ import grapevine.simulation.internal.plan.Timeline;
  */
 public record NetworkSettings(Mixing mixing, Channel channel) {
     RoundNetwork forRun(Timeline timeline) {
-        return new RoundNetwork(mixing.schedule().with(timeline), channel, EarlierChannelRules.of(channel));
+        return new RoundNetwork(mixing.schedule().with(timeline), channel);
     }
 }

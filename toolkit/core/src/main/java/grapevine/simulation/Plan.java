@@ -1,6 +1,5 @@
 package grapevine.simulation;
 
-import grapevine.base.internal.stored.EarlierRule;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
@@ -10,10 +9,8 @@ import grapevine.core.Subject;
 import grapevine.core.Task;
 import grapevine.graph.MixingMatrix;
 import grapevine.simulation.internal.cost.Durations;
-import grapevine.simulation.internal.legacy.EarlierChannelRules;
 import grapevine.simulation.internal.plan.RunPlan;
 import grapevine.simulation.internal.plan.Timeline;
-import java.util.List;
 
 /**
  * Everything that defines a run; equal plans give equal numbers.
@@ -31,7 +28,6 @@ import java.util.List;
  * @param streams the source of all randomness
  * @param engine the name of the DJL engine
  * @param subject its description in charts
- * @param legacy the names of the corrected rules of earlier releases that it still follows
  */
 public record Plan(
         Algorithm<?> algorithm,
@@ -46,40 +42,7 @@ public record Plan(
         Observation observation,
         RandomStreams streams,
         String engine,
-        Subject subject,
-        List<String> legacy) {
-
-    /** A plan that follows today's rules. */
-    public Plan(
-            Algorithm<?> algorithm,
-            Mixing mixing,
-            Task task,
-            boolean ownsTask,
-            Channel channel,
-            Timing timing,
-            Consensus consensus,
-            Attackers attackers,
-            Training training,
-            Observation observation,
-            RandomStreams streams,
-            String engine,
-            Subject subject) {
-        this(
-                algorithm,
-                mixing,
-                task,
-                ownsTask,
-                channel,
-                timing,
-                consensus,
-                attackers,
-                training,
-                observation,
-                streams,
-                engine,
-                subject,
-                List.of());
-    }
+        Subject subject) {
 
     /** Default settings on a fixed graph, with seed 0. */
     public Plan(Algorithm<?> algorithm, MixingMatrix mixing, Task task, String engine) {
@@ -123,8 +86,6 @@ public record Plan(
                 training.settings(),
                 observation.draws() != null,
                 streams,
-                engine,
-                EarlierChannelRules.of(channel),
-                EarlierRule.named(legacy));
+                engine);
     }
 }

@@ -26,7 +26,6 @@ import grapevine.machine.Parallel;
 import grapevine.machine.internal.fusion.SparseRows;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.legacy.EarlierRunRules;
 import grapevine.simulation.internal.links.RoundOutcome;
 import grapevine.simulation.internal.local.PrivacyRules;
 import grapevine.simulation.internal.plan.RunPlan;
@@ -38,7 +37,6 @@ import grapevine.simulation.internal.rounds.MetricValues;
 import grapevine.simulation.internal.rounds.MissingOperations;
 import grapevine.simulation.internal.rounds.PairwiseRounds;
 import grapevine.simulation.internal.rounds.ProtocolRounds;
-import grapevine.simulation.internal.rounds.Release;
 import grapevine.simulation.internal.rounds.RunDetails;
 import grapevine.simulation.internal.rounds.Snapshots;
 import grapevine.simulation.internal.rounds.Survivors;
@@ -383,7 +381,7 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         return chosen.subject().changes().stream().anyMatch(change -> change.round() == round);
     }
 
-    /** Whether a measurement since the last fork counts crashed clients, as those that release 0.4.0 saved do. */
+    /** Whether a measurement since the last fork does not say who had crashed, although somebody had, and so counts these too. */
     public boolean outdated(Measurement row) {
         return row.crashed() == null
                 && !atFork(row.round())
@@ -600,8 +598,7 @@ public final class Simulation<S extends Record & Algorithm.State> extends RunDet
         memory.beforeRestoring();
         try (NDManager scope = base.newSubManager()) {
             RunState<S> there = saved.state(execution.state(), mostDraws(), scope);
-            execution.restore(
-                    saved, there, there.network().withoutTrials() ? Release.CURRENT : EarlierRunRules.RELEASE);
+            execution.restore(saved, there);
             draws.restore(there.draws());
         }
         PrivacyRules.warnOfRounds(plan);

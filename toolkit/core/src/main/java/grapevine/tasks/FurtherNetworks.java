@@ -47,7 +47,6 @@ final class FurtherNetworks implements TaskNetworks, AutoCloseable {
     private final NDManager manager;
     private List<FurtherTask> ofClients = List.of(); // which take turns; none if all have the task's
     private volatile Optional<PredictionRule> rule = Optional.empty();
-    private volatile boolean predictsOwnExamples;
     private boolean asPyTorch, validation;
     private int[] shared = {}; // the positions of the public examples
 
@@ -179,14 +178,13 @@ final class FurtherNetworks implements TaskNetworks, AutoCloseable {
     }
 
     @Override
-    public void predictBy(Optional<PredictionRule> next, boolean onOwnExamples) {
+    public void predictBy(Optional<PredictionRule> next) {
         rule = next;
-        predictsOwnExamples = next.isPresent() && onOwnExamples;
     }
 
     @Override
     public OptionalDouble lossOfPredictions(NDArray row, Batch batch) {
-        if (!predictsOwnExamples) return OptionalDouble.empty();
+        if (rule.isEmpty()) return OptionalDouble.empty();
         return OptionalDouble.of(task.testedLoss(task.statistics().append(row, batch.clients()), batch));
     }
 

@@ -119,11 +119,11 @@ abstract sealed class ScoredTask extends BlockTask
     }
 
     @Override
-    public final void drawTestSample(int examples, boolean everyClass) {
+    public final void drawTestSample(int examples) {
         if (examples >= testSize()) return;
-        int[] positions = StratifiedSample.positions(data.test().labels(), examples, everyClass);
+        int[] positions = StratifiedSample.positions(data.test().labels(), examples);
         sample = new TestSet(data.with(data.train(), data.test().at(positions)), positions);
-        if (attackGoal() != null) attackGoal().drawTestSample(examples, everyClass);
+        if (attackGoal() != null) attackGoal().drawTestSample(examples);
     }
 
     @Override

@@ -54,22 +54,13 @@ class CompressionByHandTest {
     }
 
     @Test
-    void theLegacyRulesMergeTheOwnModelWithTheNeighboursCopy() {
-        for (Call call : List.of(CLIPPED, RECEIVED))
-            assertRounds(ROWS.algorithm(by(call)).channel(CHOCO.legacy(true)), x(4, 4.5, 2, 4, 3, 2));
-        assertRounds(ROWS.algorithm(by(OPERATOR)).channel(CHOCO.legacy(true)), x(2, 3, 3, 6, 4, 1)); // but for means
-    }
-
-    @Test
-    void aServerAveragesTheCopiesAndAnswersInFull() {
+    void aServerAnswersInFull() {
         Experiment server = ROWS.topology(Topology.federated(2, 2));
-        assertRounds(server.channel(ONE_BIT.legacyUploads(true)), x(4, 4, 2, 4, 4, 2));
         Channel narrow = new Channel().compress(new Quantized(4)).bandwidth(2); // 2 + 16 bytes up, 24 down
         Measurement sent = after(1, server.channel(narrow));
         assertEquals(4, sent.messages());
         assertEquals(2 * (18 + 24), sent.bytes());
         assertEquals((18 + 24) / 2.0, sent.time());
-        assertEquals(4 * 18, after(1, server.channel(narrow.legacy(true))).bytes());
     }
 
     @Test
@@ -77,7 +68,6 @@ class CompressionByHandTest {
         Experiment integers = ROWS.algorithm(by(INT8)).channel(ONE_BIT);
         assertRounds(integers, x(4, 3.5, 2, 4, 3.5, 2));
         assertEquals(2 * 3, after(1, integers).bytes());
-        assertEquals(2 * 3 * 8, after(1, ROWS.channel(c -> c.legacy(true))).bytes());
     }
 
     @Test
@@ -106,14 +96,10 @@ class CompressionByHandTest {
     }
 
     @Test
-    void onlyTheLegacyTopKSendsAllEqualChanges() {
+    void topKSendsOnlySomeOfEqualChanges() {
         Experiment tied = PAIR.task(Agreement.from(x(8, 4, 8, 8), x(0, 0, 0, 0)));
         Experiment choco = tied.channel(c -> c.compress(new Choco(new TopK(0.5), 1)));
         assertRounds(choco, x(4, 4, 4, 8, 4, 0, 4, 0));
-        assertRounds(choco.channel(c -> c.legacy(true)), x(4, 4, 4, 4, 4, 0, 4, 4));
-        assertRounds(tied.channel(c -> c.compress(new Choco(new TopK(1), 1)).legacy(true)), x(4, 2, 4, 4, 4, 2, 4, 4));
-        Experiment top = ROWS.channel(c -> c.compress(new TopK(0.3, 0.5)).legacy(true));
-        assertRounds(top, x(2, 2.25, 3, 6, 4.75, 1), x(3, 3.5, 2, 5, 3.5, 2));
     }
 
     @Test

@@ -115,7 +115,6 @@ class MessagesInTransitTest {
     void sharesArriveWhenTheyWereDueUnderAnyNewRule() {
         Experiment stale = PAIR.algorithm(by(SHARES)).channel(c -> c.staleness(2)); // (4, 0), with 4 in transit
         assertForked(stale, 1, new Channel(), x(2, 2), x(2, 6), x(4, 4));
-        assertForked(stale, 1, new Channel().legacy(true), x(2, 2), x(2, 6), x(4, 4));
     }
 
     @Test

@@ -57,7 +57,6 @@ class UploadsByHandTest {
     void aModelIsQuantizedAsItsUpdate() {
         Experiment e = around(x(0, 1, 4), x(0, 1, 4)).channel(c -> c.compress(new Quantized(1)));
         assertRounds(e, x(0, 0, 4, 0, 0, 4), x(0, 1, 4, 0, 1, 4));
-        assertRounds(e.channel(c -> c.legacyUploads(true)), x(0, 0, 4, 0, 0, 4), x(0, 0, 4, 0, 0, 4));
     }
 
     /** Clients that step after the merge send (0, 1, 4) after the answer 0, and their own models are no reference. */

@@ -194,7 +194,6 @@ class CollectivesTest {
         Experiment graph = slow.apply(PAIR).algorithm(fiveMessages(0, toAll));
         List<Experiment> cases = List.of(
                 graph,
-                graph.legacy("noOverlap"),
                 graph.algorithm(fiveMessages(1, toAll)),
                 graph.algorithm(fiveMessages(0, (me, name) -> me.sendTo(1 - me.id(), name, me.array(1, 2)))),
                 graph.channel(c -> c.allReduce(true)),
@@ -205,7 +204,7 @@ class CollectivesTest {
             for (int k = 0; k < times.length; k++)
                 times[k] = after(1, cases.get(k)).time();
         });
-        assertArrayEquals(new double[] {110, 510, 510, 110, 210, 120, 60}, times, 1e-9);
+        assertArrayEquals(new double[] {110, 510, 110, 210, 120, 60}, times, 1e-9);
         StandardError.linesOf(() -> assertEquals(
                 110,
                 after(1, graph.asynchronous()).time()

@@ -5,7 +5,6 @@ import static grapevine.clients.ClientFixtures.SERVED;
 import static grapevine.clients.ClientFixtures.assertRows;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ai.djl.ndarray.NDArray;
@@ -26,7 +25,6 @@ import grapevine.fixtures.StandardError;
 import grapevine.fixtures.StepAlgorithm;
 import grapevine.tasks.Quadratic;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -93,8 +91,6 @@ class ComputedModelsTest {
             try (Run run = experiment.algorithm(stepsByHand()).run(4)) {
                 assertArrayEquals(expected[0], run.state("server.network")[0], 1e-5);
             }
-            double[][] earlier = models(experiment.legacy("modelsAsUpdates"), averaging(true, "head", "body"));
-            assertFalse(Arrays.deepEquals(models(experiment, averaging(true, "head", "body")), earlier));
         }
     }
 
@@ -271,7 +267,6 @@ class ComputedModelsTest {
         StepAlgorithm matrix = new StepAlgorithm(
                 (X, round) -> round.mix(X.sub(round.gradients(X).mul(round.scheduled(0.3)))));
         assertRows(expected, models(LINE, matrix), 1e-12);
-        assertFalse(Arrays.deepEquals(models(LINE, matrix), models(LINE.legacy("modelsAsUpdates"), matrix)));
         Phased clients = Phased.each(
                 me -> {
                     me.model().train(0.3);

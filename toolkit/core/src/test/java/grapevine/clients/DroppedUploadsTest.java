@@ -107,12 +107,10 @@ class DroppedUploadsTest {
     }
 
     @Test
-    void diLoCoCountsAllItsStepsExceptUnderTheEarlierRule() {
+    void diLoCoCountsAllItsSteps() {
         Experiment diLoCo = lossy(ALL).algorithm(new DiLoCo());
-        try (Run now = diLoCo.run(5);
-                Run earlier = diLoCo.legacy("dropsEraseState").run(5)) {
+        try (Run now = diLoCo.run(5)) {
             assertEquals(3 * 5 * 2, sum(now.state("steps")));
-            assertTrue(sum(earlier.state("steps")) < 3 * 5 * 2);
         }
     }
 

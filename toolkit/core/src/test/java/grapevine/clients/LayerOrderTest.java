@@ -82,8 +82,6 @@ class LayerOrderTest {
                 names(BACKWARDS, me -> me.model().part("body").part("head")));
         assertEquals(Set.of("out.weight", "out.bias"), names(SERVED, me -> me.network("other", Backwards::new)
                 .part("head")));
-        assertEquals(Set.of("first.weight", "first.bias"), names(BACKWARDS.legacy("layersAsDeclared"), me -> me.model()
-                .part("head")));
         BACKWARDS
                 .topology(Topology.ring(3))
                 .algorithm(new StepAlgorithm((X, round) -> {
@@ -99,14 +97,8 @@ class LayerOrderTest {
         Experiment averaging = BACKWARDS.algorithm(new FedAvg(0.1));
         try (Run counted = averaging.trainWith(new LocalLayers(2)).run(2);
                 Run named =
-                        averaging.trainWith(new LocalLayers("middle", "out")).run(2);
-                Run earlier = averaging
-                        .legacy("layersAsDeclared")
-                        .trainWith(new LocalLayers(1))
-                        .run(2);
-                Run declared = averaging.trainWith(new LocalLayers("first")).run(2)) {
+                        averaging.trainWith(new LocalLayers("middle", "out")).run(2)) {
             assertRows(named.models(), counted.models(), 0);
-            assertRows(declared.models(), earlier.models(), 0);
         }
     }
 

@@ -12,10 +12,8 @@ import grapevine.core.Client;
 import grapevine.core.ClientAlgorithm;
 import grapevine.core.Federation;
 import grapevine.data.Digits;
-import grapevine.fixtures.StoredFiles;
 import grapevine.metrics.TrainingLoss;
 import grapevine.tasks.Architectures;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** All scores of a client follow its algorithm's {@code predict}. */
@@ -54,14 +52,6 @@ class OwnPredictionTest {
                     trainingLosses(base.algorithm(new Personal(0.1)).run(2)),
                     1e-5);
         }
-    }
-
-    @Test
-    void aRunOfAnEarlierReleaseKeepsTheTrainingLossOfItsModels() throws IOException {
-        Run resumed = RING.algorithm(new Undecided(0.1)).resume(StoredFiles.file("0.7.0/rules", "predict.run"));
-        assertTrue(resumed.experiment().toString().contains("legacy(\"trainingLossWithoutPredict\")"));
-        assertArrayEquals(
-                trainingLosses(RING.algorithm(new LocalOnly(0.1)).run(3)), trainingLosses(resumed.run(1)), 1e-5);
     }
 
     @Test

@@ -71,9 +71,6 @@ class SeveralOptimizersTest {
                 assertEquals(List.of("optimizer.Momentum", "optimizer.Momentum#2"), buffers(run));
             }
         }));
-        try (Run run = two.legacy("sharedBuffers").run(2)) {
-            assertEquals(byHand(0, 0.9, 0, 0.5, 0, 0.9), run.models()[0][0], 1e-12);
-        }
     }
 
     @Test

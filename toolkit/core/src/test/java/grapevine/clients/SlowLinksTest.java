@@ -74,8 +74,6 @@ class SlowLinksTest {
             assertEquals(
                     Math.max(4, 7 - steps),
                     after(1, timed.algorithm(fourSteps(steps))).time());
-        assertEquals(
-                7, after(1, timed.algorithm(fourSteps(3)).legacy("noOverlap")).time());
         Measurement inTime = after(1, timed.algorithm(fourSteps(3)).timing(t -> t.deadline(5)));
         assertEquals(List.of(4.0, 4.0), List.of(inTime.time(), inTime.values().get("uploads")[0]));
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import grapevine.internal.migration.OldReaders;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -31,10 +32,11 @@ class CsvCasesTest {
 
     @Test
     void aCleanFileNeedsNoGuessAndKeepsItsChecksum() {
-        assertClean(csv("clean").legacy(true));
+        assertClean(OldReaders.plain(csv("clean")));
         assertEquals(List.of(), csv("clean").load().notes());
         assertEquals(
-                csv("names").legacy(true).load().checksum(), csv("names").load().checksum());
+                OldReaders.plain(csv("names")).load().checksum(),
+                csv("names").load().checksum());
         assertClean(csv("labels-nbsp"));
     }
 

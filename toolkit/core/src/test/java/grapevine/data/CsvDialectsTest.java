@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.Gson;
-import grapevine.data.internal.sampling.EarlierDraw;
 import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.fixtures.TestSize;
+import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigDecimal;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random tables, written in random dialects, are read as the legacy reader reads their plain twins. */
+/** Random tables, written in random dialects, are read as the reader of plain CSV reads their plain twins. */
 class CsvDialectsTest {
     private static final List<String> WORDS =
             List.of("clay", "löss", "deep blue", "a, b", "c;d", "say \"hi\"", "two\nlines", "x|y");
@@ -65,11 +65,11 @@ class CsvDialectsTest {
             Path plain = Files.writeString(
                     folder.resolve("plain.csv"),
                     text(columns.stream().map(Twins::plain).toList(), CSVFormat.DEFAULT, 0));
-            Dataset expected =
-                    new Csv(plain, "label", seed).fillMissing(true).legacy(true).read();
+            Dataset expected = OldReaders.plain(new Csv(plain, "label", seed).fillMissing(true))
+                    .read();
             Csv csv = untidy(columns, seed);
             String which = "seed " + seed;
-            Dataset read = assertDoesNotThrow(() -> EarlierDraw.of(csv::read), which); // split like the legacy reader
+            Dataset read = assertDoesNotThrow(OldReaders.equalRowsTogether(csv)::read, which); // split alike
             assertEquals(expected.checksum(), read.checksum(), () -> which + "\n" + read);
             TableEncoding stored =
                     new Gson().fromJson(new Gson().toJson(read.metadata().encoding()), TableEncoding.class);

@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -250,7 +251,7 @@ class DeclaredTypesTest {
             assertArrayEquals(
                     data.train().features(), NewRows.of(data.metadata().encoding(), millis).features);
         }
-        Dataset earlier = new EarlierTable(nanos.test(nanos.file())).load();
+        Dataset earlier = OldReaders.undeclared(nanos.test(nanos.file())).load();
         assertEquals(
                 924.5e9,
                 earlier.metadata().encoding().columns().get(0).scaling().mean(),
@@ -334,7 +335,7 @@ class DeclaredTypesTest {
         assertEquals(features(csv), features(file("sorted.json", sorted.replace('\'', '"'))));
         assertEquals(
                 List.of("x", "k"),
-                new EarlierTable(csv.test(csv.file()))
+                OldReaders.undeclared(csv.test(csv.file()))
                         .load()
                         .metadata()
                         .encoding()

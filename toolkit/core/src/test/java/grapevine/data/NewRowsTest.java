@@ -13,6 +13,7 @@ import grapevine.Experiment;
 import grapevine.Run;
 import grapevine.fixtures.StandardError;
 import grapevine.inference.TrainedModel;
+import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +98,7 @@ class NewRowsTest {
                 new Csv(dotted, "label").dayFirst(false),
                 new Csv(thousands, "label").decimal(","),
                 new Csv(titled, "label").skipLines(150),
-                new Csv(stale, "label").totalsByName(true),
+                OldReaders.totalsByName(new Csv(stale, "label")),
                 new Csv(total, "label"))) {
             float[][] rows = trained(csv).encode(csv.file());
             assertEquals(20, rows.length);

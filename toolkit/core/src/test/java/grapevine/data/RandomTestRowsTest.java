@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import grapevine.Experiment;
 import grapevine.data.internal.sampling.RandomSplit;
 import grapevine.fixtures.NpzFiles;
+import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -303,7 +304,8 @@ class RandomTestRowsTest {
                 table(FINE, measurements(103, random)),
                 new HeldOut(new NpzFiles(folder).write(57, List.of(2), k -> k % 101, List.of(), k -> k % 2), 0.3, 1)))
             assertEquals(
-                    new EarlierSplit(source).load().checksum(), source.load().checksum());
+                    OldReaders.equalRowsTogether(source).load().checksum(),
+                    source.load().checksum());
     }
 
     /** Four in five examples are equal, and were never held out, since they did not fit. */

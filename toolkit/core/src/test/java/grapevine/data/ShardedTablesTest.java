@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,7 +181,7 @@ class ShardedTablesTest {
     void numberedPairsAreClientsWithTheirTestRows() throws IOException {
         Csv table = files("train1.csv", "train2.csv", "test1.csv", "test2.csv");
         assertTable(table, 20, 20, "1", "2");
-        assertEquals(4, new EarlierTable(table).load().clients().size());
+        assertEquals(4, OldReaders.undeclared(table).load().clients().size());
     }
 
     @Test
@@ -198,7 +199,7 @@ class ShardedTablesTest {
     void aValidationFileBesideSitesHoldsTestRows() throws IOException {
         Csv table = files("east.csv", "west.csv", "val.csv");
         assertTable(table, 20, 10, "east", "west");
-        assertEquals(3, new EarlierTable(table).load().clients().size());
+        assertEquals(3, OldReaders.undeclared(table).load().clients().size());
     }
 
     @ParameterizedTest

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.tables.loading.NewRows;
 import grapevine.fixtures.StandardError;
+import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +79,7 @@ class SummaryRowsTest {
         Path east = Files.writeString(folder.resolve("east.csv"), graded),
                 west = Files.writeString(folder.resolve("west.csv"), last);
         assertEquals(7 + 2 * copies, rows(new Csv(folder, "label").read()));
-        Dataset sites = new Csv(folder, "label").totalsByName(true).read(),
+        Dataset sites = OldReaders.totalsByName(new Csv(folder, "label")).read(),
                 tested = new Csv(east, "label").test(west).read();
         assertEquals(7 + 2 * copies, rows(sites));
         assertEquals(1 + 2 * copies, tested.test().size());
@@ -89,7 +89,9 @@ class SummaryRowsTest {
                 NewRows.labelled(tested.metadata().encoding(), west, tested.classes(), false, false, false)
                         .labels
                         .length);
-        assertEquals(6 + 2 * copies, rows(new EarlierTable(new Csv(folder, "label")).load()));
+        assertEquals(
+                6 + 2 * copies,
+                rows(OldReaders.undeclared(new Csv(folder, "label")).load()));
 
         Files.writeString(west, last.replace("average,8", "average,2.5")); // which is their mean
         assertEquals(6 + 2 * copies, rows(new Csv(folder, "label").read()));
@@ -108,7 +110,7 @@ class SummaryRowsTest {
     private Dataset sites(String east, String west) throws IOException {
         Files.writeString(folder.resolve("east.csv"), east);
         Files.writeString(folder.resolve("west.csv"), west);
-        return new Csv(folder, "label").totalsByName(true).read();
+        return OldReaders.totalsByName(new Csv(folder, "label")).read();
     }
 
     @Test
@@ -225,10 +227,10 @@ class SummaryRowsTest {
     void totalsByNameKeepsTheEarlierJudgementOfNumbers() throws IOException {
         Csv rounded = csv(HEAD + "Total,78,632\n" + EAST + WEST);
         assertEquals(12, rows(rounded.read()));
-        assertEquals(13, rows(rounded.totalsByName(true).read()));
+        assertEquals(13, rows(OldReaders.totalsByName(rounded).read()));
         Csv chance = csv("plot,label\nAverage,45\n" + "u,30\nv,60\n".repeat(6));
         assertEquals(13, rows(chance.read()));
-        assertEquals(12, rows(chance.totalsByName(true).read()));
+        assertEquals(12, rows(OldReaders.totalsByName(chance).read()));
     }
 
     @ParameterizedTest
@@ -401,11 +403,6 @@ class SummaryRowsTest {
                 20,
                 texts(notes(21, "Total,,", "Source: a survey")).texts().train().size());
         assertEquals(List.of(), texts(notes(1)).couplings());
-        assertEquals(
-                List.of(Coupling.Kind.SELECTION),
-                texts(notes(1)).legacy(true).couplings().stream()
-                        .map(Coupling::kind)
-                        .toList());
     }
 
     @Test

@@ -54,7 +54,7 @@ final class TableWriters {
 
     /** The error in a heap of so many megabytes. */
     static String refusal(Csv csv, int megabytes) {
-        TableReader reader = new TableReader(csv.options(false), csv.dialect(), (long) megabytes << 20);
+        TableReader reader = new TableReader(csv.options(), csv.dialect(), csv.rules(), (long) megabytes << 20);
         return Assertions.assertThrows(
                         IllegalArgumentException.class,
                         () -> reader.read(new SiteFiles(csv.file(), null, List.of(), true, false)))

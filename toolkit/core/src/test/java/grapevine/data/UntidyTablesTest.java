@@ -15,8 +15,10 @@ import grapevine.data.internal.tables.Scaling;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.data.internal.tables.loading.SiteFiles;
 import grapevine.data.internal.tables.loading.TableReader;
+import grapevine.internal.migration.OldReaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -230,9 +232,9 @@ class UntidyTablesTest {
     }
 
     @Test
-    void theLegacyEncodingRepeatsTheLegacyFeatures() {
+    void theEncodingOfPlainCsvRepeatsItsFeatures() {
         for (String name : List.of("index-pandas", "units", "words-case", "large-numbers", "na-is-a-word")) {
-            Csv csv = CsvCasesTest.csv(name).fillMissing(true).legacy(true);
+            Csv csv = OldReaders.plain(CsvCasesTest.csv(name).fillMissing(true));
             Samples train = csv.load().train();
             float[] all = NewRows.of(csv.load().metadata().encoding(), csv.file()).features;
             assertTrue(
@@ -277,7 +279,7 @@ class UntidyTablesTest {
                 false,
                 List.of(),
                 false);
-        TableReader reader = new TableReader(options, Dialect.AUTO, 1 << 20);
+        TableReader reader = new TableReader(options, Dialect.AUTO, ReaderRules.USUAL, 1 << 20);
         return assertThrows(
                         IllegalArgumentException.class,
                         () -> reader.read(new SiteFiles(file, null, List.of(), true, false)))

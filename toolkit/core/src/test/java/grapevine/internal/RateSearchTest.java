@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 class RateSearchTest {
     private static final double[] SCORES = {0, 1, 1, 2, Double.NaN, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY};
 
-    private static RateSearch ended(List<Double> grid, boolean earlierRule, DoubleUnaryOperator score) {
+    private static RateSearch ended(List<Double> grid, DoubleUnaryOperator score) {
         Map<Double, Double> scores = new LinkedHashMap<>();
-        RateSearch search = new RateSearch(grid, scores, earlierRule);
+        RateSearch search = new RateSearch(grid, scores);
         for (List<Double> next = search.next(); !next.isEmpty(); next = search.next())
             for (double rate : next) assertNull(scores.put(rate, score.applyAsDouble(rate)), "tried twice: " + rate);
         return search;
@@ -38,10 +38,10 @@ class RateSearchTest {
                     .sorted()
                     .boxed()
                     .toList();
-            RateSearch search = ended(grid, false, rate -> SCORES[random.nextInt(SCORES.length)]);
+            RateSearch search = ended(grid, rate -> SCORES[random.nextInt(SCORES.length)]);
             assertFollowsTheRules(search);
             Map<Double, Double> reordered = new TreeMap<>(search.scores()).descendingMap();
-            assertEquals(search.best(), new RateSearch(grid, reordered, false).best(), search::toString);
+            assertEquals(search.best(), new RateSearch(grid, reordered).best(), search::toString);
         }
     }
 
@@ -65,33 +65,25 @@ class RateSearchTest {
         double top = Collections.max(finite.values());
         assertEquals(top, finite.get(best), search::toString);
         finite.values().removeIf(score -> score < top);
-        int surplus = finite.headMap(best).size() - finite.tailMap(best, false).size();
+        int surplus = finite.headMap(best).size() - finite.tailMap(best).size();
         assertTrue(surplus == 0 || surplus == 1, search::toString);
     }
 
     @Test
     void theGridGrowsGeometricallyToThreeDigits() {
-        assertEquals(List.of(0.03, 0.1, 0.333, 1.11, 3.7, 12.3), tried(ended(List.of(0.03, 0.1), false, rate -> rate)));
+        assertEquals(List.of(0.03, 0.1, 0.333, 1.11, 3.7, 12.3), tried(ended(List.of(0.03, 0.1), rate -> rate)));
     }
 
     @Test
     void theGridStaysWithinTheRangeOfDoubles() {
-        assertEquals(List.of(1.0, 1e200), tried(ended(List.of(1.0, 1e200), false, rate -> rate)));
-        assertEquals(List.of(1e-200, 1.0), tried(ended(List.of(1e-200, 1.0), false, rate -> -rate)));
+        assertEquals(List.of(1.0, 1e200), tried(ended(List.of(1.0, 1e200), rate -> rate)));
+        assertEquals(List.of(1e-200, 1.0), tried(ended(List.of(1e-200, 1.0), rate -> -rate)));
     }
 
     @Test
     void noRateIsBestBeforeTheWholeGridIsScored() {
-        RateSearch begun = new RateSearch(List.of(1.0, 2.0, 4.0), Map.of(2.0, 1.0), false);
+        RateSearch begun = new RateSearch(List.of(1.0, 2.0, 4.0), Map.of(2.0, 1.0));
         assertEquals(Double.NaN, begun.best());
         assertEquals(List.of(1.0, 4.0), begun.next());
-    }
-
-    @Test
-    void theEarlierRuleTakesTheFirstOfTiesAndEndsIfTheGridDiverges() {
-        RateSearch tied = ended(List.of(1.0, 2.0, 4.0), true, rate -> 1);
-        assertEquals(1, tied.best());
-        assertEquals(List.of(1.0, 2.0, 4.0, 0.5), tried(tied));
-        assertEquals(List.of(1.0, 2.0), tried(ended(List.of(1.0, 2.0), true, rate -> Double.NaN)));
     }
 }

@@ -4,7 +4,6 @@ import static grapevine.core.Records.require;
 
 import ai.djl.nn.Block;
 import grapevine.base.internal.files.FileNames;
-import grapevine.base.internal.stored.Added;
 import grapevine.core.Quoted;
 import grapevine.data.Dataset;
 import grapevine.data.Source;
@@ -53,10 +52,8 @@ import java.util.stream.Stream;
  *
  * @param file written by {@code torch.export.save}
  * @param sha256 the file's checksum, in hexadecimal digits; a file with another one is refused
- * @param legacy whether a model without logits may learn masks, as in runs of release 07a7cf10
  */
-public record Exported(Path file, String sha256, @Added("false") boolean legacy)
-        implements Supplier<Block>, SourceEncoder {
+public record Exported(Path file, String sha256) implements Supplier<Block>, SourceEncoder {
 
     /** Checks the values, and reads no file. */
     public Exported {
@@ -64,11 +61,6 @@ public record Exported(Path file, String sha256, @Added("false") boolean legacy)
         require(
                 sha256 != null && sha256.matches("[0-9a-f]{64}"),
                 "Exported(file, sha256) needs a SHA-256 of 64 digits 0-9 and a-f, got " + Quoted.of(sha256));
-    }
-
-    /** A model whose file is read when a run needs it, as in a saved run. */
-    public Exported(Path file, String sha256) {
-        this(file, sha256, false);
     }
 
     /**
@@ -104,23 +96,22 @@ public record Exported(Path file, String sha256, @Added("false") boolean legacy)
         return new ExportedBlock(ExportedFiles.model(file, sha256), toString());
     }
 
-    /** With true, a model that ends in a sigmoid is not refused for masks. Its scores are wrong; it only opens earlier results. */
-    public Exported legacy(boolean legacy) {
-        return new Exported(file, sha256, legacy);
+    /** The data, with image files read at this model's size unless they have their own. An experiment calls this itself. */
+    @Override
+    public Source encode(Source data) {
+        OptionalInt side = ExportedFiles.known(file, sha256).imageSize();
+        return side.isPresent() ? ImageSizes.exactly(data, side.getAsInt()) : data;
     }
 
     /**
-     * The data, with image files read at this model's size unless they have their own. An experiment calls this itself.
+     * Checks that the model's outputs suit the labels. An experiment calls this itself.
      *
-     * @throws IllegalArgumentException if they have masks or several labels, or the model has one output for two classes, and it ends in a sigmoid or a softmax
+     * @throws IllegalArgumentException if the data have masks or several labels, or the model has one output for two classes, and it ends in a sigmoid or a softmax
      */
     @Override
-    public Source encode(Source data) {
+    public void checkOutputs(Dataset data) {
         var model = ExportedFiles.known(file, sha256);
-        OptionalInt side = model.imageSize();
-        Source sized = side.isPresent() ? ImageSizes.exactly(data, side.getAsInt()) : data;
-        if (!legacy) model.activation().ifPresent(last -> requireLogits(last, model.outputs(), sized.load()));
-        return sized;
+        model.activation().ifPresent(last -> requireLogits(last, model.outputs(), data));
     }
 
     /** Where the sign of an output decides, a last layer that gives all outputs one sign is refused. */
@@ -140,6 +131,6 @@ public record Exported(Path file, String sha256, @Added("false") boolean legacy)
 
     @Override
     public String toString() {
-        return "new Exported(" + Text.of(file) + ")" + (legacy ? ".legacy(true)" : "");
+        return "new Exported(" + Text.of(file) + ")";
     }
 }

@@ -48,21 +48,14 @@ class OwnLossGradientsTest {
             int d = task.layout().size(), stride = 1 + d / 300;
             NDArray X = manager.create(numbers(2 * d, 2)).reshape(2, d),
                     other = manager.create(numbers(2 * d, 3)).reshape(2, d);
-            var request = new PassTask.Request(
-                    List.of(0, 1),
-                    option,
-                    pass -> pass.loss()
-                            .add(pass.features()
-                                    .sub(pass.featuresOf(other))
-                                    .square()
-                                    .mean())
-                            .add(pass.outputs()
-                                    .sub(pass.outputsOf(other))
-                                    .square()
-                                    .mean()
-                                    .mul(scale))
-                            .add(pass.parameters().square().sum().mul(0.01)),
-                    false);
+            var request = new PassTask.Request(List.of(0, 1), option, pass -> pass.loss()
+                    .add(pass.features().sub(pass.featuresOf(other)).square().mean())
+                    .add(pass.outputs()
+                            .sub(pass.outputsOf(other))
+                            .square()
+                            .mean()
+                            .mul(scale))
+                    .add(pass.parameters().square().sum().mul(0.01)));
             float[] G = task.passGradients(X, new Batch(new int[][] {{0, 1, 2, 3}, {0, 1, 2}}, 0), request)
                     .toFloatArray();
             List<String> lines = Files.readAllLines(Path.of("src/test/resources/own-loss", name + ".txt"));

@@ -12,7 +12,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
+import grapevine.base.internal.stored.Transient;
 import grapevine.checkpoint.RunState;
+import grapevine.internal.migration.Migrations;
 import grapevine.internal.stored.StoredNames;
 import java.io.IOException;
 import java.io.Serializable;
@@ -23,7 +25,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -33,6 +37,8 @@ import org.junit.jupiter.api.Test;
 /** The types whose names or components stored files hold. It is in this module, which sees those of all others. */
 class StoredTypesTest {
     private static final Path STORED = Path.of("../core/src/test/resources/stored");
+    private static final String NEVER_WRITTEN = "grapevine.internal.settings.EarlierQuasiGlobalMomentum;";
+    private static final Set<String> SKIPPED_BY_GSON = Set.of("tunedByEarlierRule", "withoutTrials");
     private static final JavaClasses SHIPPED = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("grapevine");
@@ -69,8 +75,12 @@ class StoredTypesTest {
     @Test
     void aReleasedRecordKeepsItsComponentsAndMarksNewOnes() throws IOException, ClassNotFoundException {
         for (List<String> line : released()) {
-            List<String> parts = line.subList(1, line.size());
             Class<?> type = StoredNames.find(line.get(0), getClass().getClassLoader());
+            Map<String, Object> components = new LinkedHashMap<>();
+            line.subList(1, line.size()).forEach(part -> components.put(part.replaceAll(".* ", ""), part));
+            if (Migrations.upgrade(type, components).isPresent()) continue;
+            components.keySet().removeAll(SKIPPED_BY_GSON);
+            List<Object> parts = List.copyOf(components.values());
             if (type.isEnum())
                 assertTrue(
                         Stream.of(type.getEnumConstants())
@@ -82,6 +92,7 @@ class StoredTypesTest {
                 assertEquals(
                         parts,
                         Stream.of(type.getRecordComponents())
+                                .filter(component -> !component.isAnnotationPresent(Transient.class))
                                 .map(StoredTypesTest::text)
                                 .filter(part -> !part.startsWith("@Added") || parts.contains(part))
                                 .toList(),
@@ -97,7 +108,10 @@ class StoredTypesTest {
         }
         assertTrue(lines.size() > 100, "the lists of the releases are in " + STORED);
         assertTrue(Files.exists(STORED.resolve("0.7.0/records.txt")), "the last release has a list");
-        return lines.stream().map(line -> List.of(line.split("; ", -1))).toList();
+        return lines.stream()
+                .filter(line -> !line.startsWith(NEVER_WRITTEN))
+                .map(line -> List.of(line.split("; ", -1)))
+                .toList();
     }
 
     private static String text(RecordComponent component) {
@@ -121,6 +135,7 @@ class StoredTypesTest {
             else if (type.isRecord())
                 type.getFields().stream()
                         .filter(field -> !field.getModifiers().contains(JavaModifier.STATIC))
+                        .filter(field -> !isTransient(type, field.getName()))
                         .forEach(field -> open.addAll(field.getAllInvolvedRawTypes()));
         }
         return found;
@@ -144,6 +159,11 @@ class StoredTypesTest {
                         || type.isAssignableTo(Serializable.class)
                         || type.isEquivalentTo(RunState.class));
         return Stream.concat(read, records);
+    }
+
+    private static boolean isTransient(JavaClass type, String name) {
+        return Stream.of(type.reflect().getRecordComponents())
+                .anyMatch(part -> part.getName().equals(name) && part.isAnnotationPresent(Transient.class));
     }
 
     private static boolean callsGson(JavaCodeUnit unit, String method) {

@@ -21,7 +21,6 @@ import java.util.Objects;
  * @param pattern the unnamed messages of the last round that had any, if the network remembers them
  * @param clients a row for each of the counts per client; null if these are not known
  * @param irregular whether pairwise exchanges are numbered in the order in which they begin
- * @param withoutTrials false if the run follows the rules of release 0.6.0, which called steps on trial
  * @param timeline null if virtual time has decided nothing
  */
 @Persistent("saved runs")
@@ -32,11 +31,9 @@ public record SavedNetwork(
         List<String> pattern,
         double[][] clients,
         boolean irregular,
-        @Added("false") boolean withoutTrials,
         @Added SavedTimeline timeline) {
     /** That of a file which has none. */
-    public static final SavedNetwork UNKNOWN =
-            new SavedNetwork(Map.of(), List.of(), List.of(), null, false, false, null);
+    public static final SavedNetwork UNKNOWN = new SavedNetwork(Map.of(), List.of(), List.of(), null, false, null);
 
     private static final String ARRAY = "network.";
 
@@ -128,7 +125,7 @@ public record SavedNetwork(
 
     /** Adds the arrays as {@link #write} does, without writing out the counts of all clients. */
     public void addArrays(Map<String, NDArray> arrays) {
-        new SavedNetwork(named, entries, pattern, null, irregular, withoutTrials, timeline).write(arrays);
+        new SavedNetwork(named, entries, pattern, null, irregular, timeline).write(arrays);
     }
 
     /** The reverse of {@link #write}. */

@@ -24,8 +24,6 @@ public enum Condition {
     COARSE_ERROR_FEEDBACK,
     /** Biased compression without memory whose error can be as large as the message. It grows if clients feed it back. */
     LARGE_COMPRESSION_ERROR,
-    /** Compression under the rules of an earlier release. */
-    LEGACY_COMPRESSION,
     /** Compression on a graph under which a client counts its own message differently than its neighbours do. */
     OWN_ROW_UNCOMPRESSED,
     /** Uploads to a server are dropped. */

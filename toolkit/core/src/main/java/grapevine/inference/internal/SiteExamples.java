@@ -15,6 +15,7 @@ import grapevine.data.internal.sampling.HoldOut;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.RowDependence;
 import grapevine.data.internal.tables.loading.NewRows;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import java.nio.FloatBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,25 +50,26 @@ public record SiteExamples(Dataset data, String summary, List<String> notCovered
      * The rows of a table.
      *
      * @param test a file of test rows; null: a fifth of the rows are held out
-     * @param totalsByName whether the name alone makes a last row a total, as up to release 0.5.0
+     * @param rules how the rows of the site's checkpoint were read
      */
     public static SiteExamples ofTable(
-            ModelDescription model, Path file, Path test, long seed, Privacy privacy, boolean totalsByName) {
+            ModelDescription model, Path file, Path test, long seed, Privacy privacy, ReaderRules rules) {
         InputEncoding input = model.input();
         require(
                 input.table() != null && input.table().windows() == null,
                 "data(file) needs a plan for the rows of a table, got one for " + input
                         + "; in a cell, data(source) takes other examples");
         String name = String.valueOf(file.getFileName());
-        NewRows rows = rows(model, file, privacy, totalsByName);
+        NewRows rows = rows(model, file, privacy, rules.totalsByName());
         List<String> notCovered = new ArrayList<>();
         for (RowDependence dependence : rows.dependences) notCovered.add(notCovered(name, dependence, privacy));
         Samples all = samples(model, rows);
         Parts parts;
-        if (test != null) parts = new Parts(all, samples(model, rows(model, test, Privacy.NONE, totalsByName)), false);
+        if (test != null)
+            parts = new Parts(all, samples(model, rows(model, test, Privacy.NONE, rules.totalsByName())), false);
         else {
             require(all.size() >= LEAST_ROWS, name + " needs at least " + LEAST_ROWS + " rows, got " + all.size());
-            parts = privacy == Privacy.ENFORCED ? Parts.byContent(name, all, seed) : Parts.byPosition(all, seed);
+            parts = privacy == Privacy.ENFORCED ? Parts.byContent(name, all, seed) : Parts.byPosition(all, seed, rules);
             if (privacy == Privacy.REPORTED) notCovered.add(splitByPosition("row"));
         }
         if (privacy == Privacy.REPORTED)
@@ -95,8 +97,8 @@ public record SiteExamples(Dataset data, String summary, List<String> notCovered
     /** The examples for training and for testing, which are the {@code same} if none was held out. */
     private record Parts(Samples train, Samples test, boolean same) {
 
-        static Parts byPosition(Samples all, long seed) {
-            List<int[]> parts = new HoldOut(all.features(), all.labels(), all.targets(), all.subjects())
+        static Parts byPosition(Samples all, long seed, ReaderRules rules) {
+            List<int[]> parts = new HoldOut(all.features(), all.labels(), all.targets(), all.subjects(), rules.split())
                     .positions(all.size() / 5, seed);
             return new Parts(all.at(parts.get(1)), all.at(parts.get(0)), false);
         }

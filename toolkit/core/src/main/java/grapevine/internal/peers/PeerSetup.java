@@ -2,6 +2,7 @@ package grapevine.internal.peers;
 
 import grapevine.core.Task;
 import grapevine.data.Source;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.inference.TrainedModel;
 import grapevine.simulation.Plan;
 import java.nio.file.Path;
@@ -81,13 +82,8 @@ public interface PeerSetup {
      * @param splitByPosition whether the examples and the checksum are those of release 0.4.0, so that its checkpoints go
      *     on. It then takes every file that 0.4.0 took, and does not repeat the warnings about the number of examples and
      *     the test file
+     * @param rules how the examples of the site's checkpoint were read
      */
-    default PeerSetup atSite(
-            int client, List<Integer> sizes, Path table, Path test, Source source, boolean splitByPosition) {
-        return atSite(client, sizes, table, test, source, splitByPosition, splitByPosition);
-    }
-
-    /** With {@code totalsByName}, the name alone makes a last row a total, as up to release 0.5.0. */
     PeerSetup atSite(
             int client,
             List<Integer> sizes,
@@ -95,7 +91,7 @@ public interface PeerSetup {
             Path test,
             Source source,
             boolean splitByPosition,
-            boolean totalsByName);
+            ReaderRules rules);
 
     /** After {@code atSite}, such as "north.csv: 803 rows to train on, and 197 to test"; empty before. */
     String examples();

@@ -9,7 +9,6 @@ import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.machine.Windows;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.rounds.Release;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,14 +26,13 @@ import java.util.stream.Stream;
  * @param rounds the number of rounds that the run has done
  * @param data the checksum of the run's data
  * @param models a summary of its models, by which a repetition is recognised
- * @param release the one whose rules it follows
  */
-public record Replay(Setup setup, Lineage lineage, int rounds, String data, List<Double> models, Release release) {
+public record Replay(Setup setup, Lineage lineage, int rounds, String data, List<Double> models) {
 
     private static final long QUIET = 2_000_000_000L; // nanoseconds before progress is shown
 
     Replay(Setup setup, Lineage lineage, Simulation<?> loop, String data) {
-        this(setup, lineage, loop.round(), data, summary(loop), loop.release());
+        this(setup, lineage, loop.round(), data, summary(loop));
     }
 
     /** The settings of a round, counted from 1. */
@@ -71,14 +69,7 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
             throw new IllegalStateException(needs + "other data" + changed + remedy);
         try {
             return repeat(
-                    "repeating the run for " + call,
-                    setup,
-                    lineage,
-                    done,
-                    last,
-                    release,
-                    Replay::advance,
-                    (copy, progress) -> {
+                    "repeating the run for " + call, setup, lineage, done, last, Replay::advance, (copy, progress) -> {
                         copy.logMessages();
                         use.accept(copy, () -> {
                             advance(copy, copy.round() + 1, progress);
@@ -96,8 +87,8 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
      *
      * @throws CancellationException if the thread is interrupted
      */
-    static Simulation<?> upTo(String title, Setup setup, Lineage lineage, int rounds, Release release) {
-        return repeat(title, setup, lineage, rounds, rounds, release, Replay::advance, (copy, progress) -> {});
+    static Simulation<?> upTo(String title, Setup setup, Lineage lineage, int rounds) {
+        return repeat(title, setup, lineage, rounds, rounds, Replay::advance, (copy, progress) -> {});
     }
 
     /**
@@ -105,14 +96,13 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
      *
      * @throws CancellationException if the thread is interrupted
      */
-    static void roundByRound(
-            String title, Setup setup, Lineage lineage, int rounds, Release release, Predicate<Simulation<?>> goesOn) {
+    static void roundByRound(String title, Setup setup, Lineage lineage, int rounds, Predicate<Simulation<?>> goesOn) {
         Advance watched = (copy, until, progress) -> {
             while (copy.round() < until)
                 if (!advance(copy, copy.round() + 1, progress) || !goesOn.test(copy)) return false;
             return true;
         };
-        repeat(title, setup, lineage, rounds, rounds, release, watched, (copy, progress) -> {})
+        repeat(title, setup, lineage, rounds, rounds, watched, (copy, progress) -> {})
                 .close();
     }
 
@@ -127,7 +117,6 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
             Lineage lineage,
             int done,
             int last,
-            Release release,
             Advance advance,
             BiConsumer<Simulation<?>, IntConsumer> then) {
         long start = System.nanoTime();
@@ -143,7 +132,6 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
         Simulation<?> copy = Lineage.NONE.start(first, first.initialModel(), done > 0);
         boolean references = Stream.concat(Stream.of(setup), lineage.readable()).anyMatch(Replay::measuresUpdates);
         try {
-            copy.follow(release);
             if (references && !forks.isEmpty()) copy.forkHistory().keepReferences();
             for (int k = 0; k < forks.size() && forks.get(k).round() <= done; k++) {
                 if (!advance.to(copy, forks.get(k).round(), progress)) return copy;
@@ -152,7 +140,6 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
                     copy = new Lineage(forks.subList(0, k + 1)).start(after, null, false);
                     if (references) copy.forkHistory().keepReferences();
                     copy.continueFrom(parent);
-                    copy.follow(release);
                     copy.markFork(parent);
                 }
             }
@@ -174,7 +161,7 @@ public record Replay(Setup setup, Lineage lineage, int rounds, String data, List
 
     /** Gives a new fork the earlier messages from which it measures updates; false if its run cannot be repeated. */
     boolean restoreReferences(Simulation<?> fork) {
-        try (Simulation<?> past = upTo("repeating the run for its fork", setup, lineage, rounds, release)) {
+        try (Simulation<?> past = upTo("repeating the run for its fork", setup, lineage, rounds)) {
             if (!models.equals(summary(past))) return false;
             fork.forkHistory().copyReferences(past.forkHistory());
             return true;

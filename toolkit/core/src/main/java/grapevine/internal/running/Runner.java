@@ -3,6 +3,7 @@ package grapevine.internal.running;
 import static grapevine.core.Records.require;
 
 import ai.djl.engine.Engine;
+import com.google.gson.JsonObject;
 import grapevine.base.internal.UserNotes;
 import grapevine.core.History;
 import grapevine.core.Metric;
@@ -21,6 +22,7 @@ import grapevine.internal.report.FailedTraining;
 import grapevine.internal.report.FinalNumbers;
 import grapevine.internal.saving.Checkpointer;
 import grapevine.internal.saving.OwnCode;
+import grapevine.internal.saving.RunInputs;
 import grapevine.internal.settings.ClientSample;
 import grapevine.internal.settings.ForkRules;
 import grapevine.internal.settings.FromData;
@@ -38,7 +40,6 @@ import grapevine.metrics.PersonalAccuracy;
 import grapevine.simulation.Simulation;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.clients.ClientRun;
-import grapevine.simulation.internal.rounds.Release;
 import grapevine.tasks.internal.ModelTask;
 import grapevine.tasks.internal.WholeModel;
 import java.util.HashSet;
@@ -68,10 +69,11 @@ public final class Runner implements AutoCloseable {
     public final TargetSearch targets;
     public boolean findsTargets; // whether it is repeated for the exact round of a target
     public final Checkpointer checkpointer;
-    public boolean begunInFormat3;
+    public JsonObject marks = new JsonObject(); // what its file says for opening it again
     public int revision = Corrections.REVISION; // the earliest that has computed some of its rounds
     private final List<Supplier<ModelDescription>> describe; // the models that clients have in turn; none for a task
     public final Optional<Dataset> dataset; // as it was when the run began
+    public final RunInputs inputs;
     private final FailedTraining failedTraining;
     private boolean warned; // of the failed training that still lasts
     private WarningLog optionWarnings; // null: nobody is told
@@ -106,6 +108,7 @@ public final class Runner implements AutoCloseable {
         dataset = setup.learning() instanceof FromData from
                 ? Optional.of(from.source().forSeed(setup.seed()).load())
                 : Optional.empty();
+        inputs = new RunInputs(setup, dataset);
         checkpointer = new Checkpointer(setup, loop, data, this::copy);
         if (setup.checkpointEvery() == null) return;
         try {
@@ -129,8 +132,7 @@ public final class Runner implements AutoCloseable {
 
     /** A run that is repeated up to its last fork. */
     public static Runner atLastFork(Setup setup, Lineage lineage) {
-        try (Simulation<?> past =
-                Replay.upTo("before the last fork", setup, lineage, lineage.lastRound(), Release.CURRENT)) {
+        try (Simulation<?> past = Replay.upTo("before the last fork", setup, lineage, lineage.lastRound())) {
             return continuing(past, setup, lineage, false, UserNotes::print);
         }
     }
@@ -154,7 +156,7 @@ public final class Runner implements AutoCloseable {
         Setup before = setup.unsaved(), after = next.unsaved();
         boolean changed = !before.equals(after);
         Runner fork = continuing(loop, next, changed ? lineage.then(recorded.apply(after)) : lineage, changed, notes);
-        fork.begunInFormat3 = begunInFormat3;
+        fork.marks = marks;
         fork.revision = revision;
         WarningLog log = new WarningLog(warnings, notes).after(optionWarnings());
         if (optionWarnings == null) log.skip(OptionWarnings.of(before, new ObservedRun(() -> loop, loop.usage())));
@@ -275,7 +277,7 @@ public final class Runner implements AutoCloseable {
     /** The history with derived metrics, such as {@code accuracy_min}. For the cost of a target, the run may be repeated. */
     public History historyWith(String... metrics) {
         History history = loop.history();
-        if (findsTargets) for (String metric : metrics) targets.repeat(history, metric, lineage, loop.release());
+        if (findsTargets) for (String metric : metrics) targets.repeat(history, metric, lineage);
         return targets.with(history, metrics);
     }
 

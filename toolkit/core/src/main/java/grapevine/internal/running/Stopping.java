@@ -176,7 +176,7 @@ public final class Stopping implements AutoCloseable {
         if (best.round() == loop.round()) return loop;
         if (copy != null && copy.round() == best.round()) return copy;
         close();
-        copy = Replay.upTo("repeating the run up to its best round", setup, lineage, best.round(), loop.release());
+        copy = Replay.upTo("repeating the run up to its best round", setup, lineage, best.round());
         if (copy.latest().mean(rule.metric()) == best.mean(rule.metric())) return copy;
         close();
         throw new IllegalStateException("best() needs to repeat the run up to round " + best.round()

@@ -14,7 +14,6 @@ import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
 import grapevine.simulation.Simulation;
-import grapevine.simulation.internal.rounds.Release;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -134,24 +133,23 @@ public final class TargetSearch {
                 .orElse(1);
     }
 
-    /** {@link #repeat(History, String, Lineage, Release)} for a run of a sweep. */
+    /** {@link #repeat(History, String, Lineage)} for a run of a sweep. */
     public boolean repeat(History run, String metric) {
-        return repeat(run, metric, Lineage.NONE, Release.CURRENT);
+        return repeat(run, metric, Lineage.NONE);
     }
 
     /**
      * Repeats a run up to a target whose cost is coarse, and returns whether that has made it exact. It has not after an
      * interrupt, or if the run now gives other numbers.
      */
-    boolean repeat(History run, String metric, Lineage lineage, Release release) {
+    boolean repeat(History run, String metric, Lineage lineage) {
         if (interval(run, metric) == 1) return false;
         TargetCost target = TargetCost.of(metric).orElseThrow();
         if (unrepeatable.contains(target.metric())) return false;
         Repetition again = new Repetition(run, target);
         try {
             int last = run.last().round();
-            Replay.roundByRound(
-                    "repeating the run to find its target", setup.unsaved(), lineage, last, release, again::goesOn);
+            Replay.roundByRound("repeating the run to find its target", setup.unsaved(), lineage, last, again::goesOn);
         } catch (CancellationException interrupted) {
             Thread.currentThread().interrupt();
             return false;

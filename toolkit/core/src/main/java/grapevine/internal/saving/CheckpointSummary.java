@@ -3,6 +3,7 @@ package grapevine.internal.saving;
 import com.google.gson.JsonObject;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.checkpoint.CheckpointWriter;
+import grapevine.internal.migration.Migrations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ record CheckpointSummary(
     /** Empty if the file is no saved run that this version reads. */
     static Optional<CheckpointSummary> read(Path file) throws IOException {
         try {
-            Checkpoint saved = Checkpoint.read(file);
+            Checkpoint saved = Migrations.read(file);
             JsonObject json = saved.experiment().getAsJsonObject();
             double time = saved.numbers().get("time.").getAsDouble();
             return Optional.of(

@@ -7,6 +7,7 @@ import grapevine.checkpoint.Checkpoint;
 import grapevine.data.internal.io.FileLocks;
 import grapevine.internal.code.CodeHash.Fingerprint;
 import grapevine.internal.keys.StoredKey;
+import grapevine.internal.migration.Migrations;
 import grapevine.internal.saving.ReuseCheck.Objection;
 import grapevine.internal.settings.Saving;
 import grapevine.internal.settings.Setup;
@@ -157,7 +158,7 @@ public final class Checkpointer {
             Map<FirstRounds, Optional<Objection>> checked = new HashMap<>();
             for (CheckpointSummary saved : ahead) {
                 if (!saved.identity().matches(identity)) continue;
-                Checkpoint checkpoint = Checkpoint.read(saved.file());
+                Checkpoint checkpoint = Migrations.read(saved.file());
                 if (checkpoint.round() != saved.round()) continue;
                 if (!limit.notStopped().test(checkpoint)) store.stopsBefore(saved);
                 else if (isConfirmed(saved, checkpoint, checked) && restore(saved, checkpoint, experiment)) return;

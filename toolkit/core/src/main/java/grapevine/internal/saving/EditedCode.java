@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import grapevine.checkpoint.Checkpoint;
 import grapevine.core.Measurement;
 import grapevine.internal.migration.OldKeys;
+import grapevine.internal.migration.Migrations;
 import grapevine.internal.settings.Lineage;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.settings.TaskStarts;
@@ -32,12 +33,13 @@ public final class EditedCode {
         this.saved = saved;
         json = saved.experiment().getAsJsonObject();
         String hash = RunIdentity.text(json, json.has(HASH) ? HASH : RunIdentity.CODE);
-        String data = RunIdentity.text(json, EarlierReaders.CHECKSUM);
+        String data = RunIdentity.text(json, RunInputs.CHECKSUM);
         inDoubt = RunIdentity.hasOwnCode(setup)
                 && !hash.equals(RunIdentity.code(setup).hash())
                 && !OldKeys.compiledHash(RunIdentity.userCode(setup)).equals(Optional.of(hash))
                 && OwnCode.edited(json.get("chosen"), setup).isEmpty() // these two have warnings of their own
-                && data.equals(setup.learning().checksum());
+                && data.equals(setup.learning().checksum())
+                && !Migrations.measuredOtherwise(json, setup);
     }
 
     /** Adds what the check needs to a run that is being saved; {@code last} is its newest measurement. */

@@ -18,6 +18,7 @@ import grapevine.internal.code.Constants;
 import grapevine.internal.code.Fields;
 import grapevine.internal.code.JavaNeeds;
 import grapevine.internal.code.Text;
+import grapevine.internal.migration.Migrations;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.Setup;
 import grapevine.internal.stored.StoredGraphs;
@@ -114,6 +115,8 @@ public final class Parcel {
         Object readResolve() {
             if (type == Path.class) return Path.of((String) parts.get(""));
             if (type == Optional.class) return Optional.ofNullable(parts.get(""));
+            Optional<Object> replacement = Migrations.upgrade(type, parts);
+            if (replacement.isPresent()) return replacement.get();
             StoredComponents.unknown(type, parts.keySet()).ifPresent(name -> {
                 throw new IllegalArgumentException("a job needs settings that this version knows, got "
                         + Text.name(type) + "." + name + "; update Grapevine on this machine");

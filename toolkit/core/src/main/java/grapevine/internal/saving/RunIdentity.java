@@ -11,6 +11,8 @@ import grapevine.internal.code.UserCode;
 import grapevine.internal.keys.CompactMark;
 import grapevine.internal.keys.KeyInputs;
 import grapevine.internal.keys.StoredKey;
+import grapevine.internal.code.CodePieces;
+import grapevine.internal.migration.Migrations;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.Simulation;
 import java.security.MessageDigest;
@@ -46,7 +48,7 @@ public record RunIdentity(String settings, String code, String data, int revisio
     static RunIdentity of(JsonObject saved) {
         boolean ownCode = saved.has(CODE);
         StringBuilder settings =
-                new StringBuilder().append(Saved.numbers(saved, ownCode)).append(Format3Defaults.applyTo(saved));
+                new StringBuilder().append(Saved.numbers(saved, ownCode)).append(Migrations.begunInFormat3(saved));
         if (saved.has(FORKS))
             for (JsonElement fork : saved.getAsJsonArray(FORKS))
                 settings.append(fork.getAsJsonObject().get("round"))
@@ -54,7 +56,7 @@ public record RunIdentity(String settings, String code, String data, int revisio
         return new RunIdentity(
                 DigestUtils.sha256Hex(settings.toString()),
                 text(saved, CODE),
-                text(saved, saved.has(DATA) ? DATA : EarlierReaders.CHECKSUM),
+                text(saved, saved.has(DATA) ? DATA : RunInputs.CHECKSUM),
                 revision(saved),
                 text(saved, START));
     }

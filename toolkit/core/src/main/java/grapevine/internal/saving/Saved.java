@@ -14,10 +14,11 @@ import com.google.gson.JsonPrimitive;
 import grapevine.base.internal.files.NaturalOrder;
 import grapevine.channel.AvailabilityTrace;
 import grapevine.channel.LinkMatrix;
-import grapevine.checkpoint.internal.Format3;
-import grapevine.checkpoint.internal.SettingsMatcher;
 import grapevine.data.ByClient;
 import grapevine.internal.migration.OldKeys;
+import grapevine.data.Target;
+import grapevine.data.internal.formats.LeafReader;
+import grapevine.internal.migration.Migrations;
 import grapevine.internal.settings.DataFiles;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Lineage;
@@ -51,9 +52,6 @@ public final class Saved {
         json.add("defaults", defaults);
         defaults(setup).forEach((axis, value) -> defaults.add(axis, element(value)));
         json.add(EVERY, JsonNull.INSTANCE);
-        EarlierFedProx.mark(setup, json);
-        EarlierClients.mark(setup, json);
-        EarlierRules.mark(setup, json);
         return json;
     }
 
@@ -73,7 +71,7 @@ public final class Saved {
 
     /** Rejects an experiment, made by this call, whose results would differ from those of the saved one. */
     public static void requireSame(JsonObject saved, Setup now, String call) {
-        JsonObject other = comparable(now, saved);
+        JsonObject other = asInFiles(now);
         if (matches(saved, other) || matches(saved, OldKeys.withBackslashes(other, now))) return;
         String before = engine(saved), after = engine(other);
         throw new IllegalArgumentException("resume(path) needs the experiment that was saved, "
@@ -84,22 +82,13 @@ public final class Saved {
                         : ""));
     }
 
-    /** The settings as the file of the saved run would hold them. */
-    private static JsonObject comparable(Setup now, JsonObject saved) {
-        JsonObject other = JsonParser.parseString(GSON.toJson(write(now, "")))
-                .getAsJsonObject(); // as when read from a file: infinity is a string
-        if (Format3.isMigrated(saved) && model(saved) == null && model(other) == null)
-            other.getAsJsonObject("defaults").remove("model"); // format 3 does not name the default model
-        return other;
-    }
-
     /** A lambda as the model says nothing about its blocks, so only two records are compared. */
     private static boolean matches(JsonObject saved, JsonObject other) {
         boolean records =
                 Stream.of(saved, other).allMatch(json -> supplier(json).has(NAME));
-        UnaryOperator<JsonObject> compared = json -> EarlierReaders.withTypedShares(
-                OwnCode.withoutHashes(numbers(json, records || hasShippedSupplier(json), false)));
-        return new SettingsMatcher(saved).matches(compared.apply(saved), compared.apply(other));
+        UnaryOperator<JsonObject> compared =
+                json -> OwnCode.withoutHashes(numbers(json, records || hasShippedSupplier(json), false));
+        return Migrations.matches(saved, compared.apply(saved), compared.apply(other));
     }
 
     /** The settings as they are when read from a file, without the call, which is slow to find. */
@@ -153,9 +142,7 @@ public final class Saved {
                 supplier(json).isEmpty() ? model(json) == null || model(json).has("name") : !withSupplier;
         if (leftOut) chosen.getAsJsonObject("learning").remove("model");
         for (String part : List.of("data", "model", "startFrom"))
-            chosen.getAsJsonObject("learning")
-                    .asMap()
-                    .computeIfPresent(part, (axis, value) -> EarlierReaders.withoutReader(value));
+            chosen.getAsJsonObject("learning").asMap().computeIfPresent(part, (axis, value) -> withoutReader(value));
         all.add("chosen", chosen);
         JsonObject defaults = json.getAsJsonObject("defaults").deepCopy();
         all.add("defaults", defaults);
@@ -164,6 +151,19 @@ public final class Saved {
         if (Stream.of("channel", "availability", "timing").map(chosen::get).noneMatch(Saved::isMatchedByName)
                 && !placesSites(chosen)) removeClientNames(all);
         return all;
+    }
+
+    /** A stored part without the choice of reader, which the checksum of the data covers, and without what only checks it. */
+    private static JsonElement withoutReader(JsonElement source) {
+        if (!(source.deepCopy() instanceof JsonObject json) || !json.has(NAME)) return source;
+        String type = json.get(NAME).getAsString();
+        if (type.equals("Csv")) List.of("pairs", "quotes").forEach(json::remove);
+        if (type.equals("ImageFolder")) json.remove("thumbnails");
+        if (type.equals("Leaf")) json.asMap().remove("imageSize", new JsonPrimitive(LeafReader.IMAGE_SIZE));
+        if (type.equals("StartingWeights")) json.remove("adapterConfig");
+        if (type.equals("LibSvm")) json.asMap().remove("target", new JsonPrimitive(Target.CLASSES.name()));
+        json.asMap().replaceAll((name, part) -> withoutReader(part));
+        return json;
     }
 
     /** Whether the graph's names say where the data's sites stand. Sorted ones, as from a file, follow from the data. */
@@ -184,7 +184,7 @@ public final class Saved {
                 || parts.asMap().values().stream().anyMatch(Saved::isMatchedByName);
     }
 
-    /** No other result depends on what a graph calls its clients, and files of earlier releases do not say it. */
+    /** No other result depends on what a graph calls its clients, and not every file says it. */
     private static void removeClientNames(JsonElement json) {
         if (json instanceof JsonArray list) list.forEach(Saved::removeClientNames);
         if (!(json instanceof JsonObject parts)) return;
@@ -202,9 +202,17 @@ public final class Saved {
         return read(json, file, data, reader, null);
     }
 
-    /** Reads the forks of a run that has these settings after this many rounds; null: it has none. */
-    public static Lineage readForks(JsonElement forks, Setup last, int rounds, SettingsJson reader) {
-        return Lineage.read(forks, rounds, before -> readBeforeFork(before, last, reader.withOlderVersions()));
+    /**
+     * Reads the forks of a run that has these settings after this many rounds.
+     *
+     * @param forks null: it has none
+     * @param file the run or picture that holds them
+     */
+    public static Lineage readForks(JsonElement forks, JsonObject file, Setup last, int rounds, SettingsJson reader) {
+        return Lineage.read(
+                forks,
+                rounds,
+                before -> Migrations.accepted(file, readBeforeFork(before, last, reader.withOlderVersions())));
     }
 
     /** Reads the setup that a fork changed; it has the data of a later one, and may share its own parts. */
@@ -222,8 +230,7 @@ public final class Saved {
         boolean saves = every != null && !every.isJsonNull();
         if (setup.checkpointEvery() != null || saves && file == null)
             throw reader.refusal("an experiment that names no file to be written, got checkpointEvery");
-        setup = EarlierClients.withRuleOf(json, data.apply(EarlierFedProx.withRuleOf(json, setup)));
-        setup = EarlierRules.withRulesOf(json, setup);
+        setup = data.apply(setup);
         JsonObject defaults = json.getAsJsonObject("defaults");
         for (String axis : defaults.keySet()) {
             Object before = reader.value(

@@ -3,7 +3,6 @@ package grapevine.internal.saving;
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.charts.internal.tidy.Factor;
-import grapevine.internal.RateSearch;
 import grapevine.internal.report.Goal;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +20,6 @@ public record SweepParts(
         long tuningSeed,
         Goal goal,
         @Added Map<String, Long> budgets,
-        @Added List<String> tunedByEarlierRule,
         @Added List<Factor> factors,
         @Added List<Factor> tuned,
         @Added List<String> targets,
@@ -49,18 +47,6 @@ public record SweepParts(
                 : some.stream()
                         .map(factor -> String.join("; ", factor.names()))
                         .collect(Collectors.joining(" and ", start, ""));
-    }
-
-    /** The names of the cells that were tuned by the earlier rule of {@link RateSearch}, in a picture of this revision. */
-    public List<String> tunedByEarlierRule(int revision) {
-        if (!RateSearch.earlierRuleIn(revision)) return tunedByEarlierRule == null ? List.of() : tunedByEarlierRule;
-        return settings.stream()
-                .flatMap(setting -> algorithms.stream().map(algorithm -> cellName(setting, algorithm)))
-                .toList();
-    }
-
-    private static String cellName(String setting, String algorithm) {
-        return setting.isEmpty() ? algorithm : setting + ", " + algorithm;
     }
 
     public String describe(String base) {

@@ -36,10 +36,6 @@ public final class ClientNames {
         n = setup.topology().clients();
         if (setup.centralized() || !matter(setup)) return;
         List<NamedRows> files = NamedRows.files(setup);
-        if (setup.availability().legacy()) {
-            files.forEach(file -> rows.put(file, withoutSites(file)));
-            return;
-        }
         List<String> sites = sites(setup);
         if (!sites.isEmpty()) known.add(NamedRows.of("the data", sites));
         if (!sites.isEmpty() && sites.size() != n) {
@@ -144,13 +140,6 @@ public final class ClientNames {
         return names.stream().allMatch(name -> name.matches("-?\\d+"));
     }
 
-    /** Release 0.6.0 compared a file with the graph alone. */
-    private List<Integer> withoutSites(NamedRows file) {
-        return file.find(ClientOrder.orNumbers(setup.topology().names(), n))
-                .or(() -> file.find(file.clients(n)).filter(all -> all.size() == n))
-                .orElseThrow(() -> wrongSize(file));
-    }
-
     private void requireInOrder(NamedRows graph) {
         if (rows.containsKey(graph) && !inOrder(rows.get(graph)))
             throw new IllegalArgumentException(
@@ -223,7 +212,7 @@ public final class ClientNames {
     /** The experiment's graph with its nodes in the order of the data's sites; as it is, unless it has just these. */
     static Topology placedGraph(Setup setup) {
         Topology graph = setup.topology();
-        if (setup.availability().legacy() || (graph.names().isEmpty() && !numberedInFile(graph))) return graph;
+        if (graph.names().isEmpty() && !numberedInFile(graph)) return graph;
         List<String> sites = sites(setup), nodes = ClientOrder.orNumbers(graph.names(), graph.clients());
         List<Integer> order = NamedRows.of(graph).find(sites).orElse(List.of());
         if (order.size() != graph.clients() || inOrder(order)) return graph;

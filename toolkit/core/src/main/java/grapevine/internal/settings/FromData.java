@@ -6,6 +6,7 @@ import ai.djl.nn.Block;
 import grapevine.base.internal.Shares;
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
+import grapevine.base.internal.stored.Transient;
 import grapevine.charts.Pictures;
 import grapevine.core.Engines;
 import grapevine.core.Metric;
@@ -18,7 +19,6 @@ import grapevine.core.internal.SpareClasses;
 import grapevine.data.Corruption;
 import grapevine.data.Dataset;
 import grapevine.data.Digits;
-import grapevine.data.EarlierSplit;
 import grapevine.data.Iid;
 import grapevine.data.Imbalance;
 import grapevine.data.Partition;
@@ -28,8 +28,8 @@ import grapevine.data.Shift;
 import grapevine.data.Source;
 import grapevine.data.internal.io.Memory;
 import grapevine.data.internal.labels.LabelSpace;
-import grapevine.data.internal.sampling.EarlierDraw;
 import grapevine.data.internal.sampling.HoldOut;
+import grapevine.data.internal.tables.loading.ReaderRules;
 import grapevine.inference.internal.ModelDescription;
 import grapevine.inference.internal.Predictor;
 import grapevine.inference.internal.WarmStart;
@@ -79,6 +79,7 @@ import java.util.stream.Stream;
  * @param pyTorchInitialisation whether layers start as in PyTorch
  * @param shift how examples differ by client and round; null: not at all
  * @param publicExamples the share of the training examples that belong to no client, and that all can read; 0: none
+ * @param rules of a stored run, for its validation examples and its model
  */
 @Persistent(value = "saved runs, pictures, sweep keys and job files", name = "grapevine.FromData")
 public record FromData(
@@ -92,7 +93,8 @@ public record FromData(
         @Added("0") double validation,
         @Added("false") boolean pyTorchInitialisation,
         @Added Shift shift,
-        @Added("0") double publicExamples)
+        @Added("0") double publicExamples,
+        @Transient ReaderRules rules)
         implements Learning {
 
     private static final int IMAGES = 12;
@@ -116,9 +118,13 @@ public record FromData(
         }
     }
 
+    public FromData {
+        rules = ReaderRules.orUsual(rules);
+    }
+
     /** Synthetic digits, split at random. */
     public FromData() {
-        this(new Digits(), new Iid(), null, null, null, null, false, 0, false, null, 0);
+        this(new Digits(), new Iid(), null, null, null, null, false, 0, false, null, 0, null);
     }
 
     @Override
@@ -128,11 +134,7 @@ public record FromData(
 
     /** The data as the model reads them. */
     public Source source() {
-        return encoder()
-                .map(encoder -> data instanceof EarlierSplit earlier
-                        ? new EarlierSplit(EarlierDraw.of(() -> encoder.encode(earlier.source())))
-                        : encoder.encode(data))
-                .orElse(data);
+        return encoder().map(encoder -> encoder.encode(data)).orElse(data);
     }
 
     /** Whether the model reads features that a pretrained one has computed, whose last digits differ by processor. */
@@ -263,6 +265,7 @@ public record FromData(
                         + dataset.train().size() + " for " + clients
                         + " clients; with partition(new SharedExamples(20)) clients share examples");
         if (!(model instanceof Own)) Models.named(modelName(), dataset);
+        if (!rules.anyOutputs()) encoder().ifPresent(encoder -> encoder.checkOutputs(dataset));
         partition.groups(dataset);
         if (corruption != null) corruption.check(dataset, clients);
     }
@@ -275,9 +278,9 @@ public record FromData(
     @Override
     public String checksum() {
         Dataset dataset = source().load();
-        // Up to release 0.7.0, such data had other validation rows.
+        // The checksum also tells apart the two ways in which such data can give their validation rows.
         boolean redrawn = validation > 0
-                && !(data instanceof EarlierSplit)
+                && rules.split() == null
                 && holdOut(dataset.train()).hasManyEqualExamples();
         return dataset.checksum() + partition.checksum() + (redrawn ? "1" : "");
     }
@@ -455,21 +458,20 @@ public record FromData(
                 call + " needs to leave training examples, got " + share + " beside validation(" + validation + ")");
         long seed = streams.of("validation").nextLong();
         BitSet held = new BitSet(size), dealt = new BitSet(size);
-        Supplier<int[]> draw = () -> Memory.recall(
-                train.features(), List.of(HoldOut.class, train.labels(), most, seed, taken), () -> holdOut(
+        int[] drawn = Memory.recall(
+                train.features(), List.of(HoldOut.class, train.labels(), most, seed, taken, rules), () -> holdOut(
                                 taken.isEmpty() ? train : train.at(free))
                         .positions(most, seed)
                         .get(0));
-        Arrays.stream(data instanceof EarlierSplit ? EarlierDraw.of(draw) : draw.get())
-                .forEach(k -> held.set(free[k]));
+        Arrays.stream(drawn).forEach(k -> held.set(free[k]));
         Arrays.stream(partition.pooled(size)).forEach(dealt::set);
         held.and(dealt);
         require(!held.isEmpty(), call + " needs examples that it can hold out, got none of " + size);
         return held;
     }
 
-    private static HoldOut holdOut(Samples train) {
-        return new HoldOut(train.features(), train.labels(), train.targets(), train.subjects());
+    private HoldOut holdOut(Samples train) {
+        return new HoldOut(train.features(), train.labels(), train.targets(), train.subjects(), rules.split());
     }
 
     private List<int[]> withoutHeldOut(List<int[]> shares, RandomStreams streams) {

@@ -19,6 +19,15 @@ public sealed interface Learning permits FromData, OwnTask {
     /** The checksum of the data; empty if there are none. */
     String checksum();
 
+    /** Whether the data can be read, and have this checksum. */
+    default boolean hasChecksum(String checksum) {
+        try {
+            return checksum().equals(checksum);
+        } catch (IllegalArgumentException refused) {
+            return false; // whoever needs the data gets the error
+        }
+    }
+
     /** What an answer that ignores the input scores on the test examples of this seed; null if there are no data. */
     default ChanceLevel chance(long seed) {
         return null;

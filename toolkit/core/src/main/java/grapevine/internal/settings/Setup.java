@@ -3,8 +3,6 @@ package grapevine.internal.settings;
 import static grapevine.core.Records.require;
 
 import grapevine.algorithms.GossipSgd;
-import grapevine.base.internal.stored.Added;
-import grapevine.base.internal.stored.EarlierRule;
 import grapevine.base.internal.stored.Persistent;
 import grapevine.channel.Availability;
 import grapevine.channel.Channel;
@@ -78,7 +76,6 @@ import java.util.stream.IntStream;
  * @param attack null: all clients are honest
  * @param engine null: the default for the task
  * @param checkpointEvery null: the run does not save itself
- * @param legacy the names of the {@link EarlierRule}s that it follows
  */
 @Persistent(value = "saved runs, pictures, sweep keys and job files", name = "grapevine.Setup")
 public record Setup(
@@ -97,8 +94,7 @@ public record Setup(
         long seed,
         String engine,
         boolean centralized,
-        Saving checkpointEvery,
-        @Added("[]") List<String> legacy) {
+        Saving checkpointEvery) {
 
     static final Set<String> GROUPS = Set.of("learning", "training", "observation");
 
@@ -131,8 +127,7 @@ public record Setup(
                 0,
                 null,
                 false,
-                null,
-                List.of());
+                null);
     }
 
     @SuppressWarnings({"ReferenceEquality", "StaticAssignmentInConstructor"})
@@ -148,20 +143,6 @@ public record Setup(
                 consensus == null || consensus.promises().contains(Promise.MERGES_MODELS),
                 "consensus(operator) needs an operator that merges models alone, got " + Text.of(consensus));
         require("algorithm(algorithm)", Arguments.required("algorithm", algorithm), "Algorithm<Name.State>");
-        legacy = EarlierRule.named(legacy.stream().map(Quoted::of).toList()).stream()
-                .map(EarlierRule::storedName)
-                .toList();
-    }
-
-    /** A copy that also follows the earlier rule of this name. */
-    public Setup withLegacy(String rule) {
-        List<String> all = new ArrayList<>(legacy);
-        all.add(rule);
-        return with("legacy", all);
-    }
-
-    public boolean follows(EarlierRule rule) {
-        return legacy.contains(rule.storedName());
     }
 
     private static String whyUnconnected(Topology graph) {
@@ -197,6 +178,8 @@ public record Setup(
                 && begun.learning instanceof FromData before
                 && before.partition().equals(before.data().partition()))
             begun = begun.with("partition", source.partition()); // the default partition follows the data
+        if (axis.equals("data") && begun.learning instanceof FromData before)
+            begun = Records.with(begun, "learning", Records.with(before, "rules", null)); // they were the other data's
         Map<String, Object> parts = Records.components(begun);
         if (parts.containsKey(axis)) return Records.with(begun, axis, value);
         for (String group : GROUPS) {
@@ -439,7 +422,7 @@ public record Setup(
         try {
             checkWithAbsences(W, all, round);
         } catch (IllegalArgumentException asModels) {
-            if (served() || channel.legacy()) throw asModels;
+            if (served()) throw asModels;
             algorithm.check(ShareWeights.of(withoutAbsences(all, round), W));
         }
     }
@@ -477,21 +460,13 @@ public record Setup(
     /** A server replies in the same round, using only what it received in that round. */
     private void checkServer() {
         String needs = "federated(clients, participants) needs ";
-        Channel allowed = FaultDraws.withoutLosses(channel)
-                .legacy(false)
-                .legacyUploads(false)
-                .download(0)
-                .bandwidth(Double.POSITIVE_INFINITY);
+        Channel allowed = FaultDraws.withoutLosses(channel).download(0).bandwidth(Double.POSITIVE_INFINITY);
         String faults = Text.changes(
                 new Channel(), allowed.compress(null).compressAnswers(null).allReduce(false));
         require(
                 faults.isEmpty(),
                 needs + "messages that arrive in their round as they were sent, got " + faults
                         + "; drop(q), compress(compression) and bandwidth(bytes) go with it");
-        require(
-                !channel.remembers() || !(channel.legacy() || channel.legacyUploads()),
-                needs
-                        + "today's rules for error feedback, got those of an earlier release; call channel(c -> c.legacy(false).legacyUploads(false))");
         if (graphs != null && !graphs.served()) checkParticipants(needs);
         checkServerWeights(needs);
         String split = Text.changes(Records.with(availability, "split", List.of()), availability);
@@ -565,7 +540,7 @@ public record Setup(
             refuse(
                     needs + "messages that do not build on earlier ones",
                     "compress(" + Text.of(channel.compress()) + ")");
-        String away = Text.changes(new Availability(), availability.legacy(false));
+        String away = Text.changes(new Availability(), availability);
         if (!away.isEmpty()) refuse(needs + "clients that are always there", away);
     }
 
@@ -596,10 +571,9 @@ public record Setup(
         var task = learning.task(topology.clients(), centralized, streams(), runsOn(), attackers());
         boolean owned = learning instanceof FromData;
         try {
-            if (observation.evaluateOn() != null)
-                ((ModelTask) task).drawTestSample(observation.evaluateOn(), follows(EarlierRule.EVERY_CLASS_IN_SAMPLE));
+            if (observation.evaluateOn() != null) ((ModelTask) task).drawTestSample(observation.evaluateOn());
             return new Plan(
-                    EarlierQuasiGlobalMomentum.orChosen(this),
+                    algorithm,
                     exchanges(),
                     task,
                     owned,
@@ -611,8 +585,7 @@ public record Setup(
                     Records.with(observation, "metric", metrics),
                     streams(),
                     runsOn(),
-                    subject(task),
-                    legacy);
+                    subject(task));
         } catch (RuntimeException refused) {
             if (owned) task.close();
             throw refused;

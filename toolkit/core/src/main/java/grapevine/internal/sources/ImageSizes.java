@@ -77,7 +77,7 @@ public final class ImageSizes {
         return unchosen(data, images -> size);
     }
 
-    /** With the default sizes for all models, as release 07a7cf10 read them. */
+    /** With the default sizes for all models. */
     public static Source defaults(Source data) {
         return unchosen(data, Resizing::size);
     }

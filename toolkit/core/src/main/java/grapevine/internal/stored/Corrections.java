@@ -7,6 +7,9 @@ public final class Corrections {
     /** Stored with results; a file without it has revision 0. Raise it in each release that changes any result. */
     public static final int REVISION = 6;
 
+    /** The name of the revision that wrote a saved run's settings, if an earlier one computed some of its rounds. */
+    public static final String WRITER = "settingsRevision";
+
     private Corrections() {}
 
     /**

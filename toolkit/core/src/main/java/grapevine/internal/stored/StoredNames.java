@@ -8,7 +8,8 @@ import java.util.Optional;
 /** The names of types in files, keys and hashes: the binary name, unless {@link Persistent#name} declares another. */
 public final class StoredNames {
     /** Where types that declare a name are looked for. {@code StoredTypesTest} fails if a package is missing. */
-    private static final List<String> PACKAGES = List.of("grapevine.internal.settings", "grapevine.internal.saving");
+    private static final List<String> PACKAGES =
+            List.of("grapevine.internal.settings", "grapevine.internal.saving", "grapevine.internal.migration");
 
     /** Records that files may name, and those with the same components that took their place. */
     private static final Map<String, String> REPLACED = Map.of(

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,9 +30,6 @@ public final class Tuning {
     private final List<Map<String, Level>> variants;
     private final List<Map<Double, Double>> scores; // of each variant, by rate; higher is better
     private Optional<Goal> goal = Optional.empty();
-
-    /** Whether its picture, or a run for tuning, was stored under the earlier rule of {@link RateSearch}. */
-    public boolean earlierRule;
 
     /** The most rounds between two measurements on its runs' way to a target; 1 if their scores are exact. */
     public int interval = 1;
@@ -52,7 +48,7 @@ public final class Tuning {
     }
 
     private RateSearch search(int variant) {
-        return new RateSearch(grid.isEmpty() ? List.of(given) : grid, scores.get(variant), earlierRule);
+        return new RateSearch(grid.isEmpty() ? List.of(given) : grid, scores.get(variant));
     }
 
     /** The number of runs that it needs at least. */
@@ -123,12 +119,6 @@ public final class Tuning {
             for (Double rate : rates) scores.get(k).put(rate, rate.equals(rates.get(rates.size() / 2)) ? 1.0 : 0.0);
             for (Double rate : search(k).next()) scores.get(k).put(rate, 0.0); // a grid of two has no middle
         }
-    }
-
-    /** Whether only the earlier rule of {@link RateSearch} is sure to repeat its search: some rates scored the same. */
-    public boolean needsEarlierRule() {
-        return earlierRule
-                && scores.stream().anyMatch(tried -> Set.copyOf(tried.values()).size() < tried.size());
     }
 
     /** Whether it has tuned for a target that nothing has reached. */

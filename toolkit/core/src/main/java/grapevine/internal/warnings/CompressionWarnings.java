@@ -84,8 +84,7 @@ record CompressionWarnings(Setup setup, ObservedRun run) {
     }
 
     private Optional<String> unusedStep(Compression compression) {
-        if (compression.step() == 1 || setup.channel().legacy() || !run.usage().none(Sent::stepped))
-            return Optional.empty();
+        if (compression.step() == 1 || !run.usage().none(Sent::stepped)) return Optional.empty();
         return chosenStep(
                 compression,
                 setup.served()

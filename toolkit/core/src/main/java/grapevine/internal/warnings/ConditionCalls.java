@@ -71,13 +71,12 @@ record ConditionCalls(Setup setup, ObservedRun run) {
                                 && !channel.compress().unbiased()
                         ? compress
                         : null;
-            case LEGACY_COMPRESSION -> channel.legacy() || channel.legacyUploads() ? compress : null;
             case OWN_ROW_UNCOMPRESSED ->
-                setup.served() || compress == null
-                        ? null
-                        : channel.remembers() || channel.compress().step() != 1
-                                ? compress
-                                : call(Condition.LEGACY_COMPRESSION);
+                !setup.served()
+                                && compress != null
+                                && (channel.remembers() || channel.compress().step() != 1)
+                        ? compress
+                        : null;
             case LOST_UPLOADS -> setup.served() ? above0("drop", channel.drop()) : null;
             case CHURN -> setup.served() ? null : churn();
             case UNEVEN_CHURN -> !setup.served() && unevenTrace() ? trace() : null;
@@ -228,7 +227,6 @@ record ConditionCalls(Setup setup, ObservedRun run) {
         return squaredError() <= FINE * FINE
                 || (setup.served()
                         && squaredError() < 1
-                        && call(Condition.LEGACY_COMPRESSION) == null
                         && setup.algorithm().promises().contains(Promise.ENDS_WITH_EXCHANGE));
     }
 

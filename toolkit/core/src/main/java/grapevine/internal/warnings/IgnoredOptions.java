@@ -93,13 +93,12 @@ final class IgnoredOptions {
     private List<String> networkCalls() {
         List<String> calls = new ArrayList<>();
         boolean pooled = setup.centralized(), served = setup.topology().participants() > 0;
-        Availability away = setup.availability().legacy(false);
+        Availability away = setup.availability();
         Timing timing = setup.timing();
         if (setup.mixing() != null) calls.add("mixing(weights)");
         if (setup.graphs() != null && (pooled || !served)) calls.add("graphs(schedule)");
         Stream.of(
-                        Text.changes(
-                                new Channel(), setup.channel().legacy(false).legacyUploads(false)),
+                        Text.changes(new Channel(), setup.channel()),
                         Text.changes(pooled ? new Availability() : Records.with(away, "split", List.of()), away),
                         Text.changes(
                                 (pooled ? timing.deadline(0).waitFor(0).buffer(0) : timing)

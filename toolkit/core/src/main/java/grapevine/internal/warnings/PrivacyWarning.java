@@ -8,7 +8,6 @@ import grapevine.data.EachSeed;
 import grapevine.data.LibSvm;
 import grapevine.data.Poisoning;
 import grapevine.data.Source;
-import grapevine.data.UngroupedSplit;
 import grapevine.data.internal.coupling.Coupling;
 import grapevine.data.internal.coupling.Coupling.Kind;
 import grapevine.data.internal.coupling.DeclaredCouplings;
@@ -81,7 +80,6 @@ public final class PrivacyWarning {
     private void addSource(Source source) {
         if (source instanceof Derived outer) addSource(outer.source());
         else if (source instanceof EachSeed outer) addSource(outer.source());
-        else if (source instanceof UngroupedSplit outer) addSource(outer.source());
         if (isPublic(source)) publicData = true;
         else if (!(source instanceof RowWise))
             DeclaredCouplings.of(source)

@@ -84,8 +84,7 @@ record ReferenceNotes(Setup setup, AlgorithmUsage usage) {
     private List<String> options() {
         List<String> options = new ArrayList<>();
         Channel channel = setup.channel();
-        if (setup.served() && channel.compress() != null && !channel.legacy() && !channel.legacyUploads())
-            options.add(UPLOADS);
+        if (setup.served() && channel.compress() != null) options.add(UPLOADS);
         if (channel.compressAnswers() != null) options.add("compressed answers");
         if (setup.attack() != null && setup.attack().attack() instanceof OnUpdates)
             options.add("the attack on updates");

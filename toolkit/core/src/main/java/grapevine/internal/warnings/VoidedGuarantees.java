@@ -106,7 +106,6 @@ record VoidedGuarantees(Setup setup, ObservedRun run) {
     private boolean repaired(Sent message) {
         return message.mixed()
                 && CompressionWarnings.sumsModels(message)
-                && !setup.channel().legacy()
                 && setup.channel().delay() == 0;
     }
 

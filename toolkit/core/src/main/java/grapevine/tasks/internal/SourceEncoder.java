@@ -1,5 +1,6 @@
 package grapevine.tasks.internal;
 
+import grapevine.data.Dataset;
 import grapevine.data.Source;
 
 /** A supplier of blocks that has its own encoding of the data, such as a language model with its tokenizer. */
@@ -11,4 +12,7 @@ public interface SourceEncoder {
      * @throws IllegalArgumentException if it cannot read them
      */
     Source encode(Source data);
+
+    /** Rejects data whose labels the outputs of the model do not suit. */
+    default void checkOutputs(Dataset data) {}
 }

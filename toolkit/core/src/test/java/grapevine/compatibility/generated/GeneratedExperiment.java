@@ -160,8 +160,6 @@ final class GeneratedExperiment {
         if (has(served ? 2 : 3, "compression"))
             channel = channel.compress(this.<Compression>one(
                     new Quantized(6), new TopK(0.4), new Qsgd(16), new Choco(new RandomK(0.5), 0.5)));
-        if (channel.staleness() == 0 && has(12, "legacy")) channel = channel.legacy(true);
-        else if (served && has(12, "legacy")) channel = channel.legacyUploads(true);
         if (has(pairs ? 3 : 6, "timed"))
             channel = has(3, "bandwidths") ? channel.bandwidth(matrix()) : channel.bandwidth(5e3);
         experiment = experiment.channel(channel);

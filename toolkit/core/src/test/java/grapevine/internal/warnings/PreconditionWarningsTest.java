@@ -279,7 +279,6 @@ class PreconditionWarningsTest {
                 compressed(d2, new TopK(0.1)),
                 compressed(RING.algorithm(new GradientTracking(0.1)), new Quantized(8)),
                 compressed(scaffold, new Quantized(8)),
-                compressed(scaffold, new Quantized(8)).channel(c -> c.legacyUploads(true)),
                 compressed(scaffold, new RandomK(0.25)),
                 compressed(scaffold, new Qsgd(7))))
             try (Run run = experiment.evaluateEvery(300).run(300)) {
@@ -298,12 +297,8 @@ class PreconditionWarningsTest {
     @Test
     void parallelSgdWarnsOfJustTheCompressionsThatSeparateItsModels() {
         Experiment rounded = compressed(COMPLETE.algorithm(new ParallelSgd()), new Quantized(8));
-        for (Experiment experiment : List.of(
-                rounded,
-                compressed(rounded, new Qsgd(3)),
-                compressed(rounded, new TopK(0.2)),
-                rounded.channel(c -> c.legacy(true)),
-                rounded.channel(c -> c.legacyUploads(true))))
+        for (Experiment experiment :
+                List.of(rounded, compressed(rounded, new Qsgd(3)), compressed(rounded, new TopK(0.2))))
             try (Run run = experiment.run(10)) {
                 assertEquals(
                         run.value("consensusDistance") > 1e-12,

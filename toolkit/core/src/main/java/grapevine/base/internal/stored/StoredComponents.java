@@ -20,6 +20,7 @@ public final class StoredComponents {
             for (RecordComponent component : type.getRecordComponents()) {
                 Added added = component.getAnnotation(Added.class);
                 if (added != null) defaults.put(component.getName(), parse(added.value(), component));
+                else if (component.isAnnotationPresent(Transient.class)) defaults.put(component.getName(), null);
             }
             return defaults;
         }

@@ -28,8 +28,8 @@ public final class TestSample {
 
     /** A task that can show a sample instead of its test examples. */
     public interface Provider {
-        /** Draws the sample, unless the task has no more test examples; {@code everyClass} is the rule up to 0.7.0. */
-        void drawTestSample(int examples, boolean everyClass);
+        /** Draws the sample, unless the task has no more test examples. */
+        void drawTestSample(int examples);
 
         /** Switches to the sample or back, and returns the size of the sample in use; 0: none. */
         int useTestSample(boolean use);

@@ -15,10 +15,8 @@ public interface PassTask {
      * @param clients the client of each of the algorithm's rows
      * @param loss replaces the task's; null: nothing does
      * @param function gives the result
-     * @param engineMasks whether the engine draws the masks of dropout even if the task's own loss gets others, as in 0.6.0
      */
-    record Request(
-            List<Integer> clients, LossFunction loss, Function<TrainingPass, NDArray> function, boolean engineMasks) {}
+    record Request(List<Integer> clients, LossFunction loss, Function<TrainingPass, NDArray> function) {}
 
     /** The gradients of the function, in X's manager. */
     NDArray passGradients(NDArray X, Batch batch, Request request);

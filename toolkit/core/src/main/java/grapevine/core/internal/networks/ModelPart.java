@@ -55,16 +55,6 @@ public record ModelPart(Layout whole, List<Integer> slices, List<List<Integer>> 
                 Map.of());
     }
 
-    /** The same part of a model whose layers are taken to run in the order of its layout. */
-    public ModelPart asDeclared() {
-        return new ModelPart(
-                whole,
-                slices,
-                LayeredNames.layers(
-                        whole.slices().stream().map(Layout.Slice::name).toList()),
-                rows);
-    }
-
     private ModelPart with(List<Integer> chosen) {
         Map<Integer, BitSet> some = new TreeMap<>(rows);
         some.keySet().retainAll(chosen);

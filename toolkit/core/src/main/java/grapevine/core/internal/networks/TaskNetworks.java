@@ -54,7 +54,7 @@ public interface TaskNetworks {
     NDList publicBatch(int[] places, NDManager owner);
 
     /** Tests clients by this rule from now on; without one, by their models. It may also hold for their own examples. */
-    void predictBy(Optional<PredictionRule> rule, boolean onOwnExamples);
+    void predictBy(Optional<PredictionRule> rule);
 
     /** The mean loss of one client's predictions on a batch of its own examples; empty if it is tested by its model. */
     OptionalDouble lossOfPredictions(NDArray row, Batch batch);

@@ -21,10 +21,6 @@ public record Coupling(Kind kind, String step, String remedy) {
     public static final Coupling WINDOWS =
             new Coupling(Kind.WITHIN_CLIENT, "overlapping windows", "protect whole clients with DpFedAvg");
 
-    /** Release 0.4.0 skipped a row such as "Total" only at the end. */
-    public static final Coupling EARLIER_TOTALS =
-            new Coupling(Kind.SELECTION, "the skipping of a last total", "call legacy(false)");
-
     private static final String TEST_SPLIT = "the test split";
 
     /** How far a row reaches. */

@@ -1,6 +1,5 @@
 package grapevine.data.internal.io;
 
-import grapevine.data.internal.sampling.EarlierDraw;
 import java.lang.ref.SoftReference;
 import java.util.Collections;
 import java.util.List;
@@ -38,14 +37,13 @@ public final class Memory {
     @SuppressWarnings("unchecked") // a key begins with its source, which always loads the same type
     public static <T> T recall(Object from, List<?> key, Supplier<T> load) {
         Object[] found = new Object[1];
-        KEPT.computeIfAbsent(from, any -> new ConcurrentHashMap<>())
-                .compute(List.of(key, EarlierDraw.applies()), (same, before) -> {
-                    Kept kept = before == null ? null : before.get();
-                    found[0] = kept == null ? null : kept.data();
-                    if (found[0] != null) return before;
-                    found[0] = load.get();
-                    return new SoftReference<>(new Kept(from instanceof Record ? from : null, found[0]));
-                });
+        KEPT.computeIfAbsent(from, any -> new ConcurrentHashMap<>()).compute(key, (same, before) -> {
+            Kept kept = before == null ? null : before.get();
+            found[0] = kept == null ? null : kept.data();
+            if (found[0] != null) return before;
+            found[0] = load.get();
+            return new SoftReference<>(new Kept(from instanceof Record ? from : null, found[0]));
+        });
         return (T) found[0];
     }
 }

@@ -1,34 +1,17 @@
 package grapevine.data.internal.sampling;
 
-import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 
-/**
- * The split of releases up to 0.7.0, in which all equal rows are in the same part. It serves their saved runs, and
- * hold-outs with hardly any equal rows; other data are split by {@link RandomSplit}.
- */
+/** The split in which all equal rows are in the same part. Data with many equal rows are split by {@link RandomSplit}. */
 public final class Copies {
 
     private Copies() {}
-
-    /**
-     * Splits an order into its first rows, about as many as wanted, and the others.
-     *
-     * @param row the numbers of a row
-     * @return an empty first part if all rows are copies of one
-     */
-    public static List<int[]> together(int[] order, int wanted, IntFunction<FloatBuffer> row) {
-        Map<FloatBuffer, Integer> seen = new TreeMap<>();
-        return together(order, i -> seen.computeIfAbsent(row.apply(i), first -> i), i -> 0, new int[] {wanted});
-    }
 
     /**
      * Splits the rows of several sites. A group of equal rows has to fit at the site of its earliest row.

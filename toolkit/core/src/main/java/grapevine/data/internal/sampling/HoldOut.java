@@ -1,6 +1,5 @@
 package grapevine.data.internal.sampling;
 
-import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,9 +19,11 @@ public final class HoldOut {
     private final float[] features, targets;
     private final int[] labels, subjects;
     private final int size, width;
+    private final SplitRule rule;
 
-    /** Draws from the examples that have these arrays of {@code Samples}. */
-    public HoldOut(float[] features, int[] labels, float[] targets, int[] subjects) {
+    /** Draws from the examples that have these arrays of {@code Samples}, by a rule or, if it is null, as usual. */
+    public HoldOut(float[] features, int[] labels, float[] targets, int[] subjects, SplitRule rule) {
+        this.rule = rule;
         this.features = features;
         this.labels = labels;
         this.targets = targets;
@@ -34,8 +35,8 @@ public final class HoldOut {
     /** The positions of about {@code held} examples, and those of the others; the first are empty if all are equal. */
     public List<int[]> positions(int held, long seed) {
         int[] order = Pools.order(size, new SplittableRandom(seed));
-        if (EarlierDraw.applies()) return Copies.together(order, held, i -> features(i));
         int[] equal = equal();
+        if (rule != null) return rule.draw(order, equal, new int[size], new int[] {held});
         if (Duplicates.count(equal) == 1) return List.of(new int[0], order);
         if (areFew(equal)) return Copies.together(order, i -> equal[i], i -> 0, new int[] {held});
         return RandomSplit.of(order, records(equal), new int[size], new int[] {held});
@@ -56,14 +57,7 @@ public final class HoldOut {
             groups.computeIfAbsent(group.applyAsInt(i), first -> new ArrayList<>())
                     .add(i);
         List<int[]> members = groups.values().stream().map(Copies::ints).toList();
-        if (EarlierDraw.applies()) {
-            List<List<int[]>> parts = members.stream()
-                    .map(some -> Copies.together(some, some.length / ONE_IN, i -> features(i)))
-                    .toList();
-            return List.of(
-                    joined(parts.stream().map(both -> both.get(0))),
-                    joined(parts.stream().map(both -> both.get(1))));
-        }
+        if (rule != null) return rule.drawFifths(members, equal());
         int[] equal = equal(), strata = new int[size], wanted = new int[members.size()];
         for (int k = 0; k < wanted.length; k++) {
             int[] some = members.get(k);
@@ -77,14 +71,14 @@ public final class HoldOut {
         return RandomSplit.of(joined(members.stream()), records, strata, wanted);
     }
 
-    /** Whether so many examples are equal that {@link #positions} gives others than up to release 0.7.0. */
+    /** Whether so many examples are equal that {@link #positions} keeps only the copies of a record together. */
     public boolean hasManyEqualExamples() {
         return !areFew(equal());
     }
 
     /**
      * Whether there are at most sqrt(n) equal pairs, as among the showers of MAGIC. How they are drawn then moves a
-     * score by about its sampling error at worst, so the earlier draw stays, and with it the results that were tuned on it.
+     * score by about its sampling error at worst, so all equal examples stay together, as in the runs that were tuned on them.
      */
     private boolean areFew(int[] equal) {
         int[] seen = new int[size];
@@ -95,10 +89,6 @@ public final class HoldOut {
 
     private static int[] joined(Stream<int[]> parts) {
         return parts.flatMapToInt(Arrays::stream).toArray();
-    }
-
-    private FloatBuffer features(int example) {
-        return FloatBuffer.wrap(features, example * width, width).slice();
     }
 
     private double value(int example, int feature) {

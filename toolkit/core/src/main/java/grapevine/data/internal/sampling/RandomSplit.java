@@ -113,7 +113,7 @@ public final class RandomSplit {
     }
 
     /** Warns if most rows are copies, and tells whether they are. */
-    public static boolean warnOfFew(int[] records, String remedy, Consumer<String> notes) {
+    private static boolean warnOfFew(int[] records, String remedy, Consumer<String> notes) {
         long different = Duplicates.count(records);
         if (MANY_COPIES * different > records.length) return false;
         notes.accept("warning: only " + different + " of " + records.length

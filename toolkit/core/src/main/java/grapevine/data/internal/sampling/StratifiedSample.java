@@ -15,15 +15,12 @@ public final class StratifiedSample {
      * The positions in ascending order. With up to sqrt(size) classes, each share is rounded to the nearest number
      * (Webster's method), which moves a score by less than its largest sampling error. With more, classes of similar size are
      * rounded up and down in turn, since many rare classes would otherwise all be rounded the same way.
-     *
-     * @param everyClass gives each class one at least, as up to release 0.7.0
      */
-    public static int[] positions(int[] labels, int size, boolean everyClass) {
+    public static int[] positions(int[] labels, int size) {
         int[] counts = new int[Arrays.stream(labels).max().orElseThrow() + 1], rank = new int[labels.length];
         int[] order = Pools.order(labels.length, new SplittableRandom(0));
         for (int k : order) rank[k] = counts[labels[k]]++;
-        boolean nearest =
-                everyClass || Arrays.stream(counts).filter(count -> count > 0).count() <= Math.sqrt(size);
+        boolean nearest = Arrays.stream(counts).filter(count -> count > 0).count() <= Math.sqrt(size);
         double[] offsets = new double[counts.length];
         int[] bySize = IntStream.range(0, counts.length)
                 .boxed()
@@ -33,8 +30,7 @@ public final class StratifiedSample {
         for (int k = 0; k < bySize.length; k++) offsets[bySize[k]] = nearest ? 0.5 : (0.5 + k * GOLDEN_RATIO) % 1;
         return Arrays.stream(order)
                 .boxed()
-                .sorted(Comparator.comparingDouble(
-                        k -> everyClass && rank[k] == 0 ? 0 : (rank[k] + offsets[labels[k]]) / counts[labels[k]]))
+                .sorted(Comparator.comparingDouble(k -> (rank[k] + offsets[labels[k]]) / counts[labels[k]]))
                 .limit(size)
                 .mapToInt(k -> k)
                 .sorted()

@@ -2,11 +2,13 @@ package grapevine.data.internal.tables;
 
 import grapevine.base.internal.stored.Added;
 import grapevine.base.internal.stored.Persistent;
+import grapevine.base.internal.stored.Transient;
 import grapevine.core.Records;
 import grapevine.data.internal.labels.LabelSpace;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What a reader knows about a data set beyond its numbers.
@@ -23,6 +25,7 @@ import java.util.stream.IntStream;
  *     are such rows too, and last the number of all; otherwise empty
  * @param findings further notes, from checks of a table. Jobs leave them out, so that a new check renames no answer
  * @param labelSpace null unless the targets are several labels per example, or a class per token
+ * @param inputs of each source that has split the examples, the innermost first
  */
 @Persistent("job files")
 public record Metadata(
@@ -36,16 +39,29 @@ public record Metadata(
         @Added String pretrained,
         @Added("[]") List<Integer> cuts,
         @Added("[]") List<String> findings,
-        @Added LabelSpace labelSpace) {
+        @Added LabelSpace labelSpace,
+        @Transient List<SourceInputs> inputs) {
     /** Nothing is known. */
     public static final Metadata NONE = new Metadata(
-            List.of(), List.of(), Scaling.NONE, List.of(), 1, null, List.of(), null, List.of(), List.of(), null);
+            List.of(),
+            List.of(),
+            Scaling.NONE,
+            List.of(),
+            1,
+            null,
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            null,
+            List.of());
 
     public Metadata {
         clients = List.copyOf(clients);
         columns = List.copyOf(columns);
         findings = List.copyOf(findings);
         cuts = List.copyOf(cuts);
+        inputs = inputs == null ? List.of() : List.copyOf(inputs);
         notes = List.copyOf(notes);
         featureScales = featureScales.stream().allMatch(Scaling.NONE::equals) ? List.of() : List.copyOf(featureScales);
     }
@@ -55,6 +71,11 @@ public record Metadata(
         IntFunction<Scaling> both =
                 k -> (featureScales.isEmpty() ? Scaling.NONE : featureScales.get(k)).andThen(scaling.apply(k));
         return with("featureScales", IntStream.range(0, features).mapToObj(both).toList());
+    }
+
+    /** Records that a further source has split the examples. */
+    public Metadata splitBy(SourceInputs source) {
+        return with("inputs", Stream.concat(inputs.stream(), Stream.of(source)).toList());
     }
 
     /** A copy with another value of one component. */

@@ -3,6 +3,7 @@ package grapevine.data.internal.tables;
 import grapevine.core.Records;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,8 +28,13 @@ public final class Schema {
     private final String name;
     private final Set<Integer> words, keep;
 
-    /** Converts the tables, whose text is released; throws with all problems that their columns have. */
-    public Schema(String name, List<TextTable> tables, TableOptions options, Report report) {
+    /**
+     * Converts the tables, whose text is released; throws with all problems that their columns have.
+     *
+     * @param saved decides the features and all types, instead of the cells
+     */
+    public Schema(
+            String name, List<TextTable> tables, TableOptions options, Optional<SourceInputs> saved, Report report) {
         this.name = name;
         this.tables = tables;
         this.options = options;
@@ -40,9 +46,15 @@ public final class Schema {
         int labelAt = first.find(options.label()),
                 clientsAt = options.clients() == null ? -1 : first.find(options.clients());
         requireSameColumns();
-        label = types.label(parts(labelAt), isLiteral(labelAt));
+        label = saved.map(inputs -> read(inputs.label()))
+                .orElseGet(() -> types.label(parts(labelAt), isLiteral(labelAt)));
         clients = types.clients(tables);
         sites = new Sites(clients);
+        if (saved.isPresent()) {
+            saved.get().table().columns().forEach(column -> add(read(column)));
+            report.requireNoProblems();
+            return;
+        }
         Set<Integer> times = positions(options.rows().times()),
                 ids = positions(options.rows().ids());
         int splitAt =
@@ -81,6 +93,10 @@ public final class Schema {
                         + Cells.call("leaveOut", feature.encoding.name()) + " unless new rows will have it");
         SiteWarnings.warn(label, features, sites, options.scaleBySite(), report.findings());
         if (forecasts) addEarlierLabels();
+    }
+
+    private TypedColumn read(ColumnEncoding column) {
+        return TypedColumn.read(column, tables, options.format(), report);
     }
 
     /** A forecast also reads the labels in its window. */

@@ -1,9 +1,11 @@
 package grapevine.data.internal.tables;
 
+import grapevine.core.Records;
 import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
 import it.unimi.dsi.fastutil.doubles.DoubleList;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.List;
 
 /** A column whose type is decided, with a number or the position of a word for each row; NaN where one is missing. */
 public final class TypedColumn {
@@ -13,6 +15,19 @@ public final class TypedColumn {
     public TypedColumn(ColumnEncoding encoding, double[] values) {
         this.encoding = encoding;
         this.values = values;
+    }
+
+    /** A column of these tables, read by an encoding that was fitted before. */
+    public static TypedColumn read(ColumnEncoding encoding, List<TextTable> tables, CellFormat format, Report report) {
+        for (TextTable table : tables)
+            Records.require(
+                    table.stores(encoding.name()),
+                    table.name() + " needs the column " + Cells.shown(encoding.name()) + ", got none");
+        return new TypedColumn(
+                encoding,
+                TextTable.parts(tables, encoding.name()).stream()
+                        .flatMapToDouble(part -> Arrays.stream(encoding.read(part, format, report)))
+                        .toArray());
     }
 
     TypedColumn(WordColumn words) {

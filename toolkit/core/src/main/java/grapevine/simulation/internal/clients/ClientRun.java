@@ -107,7 +107,7 @@ public final class ClientRun {
     /** The parameters that the experiment's options do not keep local. */
     ModelPart sharedPart() {
         if (!localColumns.any()) return common.parameters();
-        List<String> local = plan.training().localParameters().among(plan.parameterNames());
+        List<String> local = plan.training().localParameters().among(plan.task().parameterNames());
         return common.parameters().where(name -> !local.contains(name));
     }
 

@@ -13,7 +13,7 @@ import grapevine.simulation.internal.network.Exchange;
 import grapevine.simulation.internal.network.LocalMove;
 import grapevine.simulation.internal.network.MessageSpec;
 import grapevine.simulation.internal.network.ObservedReferences;
-import grapevine.simulation.internal.network.RunRules.Assumption;
+import grapevine.simulation.internal.network.ObservedReferences.Assumption;
 import grapevine.simulation.internal.network.UsageRecorder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -113,7 +113,7 @@ record LearnerView(
 
     @Override
     public Learner part(String... names) {
-        return on(party.plan.ordered(columns).named(names));
+        return on(columns.named(names));
     }
 
     @Override
@@ -327,7 +327,7 @@ record LearnerView(
 
     /** Asks for a function of a pass, in which the task's loss is the one that the options choose. */
     PassTask.Request request(Function<TrainingPass, NDArray> function) {
-        return new PassTask.Request(List.of(party.id), options.loss(), function, false);
+        return new PassTask.Request(List.of(party.id), options.loss(), function);
     }
 
     @Override

@@ -53,7 +53,7 @@ final class MessageRouter {
     private final Map<Address, Boolean> readBy = new LinkedHashMap<>(); // whether a receiver has opened the inbox
     private final Map<String, List<Overlap.Window>> travelling =
             new HashMap<>(); // the calls behind the clients' inboxes
-    Optional<EarlierAnswers> earlier = Optional.empty(); // under a buffer
+    Optional<BufferedAnswers> earlier = Optional.empty(); // under a buffer
     private int position;
     private boolean clientsHaveRun, answered, averagedByServer;
 
@@ -68,7 +68,7 @@ final class MessageRouter {
         plan = run.plan;
         hasServer = plan.hasOwnServer() || plan.clients() == 1;
         marks = new RouteMarks(step);
-        findsModels = plan.findsComputedModels() && network instanceof Exchange exchange && exchange.tellsModelsApart();
+        findsModels = network instanceof Exchange exchange && exchange.tellsModelsApart();
     }
 
     int row(int client) {

@@ -2,7 +2,6 @@ package grapevine.simulation.internal.clients;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.types.Shape;
-import grapevine.base.internal.stored.EarlierRule;
 import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.LocalOptimizer;
 import grapevine.machine.internal.fusion.LazyCopy;
@@ -79,8 +78,7 @@ final class OptimizerSlots {
                 (view.columns().isWhole() ? "" : view.columns().key()) + (network.isEmpty() ? "" : "." + network),
                 optimizer.reset());
         List<Slot> slots = families.computeIfAbsent(family, this::remembered);
-        if (!name.isEmpty() || round.plan().follows(EarlierRule.SHARED_BUFFERS))
-            return slots.isEmpty() ? added(family, slots) : slots.get(0);
+        if (!name.isEmpty()) return slots.isEmpty() ? added(family, slots) : slots.get(0);
         Optional<Integer> settings =
                 Optional.of(OptimizerIdentity.settings(optimizer) + (view.hasOwnOptimizer() ? 1 : 0));
         Slot slot = slots.stream()

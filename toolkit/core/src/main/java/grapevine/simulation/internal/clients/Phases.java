@@ -93,7 +93,7 @@ public final class Phases implements Federation {
         if (participants.isEmpty()) return X;
         network.overlap().ifPresent(overlap -> overlap.follow(progress()));
         if (plan.timing().buffer() > 0 && plan.hasOwnServer())
-            router.earlier = Optional.of(new EarlierAnswers(router, jobs));
+            router.earlier = Optional.of(new BufferedAnswers(router, jobs));
         if (router.hasServer && !MixedArchitectures.in(plan.task())) server.startAt(all);
         if (plan.compressesAnswers() && !MixedArchitectures.in(plan.task())) ServerAnswers.noteStart(router, all);
         try {

@@ -92,7 +92,7 @@ final class PipelineCall {
     /** Finds the undeclared parts that are models, if anything asks for that now. A fork may ask later. */
     void findModels(MessageSpec named, boolean now) {
         if (all.stream().noneMatch(one -> IntStream.range(0, one.parts.size()).anyMatch(one::isUndeclared))) return;
-        if (plan.findsComputedModels()) network.usage().mayHaveSentModels();
+        network.usage().mayHaveSentModels();
         if (now)
             new ComputedModels(run, (Exchange) network, named.of(kinds().toArray(MessageKind[]::new)), all)
                     .mark(step.scope);

@@ -92,9 +92,8 @@ final class RoundServer extends RoundParty implements Server {
         boolean whole = parts != null && parts.length == 0;
         if (!whole && round.run().localColumns.any())
             throw plan.localLayersRefusal("shares its whole model", "chooses parts itself", false);
-        ModelPart part = whole
-                ? round.run().sharedPart()
-                : plan.ordered(round.run().sharedPart()).named(parts);
+        ModelPart part =
+                whole ? round.run().sharedPart() : round.run().sharedPart().named(parts);
         downloads.add(new SharedWeights(part, LazyCopy.view(model, model.getShape(), round.manager())));
         shared = Optional.of(shared.map(part::union).orElse(part));
     }

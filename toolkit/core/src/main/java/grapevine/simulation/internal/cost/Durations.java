@@ -1,6 +1,5 @@
 package grapevine.simulation.internal.cost;
 
-import grapevine.base.internal.stored.EarlierRule;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.RandomStreams;
@@ -56,11 +55,6 @@ public final class Durations {
 
     public static boolean chosen(Timing timing, Channel channel) {
         return timing.compute() != null || timing.link() != null || new LinkSpeeds(channel).limited();
-    }
-
-    /** Whether a run keeps the earlier rule under which one bandwidth served both directions to a server at once. */
-    public static boolean halvesBytes(RunPlan plan) {
-        return plan.follows(EarlierRule.HALF_BYTES_AT_SERVER) && !new LinkSpeeds(plan.channel()).separate();
     }
 
     /** Tells apart the calls of an exchange when their durations are drawn. */
@@ -160,14 +154,13 @@ public final class Durations {
         public void visit(int sender, int receiver, long bytes) {
             int from = clients[sender], to = clients[receiver];
             double latency = share * latency(plan.timing(), plan.streams(), from, to, twoWay, number);
-            double counted = (halvesBytes(plan) ? share : 1) * bytes;
-            double speed = speeds.of(leg, from, to), whole = latency + counted / speed;
+            double speed = speeds.of(leg, from, to), whole = latency + bytes / speed;
             ofRow[sender] = Math.max(ofRow[sender], whole);
             ofRow[receiver] = Math.max(ofRow[receiver], whole);
             if (whole <= time) return;
             time = whole;
             link = latency;
-            size = counted;
+            size = bytes;
             bandwidth = speed;
         }
     }

@@ -4,7 +4,6 @@ import static grapevine.core.Records.require;
 
 import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDList;
-import grapevine.base.internal.stored.EarlierRule;
 import grapevine.simulation.internal.links.Delivery;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
@@ -28,15 +27,13 @@ public final class Traffic {
     public long perLink; // bytes, if all links carried the largest message of each call
     public boolean chosen; // whether clients chose their receivers
     private final long statistics; // bytes
-    private final boolean inRing, compressesAnswers, bundles;
+    private final boolean inRing, compressesAnswers;
     private final NavigableMap<Integer, Integer> together = new TreeMap<>(); // ranges of the first exchange's calls
     private final Set<Transfer.Leg> used = EnumSet.noneOf(Transfer.Leg.class);
 
     public Traffic(RunPlan plan, int[] clients) {
         this.clients = clients;
-        overlap = new Overlap(
-                plan.timing().compute() == null || plan.follows(EarlierRule.NO_OVERLAP) ? 0 : clients.length);
-        bundles = !plan.follows(EarlierRule.NO_OVERLAP);
+        overlap = new Overlap(plan.timing().compute() == null ? 0 : clients.length);
         inRing = plan.channel().allReduce();
         compressesAnswers = plan.compressesAnswers();
         statistics = (long) Float.BYTES * plan.task().statistics().sent();
@@ -60,7 +57,7 @@ public final class Traffic {
 
     /** The calls of the first exchange from this one up to the last so far have set out together. */
     public void setOutTogether(int from) {
-        if (bundles) together.put(from, calls().size());
+        together.put(from, calls().size());
     }
 
     /**

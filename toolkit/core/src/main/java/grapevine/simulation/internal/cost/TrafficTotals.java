@@ -105,7 +105,7 @@ public final class TrafficTotals {
         Records.require(
                 counts != null,
                 "ClientTraffic needs counts for each client, got a run without them; real peers, sampling protocols and"
-                        + " runs that release 0.5.0 or an earlier one saved have only the sums");
+                        + " runs that were saved without such counts have only the sums");
         Map<String, double[]> values = new LinkedHashMap<>();
         for (double[] row : ofClients())
             values.put(

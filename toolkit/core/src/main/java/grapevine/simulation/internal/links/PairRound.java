@@ -1,6 +1,5 @@
 package grapevine.simulation.internal.links;
 
-import grapevine.base.internal.stored.EarlierRule;
 import grapevine.graph.MixingMatrix;
 import grapevine.simulation.internal.plan.RoundNetwork;
 import grapevine.simulation.internal.plan.Route;
@@ -26,8 +25,7 @@ final class PairRound extends RoundOutcome {
 
     @Override
     public boolean participates(int client) {
-        return !plan.follows(EarlierRule.ABSENCES_BY_EVENT)
-                || network.mixing().participating(plan.streams(), round, 0)[client];
+        return true;
     }
 
     @Override

@@ -106,7 +106,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
      * steps again, on mini-batches that no other round has. Outside a loop, a single step may look ahead to the next.
      */
     private int pass(int k) {
-        if (k < span || !run.rules().drawsFurtherPasses() || plan.algorithm() instanceof LooksAhead) return 0;
+        if (k < span || plan.algorithm() instanceof LooksAhead) return 0;
         return loops > 0 || plan.algorithm().stepsItself() ? k / span : 0;
     }
 
@@ -504,9 +504,8 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
     public NDArray losses(NDArray X) {
         local.requests().losses();
         NDArray L = nobodyLearns() ? scope.zeros(new Shape(clients.length, 1), type) : losses(X, computing);
-        boolean unused = run.peerClient().isPresent()
-                || !run.rules().computesAbsentLosses()
-                || plan.algorithm() instanceof NoAbsentLosses;
+        boolean unused = run.peerClient().isPresent() || plan.algorithm() instanceof NoAbsentLosses;
+
         if (computing.length == clients.length || !learning || unused) return L;
         return L.add(losses(
                 X,
@@ -633,7 +632,7 @@ public abstract class LocalStep implements Local, Activity.Source, EffectiveStep
 
     @Override
     public NDArray gaussian(NDArray A) {
-        return fusion.adopt(randomness().gaussian(A, run.rules()));
+        return fusion.adopt(randomness().gaussian(A));
     }
 
     @Override

@@ -20,10 +20,7 @@ final class Passes {
         if (function == null) throw new IllegalArgumentException(user + " needs a function of a pass, got null");
         task = TrainingSettings.withPasses(plan.task(), user);
         request = new PassTask.Request(
-                Arrays.stream(clients).boxed().toList(),
-                plan.training().loss(),
-                function,
-                !run.rules().drawsDropoutAsTask());
+                Arrays.stream(clients).boxed().toList(), plan.training().loss(), function);
     }
 
     NDArray gradients(NDArray X, Batch batch) {

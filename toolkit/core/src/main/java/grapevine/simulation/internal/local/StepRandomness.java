@@ -38,11 +38,11 @@ final class StepRandomness {
     }
 
     /** See {@link grapevine.core.Local#gaussian}. */
-    NDArray gaussian(NDArray A, StepRules rules) {
+    NDArray gaussian(NDArray A) {
         Shape shape = A.getShape();
         int n = step.clients.length;
         boolean divides = shape.size() % n == 0;
-        boolean ofServer = server && n > 1 && (A.isScalar() || A.size(0) == 1) && rules.givesServerNoise(divides);
+        boolean ofServer = server && n > 1 && (A.isScalar() || A.size(0) == 1);
         Records.require(
                 ofServer || divides,
                 "gaussian(A) needs a row for each of the " + n + " clients"

@@ -155,8 +155,7 @@ record DenseRows(Exchange exchange, Broadcast way, NDList parts, MessageRules ru
         Delivery links = exchange.now.links().delivery();
         exchange.log.ifPresent(log -> log.details.sent(way.name, exchange.clients, encoded.message.parts(), way.now));
         long[] bytes = encoded.bytes;
-        boolean inFull = !links.hasNeighbors() && !plan().rules().countsAllAsCompressed();
-        long answer = inFull ? Traffic.bytes(parts) : bytes[0];
+        long answer = links.hasNeighbors() ? bytes[0] : Traffic.bytes(parts);
         // Nobody is answered if all clients are absent.
         if (plan().compressesAnswers() && links.graph().participants() > 0)
             exchange.traffic.viaServer(links, bytes[0], new MeanAnswer(exchange, encoded, rules).bytes(parts));

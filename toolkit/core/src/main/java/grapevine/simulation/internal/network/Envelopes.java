@@ -131,7 +131,7 @@ public class Envelopes implements Pipeline.Payload<List<Envelope>, List<Envelope
         int[] sender = {exchange.clients[one.sender()]};
         Envelope sent =
                 one.as(encoder.toNeighbours(one.id(), one.rows(), known, sender, exchange.clients[one.receiver()]));
-        boolean stays = !linked && !known.isEmpty() && exchange.plan.rules().keepsUnsentCopies();
+        boolean stays = !linked && !known.isEmpty();
         if (remembers) exchange.store.put(placeOfCopy(one), stays ? known : sent.rows());
         return sent;
     }

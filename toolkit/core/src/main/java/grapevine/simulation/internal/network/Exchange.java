@@ -14,6 +14,8 @@ import grapevine.simulation.internal.cost.Transfer;
 import grapevine.simulation.internal.links.Links;
 import grapevine.simulation.internal.links.Post;
 import grapevine.simulation.internal.links.RoundOutcome;
+import grapevine.simulation.internal.network.ObservedReferences.Assumption;
+import grapevine.simulation.internal.network.ObservedReferences.Guess;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -294,15 +296,12 @@ public final class Exchange implements Network {
     }
 
     /** What the rows A of an undeclared part of a named message are taken for, if their senders began at X. */
-    public RunRules.Assumption guessed(MessageSpec spec, int part, NDArray A, NDArray X, List<LocalMove> moves) {
+    public Assumption guessed(MessageSpec spec, int part, NDArray A, NDArray X, List<LocalMove> moves) {
         return references.guessed(new MessageId(spec.name(), 0).as(spec), part, A, X, moves, OptionalInt.empty());
     }
 
     /** Notes an undeclared part of a named message that fits none of its senders' networks. */
     public void guessedNoModel(MessageSpec spec, int part) {
-        usage().guessed(
-                        new MessageId(spec.name(), 0).as(spec),
-                        part,
-                        new RunRules.Guess(RunRules.Assumption.NO_MODEL, true));
+        usage().guessed(new MessageId(spec.name(), 0).as(spec), part, new Guess(Assumption.NO_MODEL, true));
     }
 }

@@ -10,8 +10,6 @@ import grapevine.simulation.internal.plan.RunPlan;
 public interface ExchangeContext {
     RunPlan plan();
 
-    RunRules rules();
-
     Transport transport();
 
     UsageRecorder usage();

@@ -5,7 +5,6 @@ import ai.djl.ndarray.NDArrays;
 import ai.djl.ndarray.NDList;
 import ai.djl.ndarray.index.NDIndex;
 import ai.djl.ndarray.types.DataType;
-import grapevine.base.internal.stored.EarlierRule;
 import grapevine.core.Attack;
 import grapevine.graph.RoundContext;
 import grapevine.machine.internal.fusion.Fusion;
@@ -63,8 +62,7 @@ record Forgery(Exchange exchange, MessageRules rules, Post post) {
     /** Whether an attack sees a row. A client whose upload is dropped counts as absent, so its row may hold anything. */
     private IntPredicate seen() {
         RoundOutcome then = exchange.outcome(post);
-        IntPredicate seen = plan().follows(EarlierRule.ATTACKS_SEE_DROPPED_UPLOADS) ? then::present : then::contributes;
-        return row -> seen.test(exchange.clients[row]);
+        return row -> then.contributes(exchange.clients[row]);
     }
 
     /** The parts of a message to all neighbours. */

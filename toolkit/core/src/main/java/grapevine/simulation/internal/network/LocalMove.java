@@ -4,7 +4,7 @@ import ai.djl.ndarray.NDArray;
 import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.DataType;
 import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.network.RunRules.Assumption;
+import grapevine.simulation.internal.network.ObservedReferences.Assumption;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalInt;

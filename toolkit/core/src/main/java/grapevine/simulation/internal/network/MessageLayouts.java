@@ -34,7 +34,7 @@ public final class MessageLayouts {
 
     /** The tensors of the models without their local layers. */
     private static Layout shared(RunPlan plan) {
-        List<String> names = plan.parameterNames();
+        List<String> names = plan.task().parameterNames();
         List<String> local = plan.training().keepsLayersLocal()
                 ? plan.training().localParameters().among(names)
                 : List.of();

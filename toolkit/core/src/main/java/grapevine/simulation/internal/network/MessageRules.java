@@ -105,10 +105,7 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
      * ignores the kinds, except where reordering, compression or changing links would make push-sum lose its shares.
      */
     Route route() {
-        if (!kinds().contains(MessageKind.SHARES)
-                || !linear()
-                || plan.served()
-                || !plan.rules().readsKinds()) return Route.MODELS;
+        if (!kinds().contains(MessageKind.SHARES) || !linear() || plan.served()) return Route.MODELS;
         boolean counted = kinds().contains(MessageKind.COUNTER);
         if (channel().delay() == 0) return counted ? Route.COUNTED_SHARES : Route.SHARES;
         boolean steady = plan.mixing().constant()
@@ -136,9 +133,7 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
 
     /** The bytes of one client's row of a part. */
     long bytes(int part, long width, DataType type, boolean first) {
-        boolean compressed = compresses(part, width, type, first)
-                || (plan.rules().countsAllAsCompressed() && channel().compress() != null);
-        if (!compressed) return width * type.getNumOfBytes();
+        if (!compresses(part, width, type, first)) return width * type.getNumOfBytes();
         return layout(part, width)
                 .map(layout -> channel().compress().bytes(layout, type, first))
                 .orElseGet(() -> channel().compress().bytes(width, type, first));
@@ -156,16 +151,11 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
     }
 
     MessageKind kind(int part) {
-        return plan.rules().readsKinds() ? spec.kind(part) : MessageKind.MODEL;
+        return spec.kind(part);
     }
 
     NDArray counter(NDList parts) {
         return parts.get(kinds().indexOf(MessageKind.COUNTER));
-    }
-
-    /** Whether a server that has no centre of its own takes each client's upload for it. */
-    boolean centredOnUploads() {
-        return needsCentre() && plan.rules().correctsMerges();
     }
 
     /** The consensus step size gamma. */
@@ -179,7 +169,7 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
 
     /** Whether a merge takes CHOCO's step. A server merges what arrives, and has no model of its own to correct. */
     boolean correctsCompression() {
-        return plan.compressesBetweenClients() && plan.rules().correctsMerges();
+        return plan.compressesBetweenClients();
     }
 
     /** Whether an array as wide as the models lacks CHOCO's step only because nothing is declared about it. */
@@ -236,7 +226,7 @@ public record MessageRules(RunPlan plan, MessageSpec spec, Merge merge, Optional
     }
 
     private NDArray byCompressor(int part, NDArray A, Optional<NDArray> known, IntFunction<RandomGenerator> random) {
-        Compression how = plan.rules().compressor().apply(channel().compress());
+        Compression how = channel().compress();
         Optional<Layout> layout = layout(part, A.size(1));
         NDArray sent = layout.isPresent()
                 ? how.sent(A, known.orElse(null), layout.get(), random)

@@ -17,7 +17,7 @@ import java.util.OptionalInt;
  *
  * @param name empty if it has none
  * @param kinds one for each part; none makes them models
- * @param references one for each part, or one for all; none leaves them to a {@link RunRules#guess}
+ * @param references one for each part, or one for all; none leaves them to a guess by {@link ObservedReferences}
  * @param position among the messages of its round, if it takes the random numbers of the unnamed message there
  * @param layouts by part, where the sender knows them; see {@link MessageLayouts}
  */

@@ -76,9 +76,8 @@ public final class Mixer {
 
             @Override
             public Optional<NDArray> compressionError(int part) {
-                boolean made = plan.channel().compress() != null
-                        && !plan.channel().remembers()
-                        && plan.rules().compressesUpdates();
+                boolean made =
+                        plan.channel().compress() != null && !plan.channel().remembers();
                 return made ? Optional.of(sent.get(part).sub(parts.get(part))) : Optional.empty();
             }
         };
@@ -132,7 +131,7 @@ public final class Mixer {
         NDList own = rules.own(parts, rules.comparesSameAge() ? arrival.sent() : sent);
         if (rules.how().isEmpty() || (rules.linear() && plan.channel().compress() != null))
             return arrival.average(parts, own, rules.step());
-        if (rules.centredOnUploads()) return byOperator(arrival, arrival.received()); // a server has only what arrives
+        if (rules.needsCentre()) return byOperator(arrival, arrival.received()); // a server has only what arrives
         if (!rules.correctsCompression()) return byOperator(arrival, rules.relative() ? own : parts);
         return stepped(own, byOperator(arrival, own));
     }

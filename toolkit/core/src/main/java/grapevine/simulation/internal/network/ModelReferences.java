@@ -10,7 +10,8 @@ import grapevine.checkpoint.internal.SavedNetwork.Use;
 import grapevine.core.MessageReference;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.network.RunRules.Assumption;
+import grapevine.simulation.internal.network.ObservedReferences.Assumption;
+import grapevine.simulation.internal.network.ObservedReferences.Guess;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.BitSet;
 import java.util.Collections;
@@ -66,14 +67,14 @@ sealed class ModelReferences permits ServerReferences {
 
     /** Judges an undeclared part in either form of an algorithm. The first move that shows what it is decides. */
     Assumption guessed(MessageId id, int part, NDArray A, NDArray X, List<LocalMove> moves, OptionalInt row) {
-        RunRules.Guess rough = exchange.run.rules().guess(id, part, A, X);
-        RunRules.Guess guess = moves.stream()
+        Guess rough = new ObservedReferences(plan.task().layout()).guess(A, X);
+        Guess guess = moves.stream()
                 .flatMap(one -> one.shows(A, row).stream())
                 .findFirst()
                 .or(() -> Optional.of(Assumption.NO_MODEL)
                         .filter(none -> rough.assumption() == Assumption.MODEL
                                 && moves.stream().anyMatch(one -> one.explains(A, row))))
-                .map(shown -> new RunRules.Guess(shown, rough.matters()))
+                .map(shown -> new Guess(shown, rough.matters()))
                 .orElse(rough);
         exchange.usage().guessed(id, part, guess);
         return guess.assumption();

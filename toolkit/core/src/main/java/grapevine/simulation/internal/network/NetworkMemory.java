@@ -94,7 +94,6 @@ public final class NetworkMemory<M extends NetworkMemory.OfName<M>> {
                         pattern.last,
                         run.network().clients(),
                         run.network().irregular(),
-                        run.network().withoutTrials(),
                         run.network().timeline()));
     }
 

@@ -17,7 +17,19 @@ import java.util.stream.LongStream;
  * model than to 0. That is right wherever models are larger than their steps, which those that start at 0 are not at first.
  * So a {@link LocalMove} goes first.
  */
-public record ObservedReferences(Layout layout) implements RunRules {
+public record ObservedReferences(Layout layout) {
+    /** What an undeclared part of a message is taken for. */
+    public enum Assumption {
+        /** Something that is relative to 0, such as an update. */
+        NO_MODEL,
+        MODEL,
+        /** A multiple of the model, such as one that is weighted by the client's data. */
+        SCALED_MODEL
+    }
+
+    /** An assumption, and whether it matters: it does not while the models are about 0. */
+    record Guess(Assumption assumption, boolean matters) {}
+
     private static final double NEGLIGIBLE = 1e-6; // the squared length of the models, relative to that of the message
     private static final double PIECE =
             0.8; // the ratio of the two squared distances must be below this, since a few numbers are near by chance
@@ -43,8 +55,8 @@ public record ObservedReferences(Layout layout) implements RunRules {
         }
     }
 
-    @Override
-    public Guess guess(MessageId id, int part, NDArray A, NDArray X) {
+    /** Judges the rows A of an undeclared part, whose senders had the models X. */
+    Guess guess(NDArray A, NDArray X) {
         try (NDManager scope = A.getManager().newSubManager()) {
             NDArray rows = Rows.view(A, scope), models = Rows.view(X, scope).toType(A.getDataType(), false);
             return A.size(1) == X.size(1) ? ofWhole(Distances.of(rows, models), A.size(1)) : ofPiece(rows, models);

@@ -94,7 +94,7 @@ public final class PairMemory implements NetworkMemory.OfName<PairMemory> {
     public void met(int[] pair, Post post, NDArray models) {
         if (stood != null) Rows.write(stood, models, pair);
         List<NDList> sent = post.sent();
-        if (channel.remembers() && (!sent.isEmpty() || !plan.rules().keepsUnsentCopies()))
+        if (channel.remembers() && !sent.isEmpty())
             for (int k = 0; k < pair.length; k++) {
                 int sender = k;
                 know(pair[k], sent.stream().map(parts -> row(parts, sender)).toList());

@@ -27,7 +27,7 @@ public final class PeerRules {
             throw refusal("plain messages, since they send every number", "compress(...)", simulate);
         if (!plan.channel().equals(new Channel()))
             throw refusal("no simulated faults, since their links are real", "channel(...)", simulate);
-        if (!plan.mixing().availability().legacy(false).equals(new Availability()))
+        if (!plan.mixing().availability().equals(new Availability()))
             throw refusal("no simulated absences, since they fail for real", "availability(...)", simulate);
         if (training.gossipsOn())
             throw refusal(

@@ -28,9 +28,9 @@ import java.util.stream.Collectors;
  * {@link Envelopes} without a name, which are known by their position: the message to a client's k-th neighbour is the
  * k-th of the call. Its compressed copy and its random numbers follow from that.
  */
-public final class RelayedEnvelopes extends Envelopes {
+final class RelayedEnvelopes extends Envelopes {
     /** The place of one message. */
-    public record Place(MessageId id, int sender, int receiver) {}
+    private record Place(MessageId id, int sender, int receiver) {}
 
     private RelayedEnvelopes(
             Exchange exchange, MessageRules rules, MessageId first, List<Envelope> made, NDManager scope) {
@@ -66,9 +66,7 @@ public final class RelayedEnvelopes extends Envelopes {
         Channel used = then.channel();
         boolean remembered = used.remembers() || used.staleness() > 0 || used.delay() > 0 || used.patience() > 0;
         boolean ownLinks = then.mixing().graphs() == null || then.mixing().graphs() instanceof RandomEdges;
-        boolean keeps = (remembered || exchange.plan.attackers() != null)
-                && ownLinks
-                && then.rules().keepsUnsentCopies();
+        boolean keeps = (remembered || exchange.plan.attackers() != null) && ownLinks;
         return keeps && !then.mixing().constant()
                 ? Links.receivers(then.mixing().usual().senders())
                 : post.links().receivers();
@@ -83,21 +81,6 @@ public final class RelayedEnvelopes extends Envelopes {
                         i,
                         receivers.get(i).get(k)));
         return all;
-    }
-
-    /** The places of this call on the links of an exchange. */
-    public List<Place> places(Post over) {
-        return places(id, receivers(exchange, over));
-    }
-
-    /** What the network remembers of the unnamed messages. */
-    public Broadcast unnamed() {
-        return exchange.toAll(MessageId.UNNAMED);
-    }
-
-    /** The client of a row. */
-    public int client(int row) {
-        return exchange.clients[row];
     }
 
     @Override
@@ -146,9 +129,8 @@ public final class RelayedEnvelopes extends Envelopes {
     /** Only what belongs to the exchange that is due arrives, as with a message to all neighbours. */
     private Collection<Kept> simulated(List<Envelope> sent) {
         MessageQueue queue = queue();
-        Optional<Post> arriving = unnamed().arriving;
+        Optional<Post> arriving = exchange.toAll(MessageId.UNNAMED).arriving;
         List<Kept> posted = queue.posted(sent, exchange.now);
-        arriving.ifPresent(post -> posted.addAll(exchange.run.rules().savedRelays(this, post)));
         boolean shares = Route.onlyShares(exchange.plan.mixing().usual());
         return queue.delivered(
                 id,

@@ -70,8 +70,7 @@ public final class RoundMemory implements NetworkMemory.OfName<RoundMemory> {
     public void end(int round) {
         rounds = round + 1;
         boolean silent = today == null || today.sent().isEmpty();
-        if (channel.remembers() && (!silent || !plan.rules().keepsUnsentCopies()))
-            know(silent ? List.of() : copiesAfter(today), Rows::shared);
+        if (channel.remembers() && !silent) know(copiesAfter(today), Rows::shared);
         shares.end();
         if (!silent) {
             kept.put((long) round, today);
@@ -103,7 +102,7 @@ public final class RoundMemory implements NetworkMemory.OfName<RoundMemory> {
     /** The neighbours' copies after an exchange. That of a client without links stays as it was. */
     private List<NDList> copiesAfter(Post post) {
         boolean[] linked = post.links().linked();
-        if (!plan.rules().keepsUnsentCopies() || Rows.all(linked)) return post.sent();
+        if (Rows.all(linked)) return post.sent();
         List<NDList> copies = post.sent().stream().map(NDList::new).toList();
         for (int call = 0; call < Math.min(copies.size(), known.size()); call++) {
             NDList now = copies.get(call), before = Rows.copies(known.get(call), post.manager());

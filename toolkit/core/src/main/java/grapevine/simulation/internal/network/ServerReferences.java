@@ -12,7 +12,7 @@ import grapevine.core.MessageReference;
 import grapevine.machine.Windows;
 import grapevine.machine.internal.fusion.Fusion;
 import grapevine.simulation.internal.Rows;
-import grapevine.simulation.internal.network.RunRules.Assumption;
+import grapevine.simulation.internal.network.ObservedReferences.Assumption;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -69,11 +69,8 @@ final class ServerReferences extends ModelReferences {
         MessageKind kind = rules.spec().kind(part);
         if (alone && (kind == MessageKind.POSITIVE || (kind == MessageKind.MODEL && centredModels)))
             return Optional.empty();
-        boolean models =
-                (alone && kind == MessageKind.MODEL && exchange.run.rules().centresFirstArrayOnModel())
-                        || assumed(id, part, A, () -> counted(parts, part, rules), OptionalInt.empty(), rules)
-                                != Assumption.NO_MODEL;
-        if (models) {
+        if (assumed(id, part, A, () -> counted(parts, part, rules), OptionalInt.empty(), rules)
+                != Assumption.NO_MODEL) {
             centredModels |= alone;
             NDArray model = exchange.run.localColumns().shared(exchange.run.serverModel(A.getManager()));
             if (model.size(1) == A.size(1) && (!alone || exchange.plan.endsWithExchange())) return Optional.of(model);

@@ -10,6 +10,8 @@ import grapevine.core.internal.messages.SendsNothing;
 import grapevine.simulation.internal.AlgorithmUsage;
 import grapevine.simulation.internal.AlgorithmUsage.Doubt;
 import grapevine.simulation.internal.AlgorithmUsage.Sent;
+import grapevine.simulation.internal.network.ObservedReferences.Assumption;
+import grapevine.simulation.internal.network.ObservedReferences.Guess;
 import grapevine.simulation.internal.plan.Route;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.EnumSet;
@@ -229,9 +231,9 @@ public final class UsageRecorder {
         }
     }
 
-    void guessed(MessageId id, int part, RunRules.Guess guess) {
+    void guessed(MessageId id, int part, Guess guess) {
         Part key = new Part(id, part);
-        boolean model = guess.assumption() != RunRules.Assumption.NO_MODEL;
+        boolean model = guess.assumption() != Assumption.NO_MODEL;
         Verdict before = guesses.get(key);
         if (before == null ? guesses.size() == MOST_GUESSES : before.matters && !guess.matters()) return;
         boolean varies = before != null && (before.varies || (before.matters && before.model != model));

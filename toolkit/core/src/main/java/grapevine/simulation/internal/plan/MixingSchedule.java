@@ -62,8 +62,7 @@ public record MixingSchedule(
     /** Whether each client is {@link #online}, and not kept away by churn. */
     public IntPredicate available(RandomStreams streams, int round, double time) {
         if (availability.churn() == 0) return online(round, time);
-        Availability churn =
-                new Availability(availability.churn(), availability.away(), List.of(), List.of(), null, false);
+        Availability churn = new Availability(availability.churn(), availability.away(), List.of(), List.of(), null);
         return online(round, time).and(i -> churn.there(streams, i, round));
     }
 
@@ -186,9 +185,7 @@ public record MixingSchedule(
     private Topology scheduled(RandomStreams streams, int round, int exchange, double time) {
         if (graphs == null) return usual.topology();
         Topology all = usual.topology();
-        IntPredicate there = !(graphs instanceof DrawsOnline)
-                ? available(streams, round, time)
-                : availability.legacy() ? i -> true : online(round, time);
+        IntPredicate there = graphs instanceof DrawsOnline ? online(round, time) : available(streams, round, time);
         Topology graph = graphs.at(round + exchange, all, there, samples, streams.of("graph", round, exchange));
         if (graph == null || graph.clients() != all.clients())
             throw new IllegalArgumentException(

@@ -1,7 +1,6 @@
 package grapevine.simulation.internal.plan;
 
 import ai.djl.ndarray.NDArray;
-import grapevine.base.internal.stored.EarlierRule;
 import grapevine.channel.Channel;
 import grapevine.channel.Timing;
 import grapevine.core.Algorithm;
@@ -14,21 +13,16 @@ import grapevine.core.OnUpdates;
 import grapevine.core.Promise;
 import grapevine.core.RandomStreams;
 import grapevine.core.Task;
-import grapevine.core.TrainingOption;
 import grapevine.core.internal.Contexts;
 import grapevine.core.internal.Overrides;
 import grapevine.core.internal.TimedPoisoning;
 import grapevine.core.internal.networks.ModelPart;
 import grapevine.graph.GraphSchedule;
 import java.util.BitSet;
-import java.util.List;
 import java.util.stream.IntStream;
 
 /**
  * The settings of a run, and what follows from them. The components are those of the public record {@code Plan}.
- *
- * @param rules those of the release whose messages the channel imitates
- * @param earlierRules the corrected rules that the run still follows
  */
 public record RunPlan(
         Algorithm<?> algorithm,
@@ -41,16 +35,10 @@ public record RunPlan(
         TrainingSettings training,
         boolean keepsDraws,
         RandomStreams streams,
-        String engine,
-        ChannelRules rules,
-        List<EarlierRule> earlierRules) {
+        String engine) {
 
     /** A sampling protocol at work in a run, where it stands in for the server. */
     public interface RunningProtocol extends GraphSchedule {}
-
-    public boolean follows(EarlierRule rule) {
-        return earlierRules.contains(rule);
-    }
 
     /** Whether clients exchange in pairs, instead of in synchronous rounds. */
     public boolean pairwise() {
@@ -66,19 +54,9 @@ public record RunPlan(
         return algorithm.getClass().getProtectionDomain() == Algorithm.class.getProtectionDomain();
     }
 
-    /** The names of the task's parameters, which know the order in which their layers run. */
-    public List<String> parameterNames() {
-        return follows(EarlierRule.LAYERS_AS_DECLARED) ? List.copyOf(task.parameterNames()) : task.parameterNames();
-    }
-
     /** All parameters of the task's model, with the names that users type. */
     public ModelPart parameters() {
-        return ModelPart.all(task.layout(), parameterNames());
-    }
-
-    /** A part of any network, with the order of layers that holds in this run. */
-    public ModelPart ordered(ModelPart part) {
-        return follows(EarlierRule.LAYERS_AS_DECLARED) ? part.asDeclared() : part;
+        return ModelPart.all(task.layout(), task.parameterNames());
     }
 
     /** Whether the algorithm is written client by client. */
@@ -86,16 +64,14 @@ public record RunPlan(
         return algorithm instanceof ClientAlgorithm;
     }
 
-    /** Whether a client keeps what it has computed in a round in which its upload is dropped. */
+    /**
+     * Whether a client keeps what it has computed in a round in which its upload is dropped. Local layers give private
+     * state also to those of the toolkit's algorithms that have none to speak of.
+     */
     public boolean keepsStateIfDropped() {
-        return !follows(EarlierRule.DROPS_ERASE_STATE) && keepsStateIfDropped(algorithm, training.trainWith());
-    }
-
-    /** Local layers give private state also to those of the toolkit's algorithms that have none to speak of. */
-    public static boolean keepsStateIfDropped(Algorithm<?> algorithm, List<TrainingOption> options) {
         return algorithm.keepsStateIfDropped()
-                || (isShipped(algorithm)
-                        && options.stream().anyMatch(LocalParameters.class::isInstance)
+                || (shipped()
+                        && training.trainWith().stream().anyMatch(LocalParameters.class::isInstance)
                         && !statesRuleForDrops(algorithm));
     }
 
@@ -122,9 +98,7 @@ public record RunPlan(
                 options,
                 keepsDraws,
                 streams,
-                engine,
-                rules,
-                earlierRules);
+                engine);
     }
 
     /** Whether clients exchange through a server. */
@@ -134,7 +108,7 @@ public record RunPlan(
 
     /** The links of the rounds since the last fork. */
     public RoundNetwork network() {
-        return new RoundNetwork(mixing, channel, rules);
+        return new RoundNetwork(mixing, channel);
     }
 
     /** Whether there is a server that an algorithm can address, which a sampling protocol is not. */
@@ -169,21 +143,6 @@ public record RunPlan(
     /** Whether messages between neighbours are compressed. */
     public boolean compressesBetweenClients() {
         return !served() && channel.compress() != null;
-    }
-
-    /** How many of a round's local steps share one exchange, for algorithms that spread a correction over them. */
-    public int stepsPerExchange(int localSteps) {
-        return follows(EarlierRule.CORRECTION_IN_EVERY_STEP) ? 1 : localSteps;
-    }
-
-    /** Whether an undeclared message may be a model that a client has computed by hand. */
-    public boolean findsComputedModels() {
-        return !follows(EarlierRule.MODELS_AS_UPDATES);
-    }
-
-    /** Whether an algorithm's rule for predicting also gives the loss on a client's own examples. */
-    public boolean predictsOwnExamples() {
-        return !follows(EarlierRule.TRAINING_LOSS_WITHOUT_PREDICT);
     }
 
     /** How many rounds late messages arrive, under either rule. */
@@ -228,7 +187,7 @@ public record RunPlan(
 
     /** Whether uploaded models are compressed as their difference from the server's. */
     public boolean compressesUpdates() {
-        return served() && channel.compress() != null && rules.compressesUpdates();
+        return served() && channel.compress() != null;
     }
 
     public boolean compressesAnswers() {
@@ -248,9 +207,7 @@ public record RunPlan(
                 training,
                 keepsDraws,
                 streams,
-                engine,
-                rules,
-                earlierRules);
+                engine);
     }
 
     public boolean forgesUpdates() {

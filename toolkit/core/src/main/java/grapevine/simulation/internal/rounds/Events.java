@@ -90,7 +90,7 @@ final class Events {
      * @param clients the two clients, in ascending order, or a single one
      * @param before how many events each of them had before
      * @param talk whether the clients exchange anything
-     * @param start null if the event began in release 0.5.0 or before
+     * @param start null if the saved run does not say how the event began
      */
     record Event(double time, int[] clients, long[] before, boolean talk, ExchangeStart start) {}
 

@@ -38,7 +38,6 @@ import grapevine.simulation.internal.network.ForkHistory;
 import grapevine.simulation.internal.network.MessageLog;
 import grapevine.simulation.internal.network.Network;
 import grapevine.simulation.internal.network.PeerTransport;
-import grapevine.simulation.internal.network.RunRules;
 import grapevine.simulation.internal.network.Transport;
 import grapevine.simulation.internal.network.UsageRecorder;
 import grapevine.simulation.internal.plan.LocalColumns;
@@ -86,8 +85,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     private int round;
     private int algorithmStart; // the round at which the algorithm's state was initialised
     private long gradients; // one per example, since this execution began
-    private Release release = Release.CURRENT;
-    private RunRules rules;
     private IntFunction<Optional<RoundNetwork>> earlier = t -> Optional.empty(); // of rounds before a fork
     private Optional<MessageLog> log = Optional.empty(); // if somebody has asked for the messages
     private Optional<RealPeer> peer = Optional.empty(); // the only client that is computed
@@ -110,11 +107,10 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         cohorts = CohortRules.of(plan, base);
         absentTime = new AbsentClientsTime(plan, cohorts);
         ledger = Optional.ofNullable(PrivacyLedger.of(plan));
-        localColumns = plan.training().localColumns(plan.task(), plan::parameterNames);
+        localColumns = plan.training().localColumns(plan.task(), plan.task()::parameterNames);
         usage = new UsageRecorder(
                 plan, localColumns.sharedWidth(plan.task().layout().size()));
         options = new OptionCheck(plan, usage);
-        rules = release.rulesFor(this);
         here = base.newSubManager();
         NDArray X0 = start(initialModel);
         X0.attach(here);
@@ -271,12 +267,12 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     }
 
     /** The first state of the algorithm at other models, for a step on {@link #trial}. */
-    public final S trialState(NDArray X0) {
+    final S trialState(NDArray X0) {
         return plan.init(algorithm, X0, algorithmStart);
     }
 
     /** Calls the last step of round t without gradients, for the first clients, who send through this network. */
-    public final S trial(S now, int t, int localSteps, Network network) {
+    final S trial(S now, int t, int localSteps, Network network) {
         int rows = (int) now.models().size(0), dataRound = Shiftable.moveTo(plan.task(), t);
         LocalRound local = local(
                 RoundOutcome.of(plan, t),
@@ -302,7 +298,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
                 List.of(),
                 traffic.ofClients(),
                 irregular,
-                release.equals(Release.CURRENT),
                 clock.save(round).orElse(null));
         return new RunState<>(
                 state,
@@ -317,8 +312,8 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
                 counts);
     }
 
-    /** Goes on from a saved run that this release has begun; rejects one that does not fit, without changing anything. */
-    public final void restore(Checkpoint file, RunState<S> saved, Release begun) {
+    /** Goes on from a saved run; rejects one that does not fit, without changing anything. */
+    public final void restore(Checkpoint file, RunState<S> saved) {
         check(saved);
         traffic.check(saved.network().clients());
         buffers.check(saved.buffers());
@@ -326,22 +321,11 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
         PrivacyLedger.check(ledger.orElse(null), saved.privacy());
         replace(saved.state(), file.round());
         traffic.replace(file.messages(), file.bytes(), saved.network().clients());
-        follow(begun);
         options.continueAfter(round > algorithmStart);
         restoreNetwork(saved);
         buffers.restore(saved.buffers());
         clientMemory.restore(saved.network().entries());
         ledger.ifPresent(spent -> spent.restore(saved.privacy()));
-    }
-
-    /** Takes the rules of the release that has begun the run. */
-    final void follow(Release begun) {
-        release = begun;
-        rules = begun.rulesFor(this);
-    }
-
-    final Release release() {
-        return release;
     }
 
     /** Learns the networks of the rounds before its last fork. */
@@ -436,11 +420,6 @@ public abstract class Execution<S extends Record & Algorithm.State> implements S
     @Override
     public final Batches batches() {
         return batches;
-    }
-
-    @Override
-    public final RunRules rules() {
-        return rules;
     }
 
     @Override

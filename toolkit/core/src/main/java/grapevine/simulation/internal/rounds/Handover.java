@@ -53,7 +53,6 @@ public final class Handover<S extends Record & Algorithm.State> {
             notes.add("The earlier algorithm's memory and further networks are left behind.");
         to.ledger.ifPresent(spent -> spent.restore(from.ledger.orElseThrow().save()));
         boolean messages = kept && sameMessages();
-        to.follow(kept ? from.release() : Release.CURRENT);
         to.options.continueAfter(
                 messages && from.options.passed() && from.plan.training().equals(to.plan.training()));
         to.continueFrom(from, messages, notes::add);

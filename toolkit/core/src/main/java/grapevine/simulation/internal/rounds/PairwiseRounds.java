@@ -53,11 +53,15 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
     private final Map<Integer, Meeting> begun = new HashMap<>(); // by their first client
     private boolean irregular; // whether exchanges are numbered in the order in which they begin
     private boolean forgotten; // whether the steps of exchanges that have begun are missing
-    private Optional<List<MessageShape>> shapes; // null: not looked up yet
+    private final List<MessageShape> expected; // of an exchange that has not begun; one model unless they are fixed
 
     /** With separate clocks for computing, exchanges involve no computation, and clients compute alone. */
     public PairwiseRounds(RunPlan plan, Algorithm<S> algorithm, NDManager base, float[] initialModel) {
         super(plan, algorithm, base, initialModel);
+        expected = algorithm instanceof FixedMessages fixed
+                ? MessageShape.statedBy(fixed, plan.task().layout(), plan.clients())
+                : List.of(
+                        MessageShape.of(MessageKind.MODEL, plan.task().layout().size()));
         Records.components(state()).forEach((name, value) -> requireRows(algorithm, name, value));
         requireApart(algorithm);
         own();
@@ -91,7 +95,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
 
         @Override
         public int messages() {
-            return expected().size();
+            return expected.size();
         }
 
         @Override
@@ -118,7 +122,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         public OptionalDouble begin(Events.Event event) {
             if (!Durations.chosen(plan)) return OptionalDouble.empty();
             int[] clients = event.clients();
-            irregular |= shapes().isEmpty() || (event.talk() && unequalSpeeds(clients));
+            irregular |= !(algorithm instanceof FixedMessages) || (event.talk() && unequalSpeeds(clients));
             if (!irregular) return OptionalDouble.empty();
             Durations durations = new Durations(plan, clients);
             if (!(algorithm instanceof FixedMessages))
@@ -133,21 +137,6 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         return speeds.of(pair[0], pair[1]) != speeds.of(pair[1], pair[0]);
     }
 
-    /** The messages of every exchange, if they are known without its step. */
-    private Optional<List<MessageShape>> shapes() {
-        if (shapes == null)
-            shapes = algorithm instanceof FixedMessages fixed
-                    ? Optional.of(MessageShape.statedBy(fixed, plan.task().layout(), plan.clients()))
-                    : rules().messageShapes();
-        return shapes;
-    }
-
-    /** The messages of an exchange that has not begun; one model if nothing else is known. */
-    private List<MessageShape> expected() {
-        return shapes().orElseGet(() ->
-                List.of(MessageShape.of(MessageKind.MODEL, plan.task().layout().size())));
-    }
-
     private Traffic expectedTraffic(int[] pair) {
         try (NDManager scope = base.newSubManager()) {
             Traffic coming = new Traffic(plan, pair);
@@ -157,7 +146,7 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
                             () -> Rows.some(state().models(), pair, scope),
                             scope,
                             Optional.empty())
-                    .count(expected(), type);
+                    .count(expected, type);
             return coming;
         }
     }
@@ -266,10 +255,10 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
         /** Whether it did what the algorithm declares. */
         boolean regular() {
             boolean timed = event.talk() && (plan.timing().link() != null || new LinkSpeeds(plan.channel()).limited());
-            boolean expected = !sent.chosen
-                    && sent.calls().size() == expected().size()
+            boolean asExpected = !sent.chosen
+                    && sent.calls().size() == expected.size()
                     && sent.messages == 2L * sent.calls().size();
-            return (!timed || (expected && !unequalSpeeds(event.clients())))
+            return (!timed || (asExpected && !unequalSpeeds(event.clients())))
                     && Arrays.stream(local.requests().undeclared(event.clients()))
                             .allMatch(more -> more == 0);
         }
@@ -292,7 +281,6 @@ public final class PairwiseRounds<S extends Record & Algorithm.State> extends Ex
     private void forgetBegun() {
         begun.values().forEach(Meeting::close);
         begun.clear();
-        shapes = null;
         forgotten = true;
     }
 

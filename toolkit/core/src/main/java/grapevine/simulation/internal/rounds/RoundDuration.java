@@ -7,7 +7,6 @@ import grapevine.simulation.internal.cost.Traffic;
 import grapevine.simulation.internal.local.LocalRound;
 import grapevine.simulation.internal.plan.RunPlan;
 import java.util.OptionalDouble;
-import java.util.function.BooleanSupplier;
 
 /**
  * The virtual time of a synchronous round. All clients wait for the slowest one and then, message after message, for
@@ -22,7 +21,7 @@ record RoundDuration(RunPlan plan, int round, Durations durations, TraceLimits t
      * @param local what the clients computed
      * @param sends false if the algorithm is known never to send
      */
-    double of(LocalRound local, Traffic sent, BooleanSupplier sends) {
+    double of(LocalRound local, Traffic sent, boolean sends) {
         Timing timing = plan.timing();
         OptionalDouble scheduled = plan.mixing().graphs() == null
                 ? OptionalDouble.empty()
@@ -35,12 +34,11 @@ record RoundDuration(RunPlan plan, int round, Durations durations, TraceLimits t
         duration -= durations.overlapping(sent.overlap);
         if (scheduled.isEmpty()
                 && new LinkSpeeds(plan.channel()).limited()
-                && !Durations.halvesBytes(plan)
                 && !plan.channel().allReduce())
             duration = local.outcome().durationAtBandwidth(duration, durations.busy);
         if (duration > 0 || scheduled.isPresent()) return duration;
         if (!Durations.chosen(plan) || trace.workHasEnded(round)) return 1;
-        return timing.compute() != null || !sent.calls().isEmpty() || sends.getAsBoolean() ? 0 : 1;
+        return timing.compute() != null || !sent.calls().isEmpty() || sends ? 0 : 1;
     }
 
     private double slowestClient(LocalRound local) {

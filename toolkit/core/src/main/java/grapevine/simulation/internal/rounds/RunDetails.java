@@ -87,16 +87,6 @@ public abstract class RunDetails {
         execution().options.add(check);
     }
 
-    /** The release whose rules the run follows. */
-    public final Release release() {
-        return execution().release();
-    }
-
-    /** Takes the rules of another run, of which this is a repetition. */
-    public final void follow(Release begun) {
-        execution().follow(begun);
-    }
-
     /** What the network knows of the rounds before the run's forks. */
     public final ForkHistory forkHistory() {
         return execution().history();

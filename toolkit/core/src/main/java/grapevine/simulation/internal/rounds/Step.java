@@ -51,7 +51,7 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
         this.state = (Record) state;
         this.network = network;
         execution = run;
-        stepsPerExchange = plan.stepsPerExchange(local.counts().most());
+        stepsPerExchange = local.counts().most();
         messages = new StepMessages(this);
         network.usage().beginStep();
         if (learning) network.overlap().ifPresent(overlap -> overlap.follow(local.requests()::computed));
@@ -148,15 +148,12 @@ public final class Step extends LocalStep implements Round, UploadEffects, Phase
 
     /** Tells the network the direction that follows from a result of local work, in a new array. */
     private NDArray moving(NDArray result, UnaryOperator<NDArray> direction, DoubleSupplier length) {
-        if (!network.judgesMessages() || !execution.rules().readsMoves()) return result;
+        if (!network.judgesMessages()) return result;
         NDArray X = Fusion.read(((Algorithm.State) state).models());
         if (Rows.alike(X, result)) {
             LocalColumns columns = execution.localColumns();
             NDArray D = direction.apply(Fusion.read(result));
-            network.moved(new LocalMove(
-                    columns.shared(Rows.view(X, D.getManager())),
-                    columns.shared(D),
-                    plan.findsComputedModels() ? length : () -> Double.NaN));
+            network.moved(new LocalMove(columns.shared(Rows.view(X, D.getManager())), columns.shared(D), length));
         }
         return result;
     }

@@ -142,7 +142,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         double duration = protocol.isPresent()
                 ? protocol.get().duration(t, work.sent)
                 : new RoundDuration(plan, t, durations, trace)
-                        .of(local, work.sent, () -> !(algorithm instanceof SendsNothing) && !rules().foundSilent());
+                        .of(local, work.sent, !(algorithm instanceof SendsNothing));
         protocol.ifPresent(own -> own.warnIfStopped(t));
         noteDiscardedState(work);
         if (cohort.isEmpty()) writable.clear();
@@ -197,7 +197,7 @@ public final class SynchronousRounds<S extends Record & Algorithm.State> extends
         String name = algorithm.getClass().getSimpleName();
         cohort.requireRows(state(), work.after, name);
         // Some defences give each client a result of its own, of which the server takes the first.
-        if (!plan.shipped() && rules().requiresOneModel() && plan.consensus() == null)
+        if (!plan.shipped() && plan.consensus() == null)
             cohort.requireOneModel(
                     work.after.models(),
                     work.heard,

@@ -51,7 +51,7 @@ final class Turnout {
             causes.add("went offline before they had finished");
         if ((away.trace() != null || !away.crash().isEmpty())
                 && plan.mixing().graphs() != null
-                && (away.legacy() || !(plan.mixing().graphs() instanceof DrawsOnline)))
+                && !(plan.mixing().graphs() instanceof DrawsOnline))
             causes.add("were offline when the schedule called on them");
         return Optional.of((withCounts
                         ? "The server got only " + came + " of the " + expected

@@ -42,7 +42,7 @@ public final class NetworkPass implements TrainingPass {
         this.request = request;
         this.client = client;
         store = network.store(leaves, null, lesson.scope());
-        if (training && !request.engineMasks()) store.useMasks(network.masks(lesson));
+        if (training) store.useMasks(network.masks(lesson));
         outputs = network.withFeatures(store, lesson.examples(), training, features);
     }
 

@@ -3,7 +3,6 @@ package grapevine.data.internal.sampling;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.FloatBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -12,7 +11,7 @@ class CopiesTest {
 
     private static List<int[]> together(int wanted, float... rows) {
         return Copies.together(
-                IntStream.range(0, rows.length).toArray(), wanted, i -> FloatBuffer.wrap(new float[] {rows[i]}));
+                IntStream.range(0, rows.length).toArray(), i -> (int) rows[i], i -> 0, new int[] {wanted});
     }
 
     @Test

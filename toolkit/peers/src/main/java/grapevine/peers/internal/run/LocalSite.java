@@ -7,7 +7,8 @@ import grapevine.base.internal.files.HeldFiles;
 import grapevine.core.Quoted;
 import grapevine.core.Records;
 import grapevine.data.Source;
-import grapevine.data.internal.sampling.EarlierDraw;
+import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.internal.migration.OldData;
 import grapevine.internal.peers.PeerSetup;
 import grapevine.metrics.ClientScores;
 import grapevine.peers.internal.run.PlanFile.Site;
@@ -22,7 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -120,29 +121,11 @@ public record LocalSite(PlanFile plan, KeyPair keys, int client, Path key, Choic
                 plan.contents().sites().stream().map(Site::examples).toList();
         Optional<PeerCheckpoint> saved = PeerCheckpoint.read(files().checkpoint(), plan.id(), client);
         boolean splitByPosition = saved.filter(PeerCheckpoint::splitByPosition).isPresent();
-        Supplier<PeerSetup> usual =
-                () -> setup.atSite(client, sizes, choices.table, choices.test, choices.source, splitByPosition);
-        if (saved.isEmpty()) return usual.get();
-        if (splitByPosition) return EarlierDraw.of(usual);
-        Supplier<PeerSetup> earliest = choices.table == null
-                ? usual
-                : () -> setup.atSite(client, sizes, choices.table, choices.test, null, false, true);
-        String checksum = saved.get().header().data();
-        return matching(checksum, usual, () -> EarlierDraw.of(() -> matching(checksum, usual, earliest)));
-    }
-
-    /**
-     * If today's reader does not give the data of a checkpoint, release 0.7.0 may have drawn other test rows, and 0.5.0
-     * may have skipped a last row by its name.
-     */
-    private static PeerSetup matching(String checksum, Supplier<PeerSetup> today, Supplier<PeerSetup> earlier) {
-        PeerSetup read;
-        try {
-            read = today.get();
-        } catch (IllegalArgumentException refused) {
-            return earlier.get(); // which refuses the file too, unless that row was the reason
-        }
-        return read.checksum().equals(checksum) ? read : earlier.get();
+        Function<ReaderRules, PeerSetup> read = rules ->
+                setup.atSite(client, sizes, choices.table, choices.test, choices.source, splitByPosition, rules);
+        return saved.isEmpty()
+                ? read.apply(ReaderRules.USUAL)
+                : OldData.ofSite(splitByPosition, saved.get().header().data(), read, PeerSetup::checksum);
     }
 
     /** As in {@code Peer.preview}. */

@@ -139,7 +139,7 @@ final class ModestClaims {
         int each = clients / 20, apart = scale.pick(1, 2, 2);
         for (int k = 0; k < 16; k++) crashes = crashes.crash(5 + apart * k, range(k * each, (k + 1) * each));
         Experiment survivors = base.graphs(new Modest()).availability(a -> a.crash(0, range(0, 16 * each)));
-        Experiment unaware = base.availability(crashes.legacy(true)); // its server draws crashed clients too
+        Experiment unaware = base.availability(crashes).graphs(new UninformedParticipants());
         Experiment stopped = base.availability(a -> a.crash(5, range(0, clients)));
         return Claim.that(
                         "If 80 % of the clients crash, MoDeST is nearly as accurate as the survivors in a reliable network")

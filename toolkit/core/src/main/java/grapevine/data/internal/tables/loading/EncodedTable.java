@@ -1,6 +1,7 @@
 package grapevine.data.internal.tables.loading;
 
 import grapevine.data.internal.tables.Metadata;
+import grapevine.data.internal.tables.SourceInputs;
 import java.util.Arrays;
 import java.util.List;
 
@@ -12,8 +13,10 @@ import java.util.List;
  * @param train the rows for training
  * @param test the rows for testing
  * @param metadata its encoding, clients, columns and notes
+ * @param inputs its split and its encoding
  */
-public record EncodedTable(String name, List<String> classes, Rows train, Rows test, Metadata metadata) {
+public record EncodedTable(
+        String name, List<String> classes, Rows train, Rows test, Metadata metadata, SourceInputs inputs) {
 
     /** Encoded rows. */
     public static final class Rows {
@@ -26,7 +29,7 @@ public record EncodedTable(String name, List<String> classes, Rows train, Rows t
         /** The client of each row; empty if unknown. */
         public final int[] clients;
 
-        Rows(float[] features, double[] labels, double[] clients) {
+        public Rows(float[] features, double[] labels, double[] clients) {
             this.features = features;
             this.labels = labels;
             this.clients =

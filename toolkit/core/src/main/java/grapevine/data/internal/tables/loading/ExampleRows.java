@@ -1,10 +1,12 @@
 package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Records;
-import grapevine.data.internal.sampling.EarlierDraw;
 import grapevine.data.internal.tables.Cells;
+import grapevine.data.internal.tables.ColumnEncoding;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.RowChoices;
+import grapevine.data.internal.tables.SourceInputs;
+import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.TextTable;
 import grapevine.data.internal.tables.TypedColumn;
@@ -31,6 +33,7 @@ final class ExampleRows {
 
     private final String name;
     private final TableOptions options;
+    private final ReaderRules rules;
     private final RowChoices choices;
     private final boolean testsGiven;
     private final Report report;
@@ -38,11 +41,20 @@ final class ExampleRows {
     private final List<int[]> ids;
     private final List<double[]> leftOutIds;
     private final int rows;
+    private final long[] lines; // see SourceInputs.row
+    private int[] heldOutRows;
     private final SplitColumn marked; // null unless a column gives the split
     private Series series;
 
     /** Reads the columns of time and of groups, while the tables still have their text. */
-    ExampleRows(String name, List<TextTable> tables, TableOptions options, boolean testsGiven, Report report) {
+    ExampleRows(
+            String name,
+            List<TextTable> tables,
+            TableOptions options,
+            ReaderRules rules,
+            boolean testsGiven,
+            Report report) {
+        this.rules = rules;
         this.name = name;
         this.options = options;
         this.testsGiven = testsGiven;
@@ -53,6 +65,12 @@ final class ExampleRows {
                 name + " needs test files or " + choices.call()
                         + ", got both; leave it out, or choose the training files with files(patterns)");
         rows = tables.stream().mapToInt(TextTable::rows).sum();
+        lines = IntStream.range(0, tables.size())
+                .boxed()
+                .flatMapToLong(file -> IntStream.range(0, tables.get(file).rows())
+                        .mapToLong(
+                                row -> SourceInputs.row(file, tables.get(file).line(row))))
+                .toArray();
         times = choices.times().stream()
                 .map(column -> RowKeys.times(tables, column, options.format(), report))
                 .toList();
@@ -81,8 +99,8 @@ final class ExampleRows {
             test = marked.test;
         } else if (choices.equals(RowChoices.NONE)) {
             RowSplit split = new RowSplit(name, features, sites, options.seed());
-            List<int[]> parts = options.earlier() || EarlierDraw.applies()
-                    ? split.drawEarlier(report)
+            List<int[]> parts = rules.split() != null
+                    ? split.drawBy(rules.split())
                     : texts ? split.drawTexts(report) : split.draw(label, leftOutIds, report);
             test = parts.get(0);
             train = parts.get(1);
@@ -93,10 +111,28 @@ final class ExampleRows {
             train = blocks.train;
             test = blocks.test;
         }
+        if (!testsGiven) rules.savedWith(options.seed()).ifPresent(this::takeOver);
         trainingRows = train;
+        heldOutRows = test;
         if (choices.hasWindows()) keepWholeWindows(label, sites);
         if (blocks != null) cuts = blocks.cuts(train);
         if ((blocks != null || marked != null) && label.isWords()) warnOfOneSidedClasses(label);
+    }
+
+    private void takeOver(SourceInputs saved) {
+        List<int[]> parts = saved.split(lines);
+        test = parts.get(0);
+        train = parts.get(1);
+    }
+
+    /** The split, as a saved run holds it with this encoding; {@code table} is null for texts. */
+    SourceInputs inputs(ColumnEncoding label, TableEncoding table) {
+        return new SourceInputs(
+                "", options.seed(), lines(heldOutRows), lines(testsGiven ? new int[0] : trainingRows), label, table);
+    }
+
+    private long[] lines(int[] some) {
+        return Arrays.stream(some).mapToLong(row -> lines[row]).toArray();
     }
 
     /** The sites that become clients, with -1 for the rows of others; null if there are no sites. */

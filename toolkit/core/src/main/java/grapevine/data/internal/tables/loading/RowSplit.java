@@ -1,10 +1,10 @@
 package grapevine.data.internal.tables.loading;
 
 import grapevine.core.Records;
-import grapevine.data.internal.sampling.Copies;
 import grapevine.data.internal.sampling.Duplicates;
 import grapevine.data.internal.sampling.Pools;
 import grapevine.data.internal.sampling.RandomSplit;
+import grapevine.data.internal.sampling.SplitRule;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.TypedColumn;
 import java.util.Arrays;
@@ -49,9 +49,8 @@ final class RowSplit {
         return RandomSplit.of(order, equal, sites, fifths);
     }
 
-    /** The test rows and the training rows of releases up to 0.7.0. */
-    List<int[]> drawEarlier(Report report) {
-        RandomSplit.warnOfFew(equal, REMEDY, report::note);
-        return Copies.together(order, row -> equal[row], row -> sites[row], fifths);
+    /** The test rows and the training rows by the rule of a stored run. */
+    List<int[]> drawBy(SplitRule rule) {
+        return rule.draw(order, equal, sites, fifths);
     }
 }

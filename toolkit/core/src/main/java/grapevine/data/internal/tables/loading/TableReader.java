@@ -13,9 +13,11 @@ import grapevine.data.internal.tables.MemoryTable;
 import grapevine.data.internal.tables.Metadata;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.RowDependence;
+import grapevine.data.internal.tables.Scaling;
 import grapevine.data.internal.tables.Schema;
 import grapevine.data.internal.tables.Selection;
 import grapevine.data.internal.tables.SiteScaling;
+import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.TableEncoding;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.TextTable;
@@ -28,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -36,11 +39,15 @@ public final class TableReader {
 
     private final TableOptions options;
     private final Dialect dialect;
+    private final ReaderRules rules;
+    private final Optional<SourceInputs> saved;
     private final MemoryBudget budget;
     private final Report report = new Report();
 
     /** A reader for one table, which may use a heap of so many bytes. */
-    public TableReader(TableOptions options, Dialect dialect, long heap) {
+    public TableReader(TableOptions options, Dialect dialect, ReaderRules rules, long heap) {
+        this.rules = rules;
+        saved = rules.savedWith(options.seed());
         this.options = options;
         this.dialect = dialect;
         budget = new MemoryBudget(heap, Advice.ALL);
@@ -156,8 +163,8 @@ public final class TableReader {
                             + " needs a header, or a full row of texts first, got what may be a title; call skipLines(lines)");
         TestRows tests = testRows(files, tables);
         correct(tables);
-        ExampleRows examples = new ExampleRows(name, tables, options, tests.areGiven(), report);
-        TextSchema schema = new TextSchema(name, tables, column, options, report);
+        ExampleRows examples = new ExampleRows(name, tables, options, rules, tests.areGiven(), report);
+        TextSchema schema = new TextSchema(name, tables, column, options, saved, report);
         examples.split(List.of(schema.numbered()), schema.label, schema.clients, true);
         TypedColumn clients = examples.clients(schema.clients);
         Function<int[], List<TextRows.Row>> rows = some -> TextSchema.rows(
@@ -171,13 +178,14 @@ public final class TableReader {
                 rows.apply(examples.train),
                 tests.areGiven() ? tests.texts(schema, column) : rows.apply(examples.test),
                 Stream.concat(report.notes().stream(), report.findings().notes().stream())
-                        .toList());
+                        .toList(),
+                examples.inputs(schema.label.encoding, null));
     }
 
     private EncodedTable encode(String name, List<TextTable> tables, TestRows tests) {
         correct(tables);
-        ExampleRows examples = new ExampleRows(name, tables, options, tests.areGiven(), report);
-        Schema schema = new Schema(name, tables, options, report);
+        ExampleRows examples = new ExampleRows(name, tables, options, rules, tests.areGiven(), report);
+        Schema schema = new Schema(name, tables, options, saved, report);
         int rows = schema.label.values.length;
         long copies = options.rows().length() + 1L; // the rows themselves, and each place in a window
         budget.requireFeatures(
@@ -187,15 +195,10 @@ public final class TableReader {
         SplitColumn.warn(schema.features, options, tests.areGiven(), report);
         examples.split(schema.features, schema.label, schema.clients, false);
         TypedColumn clients = examples.clients(schema.clients);
-        List<ColumnEncoding> fitted = fit(name, schema.features, examples.trainingRows);
         List<double[]> values =
                 schema.features.stream().map(column -> column.values).toList();
-        TableEncoding encoding = TableEncoding.of(
-                schema.label.encoding.name(),
-                fitted,
-                options,
-                dialect.asHint(tables.get(0).names()),
-                options.scaleBySite() ? bySite(name, schema, clients, fitted, examples) : null);
+        TableEncoding encoding =
+                saved.map(SourceInputs::table).orElseGet(() -> fit(name, tables, schema, clients, examples));
         Function<int[], float[]> features = examples.features(
                 some -> encoding.features(values, clients == null ? null : clients.values, some), encoding.rowWidth());
         Function<int[], EncodedTable.Rows> encode = some -> new EncodedTable.Rows(
@@ -219,7 +222,21 @@ public final class TableReader {
                 .with("findings", report.findings().notes())
                 .with("cuts", examples.cuts)
                 .with("clients", clients == null ? List.of() : clients.encoding.words());
-        return new EncodedTable(name, schema.label.encoding.words(), train, test, metadata);
+        ColumnEncoding label = schema.label.isWords() || saved.isPresent()
+                ? schema.label.encoding
+                : Records.with(schema.label.encoding, "scaling", Scaling.fit(train.labels));
+        return new EncodedTable(name, label.words(), train, test, metadata, examples.inputs(label, encoding));
+    }
+
+    private TableEncoding fit(
+            String name, List<TextTable> tables, Schema schema, TypedColumn clients, ExampleRows examples) {
+        List<ColumnEncoding> fitted = fit(name, schema.features, examples.trainingRows);
+        return TableEncoding.of(
+                schema.label.encoding.name(),
+                fitted,
+                options,
+                dialect.asHint(tables.get(0).names()),
+                options.scaleBySite() ? bySite(name, schema, clients, fitted, examples) : null);
     }
 
     private SiteScaling bySite(

@@ -1,5 +1,6 @@
 package grapevine.data.internal.tables.loading;
 
+import grapevine.data.internal.tables.SourceInputs;
 import java.util.List;
 
 /**
@@ -13,7 +14,13 @@ import java.util.List;
  * @param notes the reader's guesses and warnings
  */
 public record TextRows(
-        String name, List<String> classes, List<String> clients, List<Row> train, List<Row> test, List<String> notes) {
+        String name,
+        List<String> classes,
+        List<String> clients,
+        List<Row> train,
+        List<Row> test,
+        List<String> notes,
+        SourceInputs inputs) {
 
     /** A text with the positions of its class and its client, which is -1 if unknown. */
     public record Row(String text, int label, int client) {}

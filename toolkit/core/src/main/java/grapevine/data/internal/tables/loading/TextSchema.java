@@ -8,6 +8,7 @@ import grapevine.data.internal.tables.ColumnTypes;
 import grapevine.data.internal.tables.Report;
 import grapevine.data.internal.tables.SiteWarnings;
 import grapevine.data.internal.tables.Sites;
+import grapevine.data.internal.tables.SourceInputs;
 import grapevine.data.internal.tables.TableOptions;
 import grapevine.data.internal.tables.TextColumn;
 import grapevine.data.internal.tables.TextTable;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The columns of tables of which one column is read as texts: these, their classes and their clients. */
@@ -30,7 +32,13 @@ final class TextSchema {
     private final TableOptions options;
 
     /** Converts the tables; throws with all problems that the three columns have. */
-    TextSchema(String name, List<TextTable> tables, String column, TableOptions options, Report report) {
+    TextSchema(
+            String name,
+            List<TextTable> tables,
+            String column,
+            TableOptions options,
+            Optional<SourceInputs> saved,
+            Report report) {
         this.column = column;
         this.options = options;
         TextTable first = tables.get(0);
@@ -38,7 +46,9 @@ final class TextSchema {
                 first.find(column) != first.find(options.label()),
                 "texts(column) needs another column than the label, got " + Cells.shown(column));
         ColumnTypes types = new ColumnTypes(name, options, report);
-        label = types.label(TextTable.parts(tables, options.label()), options.isWords(first, options.label()));
+        label = saved.map(inputs -> TypedColumn.read(inputs.label(), tables, options.format(), report))
+                .orElseGet(() ->
+                        types.label(TextTable.parts(tables, options.label()), options.isWords(first, options.label())));
         clients = types.clients(tables);
         texts = texts(tables, report);
         Records.require(

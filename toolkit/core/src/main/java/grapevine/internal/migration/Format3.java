@@ -1,4 +1,4 @@
-package grapevine.checkpoint.internal;
+package grapevine.internal.migration;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -6,11 +6,21 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
+import grapevine.algorithms.GossipSgd;
+import grapevine.algorithms.KlAdam;
+import grapevine.data.Dirichlet;
+import grapevine.data.DirichletSizes;
+import grapevine.data.SizeRatio;
+import grapevine.internal.settings.FromData;
+import grapevine.internal.settings.Setup;
 import java.nio.file.Path;
 import java.util.Map;
 
 /** Rewrites the experiment of a run of format 3 in format 4, with the same meaning. The rest of the file is alike. */
-public final class Format3 {
+final class Format3 {
+    /** Marks a run that began in format 3 and was saved again. */
+    static final String BEGUN = "begunInFormat3";
+
     private static final String MARK = "ofFormat3";
     private static final Map<String, String> RENAMED = Map.ofEntries(
             Map.entry("Absence.Crash", "Availability.Crash"),
@@ -39,19 +49,37 @@ public final class Format3 {
      * @param file where the run is now
      * @throws JsonParseException if it is no experiment of format 3
      */
-    public static JsonObject migrate(JsonElement experiment, Path file) {
-        try {
-            JsonObject migrated = new Format3(value(part(experiment, "choices")).getAsJsonObject()).experiment(file);
-            migrated.add("call", part(experiment, "call"));
-            return migrated;
-        } catch (IllegalStateException | UnsupportedOperationException wrongType) {
-            throw new JsonParseException(wrongType);
-        }
+    static JsonObject migrate(JsonElement experiment, Path file) {
+        JsonObject migrated = new Format3(value(part(experiment, "choices")).getAsJsonObject()).experiment(file);
+        migrated.add("call", part(experiment, "call"));
+        return migrated;
     }
 
     /** Whether this experiment came from {@link #migrate}. */
-    public static boolean isMigrated(JsonObject experiment) {
+    static boolean isMigrated(JsonObject experiment) {
         return experiment.has(MARK);
+    }
+
+    static boolean isFormat3(JsonObject experiment) {
+        return !experiment.has("chosen");
+    }
+
+    /** What a line of code meant when runs had format 3, so that the line that began such a run can resume it. */
+    static Setup asTyped(Setup typed, JsonObject saved) {
+        Setup setup = typed;
+        String engine = saved.getAsJsonObject("defaults").get("engine").getAsString();
+        if (typed.engine() == null && !typed.runsOn().equals(engine)) setup = setup.with("engine", engine);
+        if (typed.observation().evaluateEvery() == null) setup = setup.with("evaluateEvery", 10);
+        if (typed.algorithm() instanceof KlAdam adam && adam.order() == new KlAdam().order())
+            setup = setup.with("algorithm", adam.order(GossipSgd.Order.SIMULTANEOUS));
+        if (!(typed.learning() instanceof FromData from)) return setup;
+        if (from.partition() instanceof Dirichlet skew)
+            setup = setup.with("partition", new DirichletMixtures(skew.alpha()));
+        if (from.imbalance() instanceof SizeRatio sizes)
+            setup = setup.with("imbalance", new DirichletMixtures.Sizes(sizes.beta()));
+        if (from.imbalance() instanceof DirichletSizes sizes)
+            setup = setup.with("imbalance", new DirichletMixtures.Sizes(sizes.beta()));
+        return setup;
     }
 
     private JsonObject experiment(Path file) {

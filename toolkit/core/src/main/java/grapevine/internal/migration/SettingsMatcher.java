@@ -1,4 +1,4 @@
-package grapevine.checkpoint.internal;
+package grapevine.internal.migration;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -12,19 +12,29 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides whether settings are those of a saved run, whichever version of the toolkit or of Java wrote them. */
-public final class SettingsMatcher {
+final class SettingsMatcher {
     private final JsonObject experiment;
 
     /** Matches parts of this saved experiment. */
-    public SettingsMatcher(JsonObject experiment) {
+    SettingsMatcher(JsonObject experiment) {
         this.experiment = experiment;
     }
 
-    /** Whether both mean the same. Components may come in any order, and a missing one is null. */
-    public boolean matches(JsonElement saved, JsonElement typed) {
+    /** Whether the chosen values and the defaults mean the same. */
+    boolean matchesAll(JsonObject saved, JsonObject typed) {
+        if (Format3.isMigrated(experiment) && !saved.getAsJsonObject("defaults").has("model"))
+            typed.getAsJsonObject("defaults").remove("model"); // format 3 does not name the default model
+        return matches(saved, typed);
+    }
+
+    /** Components may come in any order, and a missing one is null. */
+    private boolean matches(JsonElement saved, JsonElement typed) {
         if (saved instanceof JsonObject one && typed instanceof JsonObject other) {
             if (Format3.isMigrated(experiment) && one.has("unnamed"))
                 return matchesByName(one.get("unnamed").getAsString(), other);
+            if (isHeldOut(one) && isHeldOut(other)) // OldData may have rounded a share up
+            return one.get("share").getAsFloat() == other.get("share").getAsFloat()
+                        && Stream.of("source", "seed").allMatch(name -> matches(one.get(name), other.get(name)));
             return Stream.concat(one.keySet().stream(), other.keySet().stream())
                     .distinct()
                     .allMatch(name -> matches(one.get(name), other.get(name)));
@@ -35,6 +45,10 @@ public final class SettingsMatcher {
         if (isFraction(saved) && isFraction(typed))
             return saved.getAsDouble() == typed.getAsDouble(); // Java 19 prints some with fewer digits
         return text(saved).equals(text(typed)); // as text, since a double cannot hold every seed
+    }
+
+    private static boolean isHeldOut(JsonObject json) {
+        return new JsonPrimitive("HeldOut").equals(json.get("record")) && !json.has("typed");
     }
 
     private static boolean isFraction(JsonElement json) {

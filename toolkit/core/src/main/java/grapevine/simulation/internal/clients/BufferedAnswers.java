@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * What the server has sent before the clients' first phase, in those rounds in which unfinished jobs began. Under a buffer, a client's
  * phases run in the round in which its job ends, with the messages of the round in which it began.
  */
-final class EarlierAnswers {
+final class BufferedAnswers {
     private static final String MARK = "answer ", ROUND = MARK + "round";
     private final MessageRouter router;
     private final Phases.Jobs jobs;
@@ -31,7 +31,7 @@ final class EarlierAnswers {
     private final Set<String> names = new HashSet<>(Set.of(ROUND)); // of this round
 
     /** Begins a round, and forgets what no job needs any more. */
-    EarlierAnswers(MessageRouter router, Phases.Jobs jobs) {
+    BufferedAnswers(MessageRouter router, Phases.Jobs jobs) {
         this.router = router;
         this.jobs = jobs;
         memory = router.step.local.memory();

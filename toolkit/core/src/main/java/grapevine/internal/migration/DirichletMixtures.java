@@ -1,6 +1,8 @@
-package grapevine.data;
+package grapevine.internal.migration;
 
-import grapevine.core.Records;
+import grapevine.base.internal.stored.Persistent;
+import grapevine.data.Imbalance;
+import grapevine.data.Partition;
 import grapevine.data.internal.sampling.Pools;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,37 +12,18 @@ import org.apache.commons.rng.UniformRandomProvider;
 import org.apache.commons.rng.sampling.distribution.DirichletSampler;
 
 /**
- * Label skew in which each client draws its own mixture of classes, as in saved runs of format 3.
- *
- * <p>The clients take examples in turns. Once a class runs out they take others, so a small alpha skews less than it
- * should: prefer {@link Dirichlet} for new experiments.
- *
- * <pre>{@code Experiment.ring(8).partition(new DirichletMixtures(0.1))}</pre>
+ * The label skew of release 0.1, in which each client draws its own mixture of classes. The clients take examples in
+ * turns, and others once a class has run out.
  *
  * @param alpha the concentration of each mixture, > 0
  */
-public record DirichletMixtures(double alpha) implements Partition {
+@Persistent(value = "saved runs, pictures and job files", name = "grapevine.data.DirichletMixtures")
+record DirichletMixtures(double alpha) implements Partition {
     private static final double ONE_CLASS = 1e-3;
     private static final double ALL_EQUAL = 1e12;
 
-    /**
-     * Client sizes distributed like {@link DirichletSizes}, from the random numbers of saved runs of format 3.
-     *
-     * <pre>{@code Experiment.ring(8).imbalance(new DirichletMixtures.Sizes(0.5))}</pre>
-     *
-     * @param beta the concentration, > 0
-     */
-    public record Sizes(double beta) implements Imbalance {
-        /**
-         * Checks the concentration.
-         *
-         * @throws IllegalArgumentException unless beta is finite and > 0
-         */
-        public Sizes {
-            Records.require(
-                    beta > 0 && Double.isFinite(beta),
-                    "DirichletMixtures.Sizes(beta) needs a finite beta > 0, got " + beta);
-        }
+    /** The client sizes of release 0.1, with the concentration beta > 0. */
+    record Sizes(double beta) implements Imbalance {
 
         @Override
         public double[] shares(int clients, RandomGenerator random) {
@@ -48,19 +31,8 @@ public record DirichletMixtures(double alpha) implements Partition {
         }
     }
 
-    /**
-     * Checks the concentration.
-     *
-     * @throws IllegalArgumentException unless alpha is finite and > 0
-     */
-    public DirichletMixtures {
-        Records.require(
-                alpha > 0 && Double.isFinite(alpha), "DirichletMixtures(alpha) needs a finite alpha > 0, got " + alpha);
-    }
-
     @Override
     public List<int[]> split(int[] labels, int[] sizes, RandomGenerator random) {
-        Pools.check("DirichletMixtures(alpha)", labels, sizes);
         Pools pools = new Pools(labels, random);
         int classes = Pools.classes(labels);
         List<int[]> clients = new ArrayList<>();

@@ -1,0 +1,54 @@
+package grapevine.data.internal.tables.loading;
+
+import grapevine.data.internal.sampling.SplitRule;
+import grapevine.data.internal.tables.SourceInputs;
+import grapevine.data.internal.tables.TableOptions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+
+/**
+ * How the data of a stored run are read, if the usual reading does not give the examples that it was trained with. Only
+ * opening a file makes other rules than {@link #USUAL}.
+ *
+ * @param saved the rows and the encoding to take over; null: they are chosen anew
+ * @param split null: the usual draw
+ * @param reader null: the usual reader of tables
+ * @param undeclared whether guesses overrule what a table's files declare, and each shard is a client
+ * @param totalsByName whether the name alone makes a table's last row a total
+ * @param anyOutputs whether a model is accepted whose outputs do not suit the labels
+ */
+public record ReaderRules(
+        SourceInputs saved,
+        SplitRule split,
+        FileReader reader,
+        boolean undeclared,
+        boolean totalsByName,
+        boolean anyOutputs) {
+    /** Those of a new experiment. */
+    public static final ReaderRules USUAL = new ReaderRules(null, null, null, false, false, false);
+
+    /** Reads a table's file instead of {@link TableReader}. */
+    public interface FileReader {
+        EncodedTable read(Path file, TableOptions options);
+    }
+
+    /** These rules, or the usual ones for null. */
+    public static ReaderRules orUsual(ReaderRules rules) {
+        return rules == null ? USUAL : rules;
+    }
+
+    /** The rows and the encoding to take over. Those of another seed belong to another run. */
+    public Optional<SourceInputs> savedWith(long seed) {
+        return Optional.ofNullable(saved).filter(inputs -> inputs.seed() == seed);
+    }
+
+    /** The positions for testing and for training among so many examples: the saved ones, or else newly drawn ones. */
+    public List<int[]> positions(int examples, long seed, Supplier<List<int[]>> draw) {
+        return savedWith(seed)
+                .map(inputs -> inputs.split(LongStream.range(0, examples).toArray()))
+                .orElseGet(draw);
+    }
+}

@@ -1,0 +1,165 @@
+package grapevine.internal.migration;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import grapevine.base.internal.UserNotes;
+import grapevine.core.Records;
+import grapevine.data.ByClient;
+import grapevine.data.Csv;
+import grapevine.data.Dataset;
+import grapevine.data.HeldOut;
+import grapevine.data.LibSvm;
+import grapevine.data.Source;
+import grapevine.data.Target;
+import grapevine.data.internal.tables.loading.ReaderRules;
+import grapevine.internal.settings.FromData;
+import grapevine.internal.settings.Setup;
+import grapevine.internal.sources.ImageSizes;
+import grapevine.internal.sources.NestedSources;
+import grapevine.internal.stored.Corrections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Finds the examples of a stored experiment that holds only their checksum, by trying the readers of earlier releases.
+ * With today's, its weights might not fit, or it would be tested on its training rows.
+ */
+public final class OldData {
+    static final ReaderRules UP_TO_0_7 = splitBy(ReaderRules.USUAL, OldSplit.EQUAL_ROWS_TOGETHER),
+            UP_TO_0_5 = Records.with(UP_TO_0_7, "totalsByName", true),
+            UP_TO_0_4 = Records.with(UP_TO_0_5, "undeclared", true);
+
+    private OldData() {}
+
+    /** The settings of a saved run, with the reader of its data. If it has no checksum, its format tells the reader. */
+    public static Setup ofRun(Setup setup, JsonObject run) {
+        if (Migrations.revision(run) >= Corrections.REVISION) return setup;
+        String checksum = run.has("data")
+                ? run.get("data").getAsString()
+                : plain(setup, Format3.isMigrated(run) ? OldSplit.ROW_BY_ROW : OldSplit.EQUAL_ROWS_TOGETHER)
+                        .learning()
+                        .checksum();
+        Setup found = find(setup, checksum);
+        return lostClients(setup, found, run) ? found.with("partition", new ByClient()) : found;
+    }
+
+    /** The settings with the newest reader that gives data of this checksum; with today's if none does. */
+    public static Setup find(Setup setup, String checksum) {
+        if (!(setup.learning() instanceof FromData) || setup.learning().hasChecksum(checksum))
+            return withAnyOutputs(setup);
+        Setup found = readers(setup)
+                .distinct()
+                .filter(reader -> reader.learning().hasChecksum(checksum))
+                .findFirst()
+                .orElse(setup);
+        if (!found.equals(setup))
+            UserNotes.print("The data are read as when the experiment was saved. A new one reads them otherwise.");
+        return withAnyOutputs(found);
+    }
+
+    /**
+     * The site of a real peer, with the examples of its checkpoint.
+     *
+     * @param splitByPosition whether release 0.4.0 began the checkpoint
+     */
+    public static <T> T ofSite(
+            boolean splitByPosition, String stored, Function<ReaderRules, T> read, Function<T, String> checksum) {
+        if (!splitByPosition)
+            for (ReaderRules rules : List.of(ReaderRules.USUAL, UP_TO_0_7))
+                try {
+                    T site = read.apply(rules);
+                    if (checksum.apply(site).equals(stored)) return site;
+                } catch (IllegalArgumentException refused) {
+                    break; // the last reader refuses the file too, unless a last total was the reason
+                }
+        return read.apply(UP_TO_0_5);
+    }
+
+    /** The newest first. A user of 0.8.0 could also choose an earlier reader with today's split. */
+    private static Stream<Setup> readers(Setup setup) {
+        Setup unpaired = with(setup, OldData::unpaired);
+        Stream<Setup> earlier = Stream.of(
+                read(setup, UP_TO_0_7),
+                read(with(setup, ImageSizes::defaults), UP_TO_0_7), // 0.3 shrank them for all models
+                read(with(setup, OldData::roundedUp), UP_TO_0_7),
+                read(setup, UP_TO_0_5),
+                read(setup, UP_TO_0_4));
+        Stream<Setup> ofRelease03 = Stream.of(unpaired, with(setup, OldData::quoted), with(unpaired, OldData::quoted))
+                .flatMap(options -> Stream.of(read(options, UP_TO_0_7), read(options, UP_TO_0_4)));
+        return Stream.of(
+                        earlier,
+                        ofRelease03,
+                        Stream.of(plain(setup, OldSplit.EQUAL_ROWS_TOGETHER), plain(setup, OldSplit.ROW_BY_ROW)),
+                        Stream.of(read(setup, splitBy(UP_TO_0_5, null))))
+                .flatMap(Function.identity());
+    }
+
+    private static ReaderRules splitBy(ReaderRules rules, OldSplit split) {
+        return Records.with(rules, "split", split);
+    }
+
+    /** Up to 0.6.0, a share such as 0.07 of 100 examples was rounded up to 8. */
+    private static Source roundedUp(Source source) {
+        return source instanceof HeldOut held && held.share() < 1 - 1e-12
+                ? Records.with(held, "share", held.share() * (1 + 1e-12))
+                : source;
+    }
+
+    /** Release 0.3 took each file of a folder for a client. */
+    private static Source unpaired(Source source) {
+        return source instanceof Csv csv ? csv.pairs(false) : source;
+    }
+
+    /** Release 0.3 let quotes enclose cells in every file. */
+    private static Source quoted(Source source) {
+        return source instanceof Csv csv && csv.quotes() == null ? csv.quotes(true) : source;
+    }
+
+    /** Releases 0.1 and 0.2 read plain CSV, and the labels of LIBSVM files as classes. */
+    private static Setup plain(Setup setup, OldSplit split) {
+        Setup classes = with(
+                setup,
+                source -> source instanceof LibSvm svm && svm.target() == Target.AUTO
+                        ? svm.target(Target.CLASSES)
+                        : source);
+        return read(classes, Records.with(splitBy(ReaderRules.USUAL, split), "reader", new CsvFile(split)));
+    }
+
+    /** Release 0.3 accepted a model that ends in a sigmoid where logits are needed. */
+    private static Setup withAnyOutputs(Setup setup) {
+        if (!(setup.learning() instanceof FromData from) || from.encoder().isEmpty()) return setup;
+        Dataset data = from.source().load();
+        try {
+            from.encoder().get().checkOutputs(data);
+            return setup;
+        } catch (IllegalArgumentException refused) {
+            System.err.println(
+                    "The experiment opens as it was saved, but its scores are wrong: " + refused.getMessage());
+            return setup.with("learning", Records.with(from, "rules", Records.with(from.rules(), "anyOutputs", true)));
+        }
+    }
+
+    /** Whether the saved run had a client for each shard by default, which the same call no longer gives. */
+    private static boolean lostClients(Setup typed, Setup found, JsonObject run) {
+        return typed.learning() instanceof FromData today
+                && found.learning() instanceof FromData earlier
+                && !earlier.data().equals(today.data())
+                && today.partition().equals(today.data().partition())
+                && earlier.data().partition().equals(new ByClient())
+                && run.getAsJsonObject("chosen").getAsJsonObject("learning").get("partition") instanceof JsonObject json
+                && new JsonPrimitive("ByClient").equals(json.get("record"));
+    }
+
+    private static Setup read(Setup setup, ReaderRules rules) {
+        if (!(setup.learning() instanceof FromData from)) return setup;
+        FromData read = Records.with(from, "data", NestedSources.withRules(from.data(), any -> rules));
+        return setup.with("learning", from.validation() > 0 ? Records.with(read, "rules", rules) : read);
+    }
+
+    private static Setup with(Setup setup, UnaryOperator<Source> change) {
+        if (!(setup.learning() instanceof FromData from)) return setup;
+        return setup.with("learning", Records.with(from, "data", NestedSources.map(from.data(), change)));
+    }
+}

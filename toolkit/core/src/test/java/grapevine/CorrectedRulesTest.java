@@ -1,0 +1,103 @@
+package grapevine;
+
+import static grapevine.fixtures.StoredFiles.file;
+import static grapevine.fixtures.StoredFiles.notes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import grapevine.fixtures.ForgedRuns;
+import grapevine.fixtures.StoredFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A run that was saved under a rule that has since been corrected goes on under today's, and says so once. */
+class CorrectedRulesTest {
+    @TempDir
+    private Path folder;
+
+    private static List<String> told(Path file, Path again) {
+        return notes(() -> {
+                    try (Run run = Run.resume(file)) {
+                        run.run(1).save(again);
+                    }
+                })
+                .lines()
+                .filter(line -> line.contains("today's rules"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.5.0/fedprox, momentum.run, bypassed the momentum",
+        "0.6.0/clients, draw.run, drew offline clients",
+        "0.8.0, legacy.run, half the time of their bytes",
+        "0.8.0, upgraded-d2.run, repeated the whole correction"
+    })
+    void theNoteNamesTheRuleAndIsNotRepeatedByTheNextFile(String release, String name, String rule) {
+        Path again = folder.resolve("again.run");
+        List<String> first = told(file(release, name), again);
+        assertEquals(1, first.size(), first.toString());
+        assertTrue(first.get(0).contains(rule), first.get(0));
+        assertEquals(List.of(), told(again, again));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.8.0, corrected-d2.run", "0.8.0, corrected-bandwidth.run", "0c45b72, kl-adam.run"})
+    void aRunThatNoCorrectionConcernsGetsNoSuchNote(String release, String name) {
+        assertEquals(List.of(), told(file(release, name), folder.resolve("again.run")));
+    }
+
+    @Test
+    void aFurtherRoundTakesAsLongAsOneOfANewRun() {
+        try (Run old = Run.resume(file("0.8.0", "legacy.run"));
+                Run fresh = old.experiment().run(1)) {
+            double before = old.history().last().time(),
+                    round = fresh.history().last().time();
+            assertEquals(round / 2, before / old.rounds(), 1e-9);
+            assertEquals(round, old.run(1).history().last().time() - before, 1e-9);
+            assertFalse(old.experiment().toString().contains("legacy"));
+        }
+    }
+
+    @Test
+    void aCellDoesNotTakeTheCheckpointOfAnEarlierRuleForItsOwn() throws IOException {
+        Path checkpoint = Files.copy(file("0.8.0", "upgraded-d2.run"), folder.resolve("d2.run"));
+        Experiment same;
+        try (Run old = Run.resume(checkpoint)) {
+            same = old.experiment();
+            old.run(1).save(checkpoint);
+        }
+        try (Run fresh = same.run(12);
+                Run cell = same.checkpointEvery(3, checkpoint).run(12)) {
+            assertArrayEquals(fresh.models(), cell.models());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"trace", "graph"})
+    void aRunWhoseNamesContradictEachOtherKeepsItsJoinByPosition(String name) {
+        Path again = folder.resolve("again.run");
+        assertEquals(List.of(), told(file("0.6.0/clients", name + ".run"), again));
+        try (Run run = Run.resume(again);
+                Run later = Run.resume(file("0.6.0/clients", name + "-later.run"))) {
+            StoredFiles.assertNear(
+                    later.models(), run.run(later.rounds() - run.rounds()).models(), name);
+        }
+    }
+
+    @Test
+    void aRunWhoseNamesAgreeIsNowJoinedByThem() throws IOException {
+        Path copy = Files.copy(file("0.6.0/clients", "trace.run"), folder.resolve("trace.run"));
+        List<String> notes = told(ForgedRuns.replaced(copy, "west", "east"), folder.resolve("again.run"));
+        assertTrue(notes.toString().contains("joined by position"), notes.toString());
+    }
+}

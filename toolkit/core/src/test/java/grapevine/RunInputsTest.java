@@ -1,0 +1,204 @@
+package grapevine;
+
+import static grapevine.fixtures.StoredFiles.notes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonObject;
+import grapevine.data.Csv;
+import grapevine.data.Dataset;
+import grapevine.data.Few;
+import grapevine.data.HeldOut;
+import grapevine.data.LibSvm;
+import grapevine.data.Source;
+import grapevine.data.Standardised;
+import grapevine.data.Target;
+import grapevine.data.Window;
+import grapevine.fixtures.SavedRunFile;
+import grapevine.internal.migration.OldReaders;
+import grapevine.internal.settings.FromData;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.zip.InflaterInputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A saved run holds its test rows and its encoding. To imitate a later correction, a run is trained on the reading of an
+ * old reader. Its file has today's revision, so that opening it tries no old reader.
+ */
+class RunInputsTest {
+    private static final String CHANGED = "The data have changed", KEPT = "keep the test rows and the encoding";
+
+    @TempDir
+    private Path folder;
+
+    private Path write(String name, String header, int rows, IntFunction<String> row) throws IOException {
+        List<String> lines = new ArrayList<>(header.isEmpty() ? List.of() : List.of(header));
+        IntStream.range(0, rows).mapToObj(row).forEach(lines::add);
+        return Files.write(folder.resolve(name), lines);
+    }
+
+    /** Few different rows, which the two draws split differently. */
+    private Path coarse(String name, long seed) throws IOException {
+        Random random = new Random(seed);
+        return write(
+                name,
+                "x,soil,site,label",
+                120,
+                i -> (i % 11 == 0 ? "" : random.nextInt(4)) + "," + (random.nextBoolean() ? "clay" : "sand") + ","
+                        + (i % 2 == 0 ? "east" : "west") + "," + random.nextInt(3));
+    }
+
+    private static Experiment on(Source source) {
+        return Experiment.complete(2).data(source).model("mlp(4)").batch(4);
+    }
+
+    private static Dataset data(Run run) {
+        return ((FromData) run.experiment().setup().learning()).source().load();
+    }
+
+    private Path saved(Source source) {
+        Path file = folder.resolve("saved.run");
+        try (Run run = on(source).run(2)) {
+            run.save(file);
+        }
+        return file;
+    }
+
+    private static Run resume(Path file, String expected, String unexpected) {
+        List<Run> run = new ArrayList<>();
+        String told = notes(() -> run.add(Run.resume(file)));
+        assertTrue(told.contains(expected), told);
+        assertFalse(told.contains(unexpected), told);
+        return run.get(0);
+    }
+
+    private void assertSurvivesCorrection(Source before, Source today) {
+        assertNotEquals(today.load().checksum(), before.load().checksum(), "the correction has no effect");
+        Path file = saved(before);
+        try (Run resumed = resume(file, KEPT, CHANGED).run(1).save(file);
+                Run twice = resume(file, KEPT, CHANGED).run(1);
+                Run typed = on(today).resume(file).run(1);
+                Run uninterrupted = on(before).run(4)) {
+            assertEquals(before.load().checksum(), data(resumed).checksum());
+            assertArrayEquals(uninterrupted.models(), twice.models());
+            assertArrayEquals(uninterrupted.models(), typed.models());
+        }
+    }
+
+    @Test
+    void theFileNamesTheLinesOfTheTestRowsAndTheWordsOfAColumn() throws IOException {
+        Path table = write("t.csv", "A title\n\nsoil,line", 40, i -> (i % 3 == 0 ? "clay," : "sand,") + (i + 4));
+        Csv csv = new Csv(table, "line").target(Target.NUMBER);
+        List<Long> tested = new ArrayList<>();
+        for (float target : csv.load().test().targets())
+            tested.add(Math.round(csv.load().metadata().targetScale().restore(target)));
+
+        JsonObject inputs = SavedRunFile.read(saved(csv))
+                .body()
+                .getAsJsonObject("experiment")
+                .getAsJsonArray("inputs")
+                .get(0)
+                .getAsJsonObject();
+
+        assertEquals(8, tested.size());
+        assertEquals(tested, rows(inputs, "testRows"));
+        assertEquals(32, rows(inputs, "trainingRows").size());
+        assertTrue(Collections.disjoint(tested, rows(inputs, "trainingRows")));
+        assertTrue(inputs.get("table").toString().contains("\"words\":[\"clay\",\"sand\"]"), inputs.toString());
+    }
+
+    /** As FORMATS.md describes them. */
+    private static List<Long> rows(JsonObject inputs, String name) throws IOException {
+        byte[] packed = Base64.getDecoder().decode(inputs.get(name).getAsString());
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(packed))) {
+            ByteBuffer bytes = ByteBuffer.wrap(in.readAllBytes()).order(ByteOrder.LITTLE_ENDIAN);
+            List<Long> rows = new ArrayList<>();
+            while (bytes.hasRemaining()) rows.add(bytes.getLong());
+            return rows;
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunKeepsItsTestRowsIfTheDrawIsCorrected() throws IOException {
+        for (int seed = 0; seed < 2; seed++) {
+            Path file = coarse("t" + seed + ".csv", seed);
+            Csv csv = new Csv(file, "label", seed).fillMissing(true);
+            Random random = new Random(seed);
+            Path svm = write("t" + seed + ".svm", "", 100, i -> random.nextInt(2) + " 1:" + random.nextInt(6));
+            for (Source source : List.of(
+                    csv,
+                    csv.target(Target.NUMBER),
+                    csv.clients("site").scaleBySite(true),
+                    csv.texts("soil"),
+                    new HeldOut(new Standardised(csv), 0.25, 1),
+                    new Few(csv, 40, 0),
+                    new LibSvm(svm))) assertSurvivesCorrection(OldReaders.equalRowsTogether(source), source);
+        }
+    }
+
+    @Test
+    void aRunKeepsItsFeaturesIfTheTypesOfColumnsAreCorrected() throws IOException {
+        Path table = write("t.csv", "id,day,label", 60, i -> i + ",Jan " + (1 + i % 4) + " 2024," + i * 7 % 3);
+        Csv csv = new Csv(table, "label");
+        assertEquals(List.of(1), csv.load().shape());
+        assertEquals(List.of(5), OldReaders.plain(csv).load().shape());
+        assertSurvivesCorrection(OldReaders.plain(csv), csv);
+    }
+
+    @Test
+    void aRunWhoseTableHasGrownIsTestedOnTheSameRowsAndTrainsOnTheNewOnes() throws IOException {
+        IntFunction<String> row = i -> i * 37 % 101 + "," + (i < 50 ? "clay" : i < 100 ? "sand" : "peat") + "," + i % 2;
+        Csv csv = new Csv(write("t.csv", "x,soil,label", 100, row), "label");
+        Dataset before = csv.load();
+        Path file = saved(csv);
+        write("t.csv", "x,soil,label", 130, row);
+
+        try (Run run = resume(file, CHANGED, KEPT).run(1)) {
+            assertArrayEquals(before.test().features(), data(run).test().features());
+            assertEquals(110, data(run).train().size());
+        }
+    }
+
+    @Test
+    void aSeriesKeepsItsWindowsIfACellIsEdited() throws IOException {
+        Csv csv = new Csv(write("t.csv", "x,y", 60, i -> i % 7 + "," + i * 0.37), "y").window(new Window(3).horizon(1));
+        Dataset before = csv.load();
+        Path file = saved(csv);
+        write("t.csv", "x,y", 60, i -> (i == 0 ? 1000 : i % 7) + "," + i * 0.37);
+
+        try (Run run = resume(file, CHANGED, KEPT)) {
+            assertArrayEquals(before.test().features(), data(run).test().features());
+            assertArrayEquals(before.test().targets(), data(run).test().targets());
+        }
+    }
+
+    @Test
+    void aRunOnUnchangedDataOpensInSilenceAsItWasTyped() throws IOException {
+        Csv csv = new Csv(coarse("t.csv", 0), "label").fillMissing(true);
+        Path file = saved(csv);
+        assertEquals("", notes(() -> {
+            try (Run run = Run.resume(file)) {
+                assertEquals(on(csv), run.experiment());
+            }
+        }));
+    }
+}
