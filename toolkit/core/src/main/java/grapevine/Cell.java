@@ -13,7 +13,6 @@ import grapevine.core.internal.evaluation.DerivedMetrics;
 import grapevine.core.internal.evaluation.TestSample;
 import grapevine.data.DataFolder;
 import grapevine.data.internal.io.PublishedFiles;
-import grapevine.internal.RateSearch;
 import grapevine.internal.keys.StoredKey;
 import grapevine.internal.report.Checklist;
 import grapevine.internal.report.FailedTraining;

@@ -190,7 +190,7 @@ class CheckpointRerunTest {
         saving(RING).run(10);
         byte[] whole = Files.readAllBytes(file()), flipped = whole.clone();
         flipped[100] ^= 1;
-        byte[] newer = Files.readAllBytes(ForgedRuns.replaced(file(), "\"grapevineRun\":4", "\"grapevineRun\":99"));
+        byte[] newer = Files.readAllBytes(ForgedRuns.replaced(file(), "\"grapevineRun\":6", "\"grapevineRun\":99"));
         byte[] misfit = Files.readAllBytes(
                 ForgedRuns.models(file(), "{'descr': '<f8', 'fortran_order': False, 'shape': (5, 1), }", new byte[40]));
         List<byte[]> contents = List.of(new byte[] {1}, Arrays.copyOf(whole, 500), flipped, newer, misfit);
@@ -245,9 +245,9 @@ class CheckpointRerunTest {
                 "on other data",
                 () -> assertGoesOn(0, pair.get().run(20), saving(pair.get()).run(20)));
         Files.writeString(table, rows + "0.65,b\n");
-        Run.resume(file()).run(10);
+        Run.resume(file()).run(10); // keeps its test rows and scales, unlike a new run
         assertSays(
-                "began differently",
+                "on other data",
                 () -> assertGoesOn(0, pair.get().run(40), saving(pair.get()).run(40)));
     }
 

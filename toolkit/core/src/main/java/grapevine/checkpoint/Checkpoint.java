@@ -62,7 +62,7 @@ public record Checkpoint(
         List<Measurement> history,
         Map<String, JsonElement> numbers) {
 
-    static final int VERSION = 4, WITH_ROWS = 5; // the latter only if it has StoredRows
+    static final int VERSION = 6;
     private static final int OLDEST = 3;
     static final int SEAL = 64; // hexadecimal digits of a SHA-256
     static final long MOST = Integer.MAX_VALUE - 8; // bytes that a Java array holds
@@ -91,8 +91,8 @@ public record Checkpoint(
             byte[] json = zip.readNBytes((int) Math.min(MOST, Files.size(file))); // packed data may claim far more
             Head head = GSON.fromJson(new String(json, StandardCharsets.UTF_8), Head.class);
             if (head == null || head.grapevineRun() == 0) throw damaged(file, null);
-            if (head.grapevineRun() < OLDEST || head.grapevineRun() > WITH_ROWS)
-                throw new IllegalArgumentException("resume needs a run of format " + OLDEST + " to " + WITH_ROWS
+            if (head.grapevineRun() < OLDEST || head.grapevineRun() > VERSION)
+                throw new IllegalArgumentException("resume needs a run of format " + OLDEST + " to " + VERSION
                         + ", got " + file
                         + " of format " + head.grapevineRun() + "; run the experiment again, or use the Grapevine"
                         + " that saved it");

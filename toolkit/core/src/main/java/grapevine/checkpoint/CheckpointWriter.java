@@ -112,7 +112,7 @@ public record CheckpointWriter(
         if (!byRows.isEmpty()) numbers.put(StoredRows.PREFIX, byRows);
         body.put("numbers", numbers);
         Map<String, Object> head = new LinkedHashMap<>();
-        head.put("grapevineRun", byRows.isEmpty() ? Checkpoint.VERSION : Checkpoint.WITH_ROWS);
+        head.put("grapevineRun", Checkpoint.VERSION);
         head.put("body", body);
         return Checkpoint.GSON.toJson(head);
     }

@@ -129,7 +129,7 @@ class SavedFileTest {
         byte[] png = {(byte) 0x89, 'P', 'N', 'G', 13, 10, 26, 10, 0, 0, 0, 13, 'I', 'H', 'D', 'R'};
         for (byte[] other : List.of(
                 "hello".repeat(50).getBytes(StandardCharsets.UTF_8),
-                "{\"grapevineRun\":4}".getBytes(StandardCharsets.UTF_8),
+                "{\"grapevineRun\":6}".getBytes(StandardCharsets.UTF_8),
                 png,
                 npz,
                 ForgedRuns.sealed(npz),
@@ -144,11 +144,11 @@ class SavedFileTest {
     @Test
     void olderAndNewerFilesSaySo() throws IOException {
         Path file = folder.resolve("run");
-        for (int format : new int[] {2, 6}) {
+        for (int format : new int[] {2, 7}) {
             String json = "{\"grapevineRun\":" + format + ",\"body\":{},\"more\":1}";
             Files.write(file, ForgedRuns.sealed(ForgedRuns.zip(parts(json), true)));
             assertEquals(
-                    "resume needs a run of format 3 to 5, got " + file + " of format " + format
+                    "resume needs a run of format 3 to 6, got " + file + " of format " + format
                             + "; run the experiment again, or use the Grapevine that saved it",
                     refusal(file));
         }
@@ -168,7 +168,7 @@ class SavedFileTest {
     @Test
     void aFileThatWouldFillTheMemoryIsRefusedBeforeItDoes() throws IOException {
         Path file = folder.resolve("run");
-        String start = "{\"grapevineRun\":4,\"body\":{\"experiment\":";
+        String start = "{\"grapevineRun\":6,\"body\":{\"experiment\":";
         byte[] bomb = ForgedRuns.zip(parts(start + " ".repeat(50_000_000)), false);
         byte[] deep = ForgedRuns.zip(parts(start + "[".repeat(100_000)), true);
         for (byte[] other : List.of(bomb, deep)) {
@@ -183,7 +183,7 @@ class SavedFileTest {
 
     /** A run.json whose entry claims to be as long as can be said. */
     private static byte[] lying() throws IOException {
-        byte[] zip = ForgedRuns.zip(parts("{\"grapevineRun\":4,\"body\":{}}"), true);
+        byte[] zip = ForgedRuns.zip(parts("{\"grapevineRun\":6,\"body\":{}}"), true);
         for (int at = 18; at < 26; at++) zip[at] = (byte) (at % 4 == 1 ? 0x7f : 0xff);
         return zip;
     }

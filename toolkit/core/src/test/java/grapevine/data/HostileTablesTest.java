@@ -166,7 +166,9 @@ class HostileTablesTest {
         files.write(
                 "magic-gamma-telescope/magic04.data",
                 "\uFEFF" + "1,2,3,4,5,6,7,8,9,10,g\r\n0,2,3,4,5,6,7,8,9,10,h\r\n".repeat(5));
-        assertEquals(5, new Magic().load().train().size()); // five copies of each of two rows
+        assertEquals(
+                10,
+                new Magic().load().train().size() + new Magic().load().test().size());
         Path file = files.write("svm", "\uFEFF1 1:1\r\n-1 2:1\r\n" + "1 1:1\n".repeat(4));
         assertEquals(List.of("-1", "1"), new LibSvm(file).load().classes());
     }

@@ -65,7 +65,7 @@ class RateSearchTest {
         double top = Collections.max(finite.values());
         assertEquals(top, finite.get(best), search::toString);
         finite.values().removeIf(score -> score < top);
-        int surplus = finite.headMap(best).size() - finite.tailMap(best).size();
+        int surplus = finite.headMap(best).size() - finite.tailMap(best, false).size();
         assertTrue(surplus == 0 || surplus == 1, search::toString);
     }
 

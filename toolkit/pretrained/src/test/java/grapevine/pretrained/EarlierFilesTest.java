@@ -66,7 +66,7 @@ class EarlierFilesTest {
     @Tag("slow")
     void runsOnPhotosGoOnWithThumbnails() {
         for (String name : List.of("features", "resnet"))
-            assertContains(".thumbnails(true)", goesOnAsBefore(name, null));
+            assertContains("read as when the experiment was saved", goesOnAsBefore(name, null));
         goesOnAsBefore("features", TWO.data(features(PHOTOS)).model("softmax"));
         goesOnAsBefore("resnet", TWO.data(PHOTOS).model(resNet()).gossipSgd(20));
         goesOnAsBefore("resnet", TWO.data(PHOTOS.size(32)).model(resNet()).gossipSgd(20));
@@ -110,7 +110,7 @@ class EarlierFilesTest {
 
     @Test
     void aRunOfASigmoidOnMasksGoesOnWithAWarning() {
-        assertContains("Its scores are wrong", goesOnAsBefore("sigmoid", null));
+        assertContains("its scores are wrong", goesOnAsBefore("sigmoid", null));
         goesOnAsBefore(
                 "sigmoid",
                 TWO.data(new Polyps(8, 4, 16, 0)).model(new Exported(ExportedFixtures.file("sigmoid-mask"))));

@@ -21,6 +21,7 @@ import grapevine.graph.SamplingProtocol;
 import grapevine.graph.internal.DrawsOnline;
 import grapevine.internal.settings.FromData;
 import grapevine.internal.settings.Setup;
+import grapevine.internal.stored.Corrections;
 import grapevine.metrics.TrainingLoss;
 import grapevine.simulation.internal.clients.ClientRun;
 import grapevine.simulation.internal.cost.LinkSpeeds;
@@ -146,7 +147,7 @@ enum CorrectedRule {
     /**
      * A rule, and how to recognise the files that followed it.
      *
-     * @param correctedIn the first revision without the rule
+     * @param correctedIn the first revision without the rule, which may still await its release
      * @param oldSwitch by which later releases up to 0.8.0 kept it
      */
     CorrectedRule(int correctedIn, String oldSwitch, String effect, Predicate<Setup> concerns) {
@@ -159,7 +160,8 @@ enum CorrectedRule {
     /** Whether the experiments of an upgraded file followed this rule. */
     boolean heldIn(JsonObject file) {
         if (this == RELAYS_AS_ROWS && Migrations.revision(file) >= 4) return false; // 0.6.0 only read them so
-        return Migrations.writer(file) < correctedIn || OldSwitches.had(file, oldSwitch);
+        return Migrations.writer(file) < Math.min(correctedIn, Corrections.REVISION)
+                || OldSwitches.had(file, oldSwitch);
     }
 
     private static boolean is(Setup setup, Class<?>... algorithms) {

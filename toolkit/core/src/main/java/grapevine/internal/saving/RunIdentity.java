@@ -11,7 +11,6 @@ import grapevine.internal.code.UserCode;
 import grapevine.internal.keys.CompactMark;
 import grapevine.internal.keys.KeyInputs;
 import grapevine.internal.keys.StoredKey;
-import grapevine.internal.code.CodePieces;
 import grapevine.internal.migration.Migrations;
 import grapevine.internal.settings.Setup;
 import grapevine.simulation.Simulation;

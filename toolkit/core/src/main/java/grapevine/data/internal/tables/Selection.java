@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * @param optional further columns to store if they are there
  * @param leaveOut the columns not to store; null: all that are not needed, as for new rows
  * @param totals what becomes of rows that begin with a word such as "Total"
- * @param totalsByName whether the name alone makes a last row a total, as up to release 0.5.0
- * @param earlier whether the cells are read as release 0.4.0 did
+ * @param totalsByName whether the name alone makes a last row a total, as a stored run may need
+ * @param earlier whether guesses overrule what the file declares, as a stored run may need
  * @param elsewhere the columns that the file need not have, since its folders give them
  * @param advice which messages may name options
  * @param labels if no row may decide whether another is read, the cells that may be an example's label; otherwise null

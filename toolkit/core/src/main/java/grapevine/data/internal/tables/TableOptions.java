@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param numeric whether the label is a number to predict; null: inferred
  * @param clients the column that names the client of each row, or null
- * @param earlier whether the table is read as release 0.4.0 did
+ * @param earlier whether guesses overrule what the files declare, as a stored run may need
  */
 public record TableOptions(
         String label,

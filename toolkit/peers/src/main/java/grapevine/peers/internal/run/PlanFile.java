@@ -37,7 +37,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared or changed
 public record PlanFile(Contents contents, byte[] weights, byte[] code, String fingerprint) {
-    private static final int FORMAT = 2, DIGITS = 32, MOST_EXAMPLES = 10_000_000;
+    private static final int FORMAT = 3, DIGITS = 32, MOST_EXAMPLES = 10_000_000;
     private static final long LARGEST = 1L << 30; // bytes
     private static final String JSON = "plan.json", WEIGHTS = "start.safetensors", CODE = "code.bin";
     private static final Gson GSON =

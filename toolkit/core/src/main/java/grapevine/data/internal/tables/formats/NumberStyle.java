@@ -62,7 +62,7 @@ record NumberStyle(Type type, int digits) {
     }
 
     /**
-     * The cell of a number; with {@code earlier}, as release 0.4.0 read it.
+     * The cell of a number; with {@code earlier}, as a stored run may need it.
      *
      * @throws NumberFormatException if the value is no number
      */

@@ -317,7 +317,7 @@ final class SummaryRows {
         }
     }
 
-    /** As release 0.5.0 did. */
+    /** Skips the last rows with a telling name, whatever their numbers. */
     private void skipFooterByName(Found found) {
         for (String name : footer()) {
             if (!isTelling(name)) continue;

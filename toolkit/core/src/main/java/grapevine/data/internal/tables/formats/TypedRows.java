@@ -189,7 +189,7 @@ final class TypedRows implements AutoCloseable {
         return table;
     }
 
-    /** Release 0.4.0 heeded only categories that look like numbers, dates or missing values. */
+    /** Heeds only categories that look like numbers, dates or missing values. */
     private static void forgetDeclaration(TextColumn column) {
         column.nominal = column.declared == Declared.CATEGORIES
                 && Declared.words(List.of(column)).stream().anyMatch(Declared::looksLikeNoWord);

@@ -51,4 +51,9 @@ public record ReaderRules(
                 .map(inputs -> inputs.split(LongStream.range(0, examples).toArray()))
                 .orElseGet(draw);
     }
+
+    @Override
+    public String toString() {
+        return equals(USUAL) ? "usual" : "those of a stored run";
+    }
 }

@@ -69,7 +69,7 @@ record SiteFile(
         return new SiteFile(file, name, site, site, Part.NONE, false, Map.of());
     }
 
-    /** The files below a folder. Unless {@code today}, there are no shards, and only the words that release 0.4.0 knew. */
+    /** The files below a folder. Unless {@code today}, there are no shards, and fewer words mark test rows. */
     static List<SiteFile> in(Path folder, List<String> names, boolean today) {
         Shards shards = today ? new Shards(names) : null;
         List<SiteFile> files = names.stream()

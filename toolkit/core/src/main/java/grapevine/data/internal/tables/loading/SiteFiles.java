@@ -46,7 +46,7 @@ public final class SiteFiles {
      * @param tests a file or folder of test rows, or null
      * @param patterns globs that choose the files in a folder; empty: its tables
      * @param pairs whether a name such as east_test.csv marks test rows, and shards are one table
-     * @param earlier whether shards count as any other files, as in release 0.4.0
+     * @param earlier whether shards count as any other files; see {@link ReaderRules#undeclared}
      */
     public SiteFiles(Path path, Path tests, List<String> patterns, boolean pairs, boolean earlier) {
         shards = pairs && !earlier;
