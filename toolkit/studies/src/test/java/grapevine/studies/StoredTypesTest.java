@@ -15,6 +15,7 @@ import grapevine.base.internal.stored.Persistent;
 import grapevine.base.internal.stored.Transient;
 import grapevine.checkpoint.RunState;
 import grapevine.internal.migration.Migrations;
+import grapevine.internal.migration.OldRecords;
 import grapevine.internal.stored.StoredNames;
 import java.io.IOException;
 import java.io.Serializable;
@@ -69,13 +70,17 @@ class StoredTypesTest {
     void theSearchFindsEveryTypeThatAReleaseStored() throws IOException, ClassNotFoundException {
         Set<Class<?>> found = stored().stream().map(JavaClass::reflect).collect(Collectors.toSet());
         for (List<String> line : released())
-            assertTrue(found.contains(StoredNames.find(line.get(0), getClass().getClassLoader())), line.get(0));
+            assertTrue(
+                    found.contains(StoredNames.find(
+                            OldRecords.presentName(line.get(0)), getClass().getClassLoader())),
+                    line.get(0));
     }
 
     @Test
     void aReleasedRecordKeepsItsComponentsAndMarksNewOnes() throws IOException, ClassNotFoundException {
         for (List<String> line : released()) {
-            Class<?> type = StoredNames.find(line.get(0), getClass().getClassLoader());
+            Class<?> type = StoredNames.find(
+                    OldRecords.presentName(line.get(0)), getClass().getClassLoader());
             Map<String, Object> components = new LinkedHashMap<>();
             line.subList(1, line.size()).forEach(part -> components.put(part.replaceAll(".* ", ""), part));
             if (Migrations.upgrade(type, components).isPresent()) continue;

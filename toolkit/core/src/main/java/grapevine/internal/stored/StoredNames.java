@@ -2,7 +2,6 @@ package grapevine.internal.stored;
 
 import grapevine.base.internal.stored.Persistent;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The names of types in files, keys and hashes: the binary name, unless {@link Persistent#name} declares another. */
@@ -10,18 +9,6 @@ public final class StoredNames {
     /** Where types that declare a name are looked for. {@code StoredTypesTest} fails if a package is missing. */
     private static final List<String> PACKAGES =
             List.of("grapevine.internal.settings", "grapevine.internal.saving", "grapevine.internal.migration");
-
-    /** Records that files may name, and those with the same components that took their place. */
-    private static final Map<String, String> REPLACED = Map.of(
-            "grapevine.core.Schedule$Constant", "grapevine.schedules.ConstantRate",
-            "grapevine.core.Schedule$Cosine", "grapevine.schedules.CosineDecay",
-            "grapevine.core.Schedule$Inverse", "grapevine.schedules.InverseDecay",
-            "grapevine.core.Schedule$Steps", "grapevine.schedules.StepDecay",
-            "grapevine.core.Schedule$Warmup", "grapevine.schedules.Warmup",
-            "grapevine.channel.DeprecatedTimes$Constant", "grapevine.channel.ConstantTime",
-            "grapevine.channel.DeprecatedTimes$Exponential", "grapevine.channel.ExponentialTime",
-            "grapevine.channel.DeprecatedTimes$LogNormal", "grapevine.channel.LogNormalTime",
-            "grapevine.channel.DeprecatedTimes$Stragglers", "grapevine.channel.Stragglers");
 
     private StoredNames() {}
 
@@ -49,7 +36,7 @@ public final class StoredNames {
      */
     public static Class<?> find(String name, ClassLoader loader) throws ClassNotFoundException {
         try {
-            return Class.forName(REPLACED.getOrDefault(name, name), false, loader);
+            return Class.forName(name, false, loader);
         } catch (ClassNotFoundException missing) {
             String simple = name.substring(name.lastIndexOf('.') + 1);
             return PACKAGES.stream()
